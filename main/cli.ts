@@ -12,7 +12,7 @@ import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-in
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
 import { type ControlHandlers, serveControlSocket } from './platform/control-socket.ts';
-import { boundHeap } from './cli/heap-limits.ts';
+import { limitHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
@@ -34,29 +34,29 @@ import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 const EXIT_SOFTWARE = 70;
 
 /** How long the process waits for the disk after a second signal. */
-const DISK_MS = 300;
+const KILL_DELAY_MS = 300;
 
 /** Signals that act like `/quit`, with their numbers. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 async function main(argv: readonly string[]): Promise<number> {
-  const done = await runSubcommand(argv);
-  if (done !== null) return done;
-  const question = argv[0] === 'status' || argv[0] === 'invite' ? argv[0] : null;
-  const parsed = parseCommandLine(question === null ? argv : argv.slice(1), process.env);
-  if (!parsed.ok) return refuse(argv, parsed.error);
+  const exitCode = await runSubcommand(argv);
+  if (exitCode !== null) return exitCode;
+  const query = argv[0] === 'status' || argv[0] === 'invite' ? argv[0] : null;
+  const parsed = parseCommandLine(query === null ? argv : argv.slice(1), process.env);
+  if (!parsed.ok) return rejectOption(argv, parsed.error);
   if (parsed.value === 'help' || parsed.value === 'version') {
     await writeAndFlush(process.stdout, parsed.value === 'help' ? USAGE : `Lockstep ${version}\n`);
     return 0;
   }
   const options = parsed.value;
-  if (question === 'status') return printResult(await runStatusCommand(options.data, options.json));
-  if (question === 'invite') return printResult(await runInviteCommand(options.data));
-  boundHeap();
+  if (query === 'status') return printResult(await runStatusCommand(options.data, options.json));
+  if (query === 'invite') return printResult(await runInviteCommand(options.data));
+  limitHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
   const logger = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
   const pages = await servePages(options.pages, logger);
-  if (!pages.ok) return refuse(argv, pages.error);
+  if (!pages.ok) return rejectOption(argv, pages.error);
   process.on('uncaughtException', (error) => {
     if (isHangUp(error)) {
       headless.quit();
@@ -69,15 +69,15 @@ async function main(argv: readonly string[]): Promise<number> {
   const stop = (number: number): void => {
     signals += 1;
     if (signals === 1) headless.quit();
-    else endNow(headless, number);
+    else exitNow(headless, number);
   };
   const terminal = atTerminal ? new TerminalInput(() => stop(SIGNALS.SIGINT)) : null;
   const output = new BufferedStdout(process.stdout, ({ code }) =>
-    headless.outputGone(isReaderGone(code)),
+    headless.onOutputFailed(isReaderGone(code)),
   );
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
-  let commands: Server | null = null;
+  let controlSocket: Server | null = null;
   const headless = new HeadlessPeer({
     options,
     output,
@@ -91,8 +91,12 @@ async function main(argv: readonly string[]): Promise<number> {
       pages: pages.value?.attach,
     },
     onOpened: (peer) => {
-      commands?.close();
-      commands = serveControlSocket(options.data, controlHandlersOf(peer, pages.value), logger);
+      controlSocket?.close();
+      controlSocket = serveControlSocket(
+        options.data,
+        controlHandlersOf(peer, pages.value),
+        logger,
+      );
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
@@ -100,11 +104,11 @@ async function main(argv: readonly string[]): Promise<number> {
     if (terminal === null) output.line(line);
     else terminal.print(line);
   };
-  const shown = options.json
+  const ui = options.json
     ? new JsonInterface(output, headless, options.verify)
     : new TerminalInterface(options.quiet ? withoutConversation(print) : print, headless);
-  const code = await headless.run(shown);
-  (commands as Server | null)?.close();
+  const code = await headless.run(ui);
+  (controlSocket as Server | null)?.close();
   nearby?.close();
   return code;
 }
@@ -167,8 +171,8 @@ function isReaderGone(code: string | undefined): boolean {
  * Exits on a second signal. `process.exit` waits for the storage worker, which may be blocked on a hung disk, so the
  * process falls back on SIGKILL.
  */
-function endNow(headless: HeadlessPeer, signal: number): void {
-  setTimeout(() => process.kill(process.pid, 'SIGKILL'), DISK_MS);
+function exitNow(headless: HeadlessPeer, signal: number): void {
+  setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS);
   void headless.abandon().then(() => process.exit(128 + signal));
 }
 
@@ -177,7 +181,7 @@ function isHangUp({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'EIO' && syscall === 'setRawMode';
 }
 
-async function refuse(argv: readonly string[], message: string): Promise<number> {
+async function rejectOption(argv: readonly string[], message: string): Promise<number> {
   if (wantsJson(argv)) {
     const event = { event: 'error', code: 'BAD_OPTION', message };
     await writeAndFlush(process.stdout, `${JSON.stringify(event)}\n`);

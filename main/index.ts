@@ -35,7 +35,7 @@ import { askExportPath, askSavePath } from './app/files/save-dialog.ts';
 import { InspectorWindows } from './app/inspector/inspector-windows.ts';
 import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
-import { followLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
+import { handleInviteLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
 import { PhonePages } from './app/phone-pages.ts';
 import {
@@ -66,7 +66,7 @@ import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
 import { Updates } from './app/updates/updates.ts';
 import { setMenu } from './app/window/menu.ts';
-import { checkSpelling } from './app/window/spell-check.ts';
+import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
 import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
@@ -164,13 +164,13 @@ function start(line: AppCommandLine): void {
   }
   const views = new ViewClient(logger);
   const links: string[] = [];
-  const keepLink = (event: { preventDefault: () => void }, url: string): void => {
+  const queueLink = (event: { preventDefault: () => void }, url: string): void => {
     event.preventDefault();
     links.push(url);
   };
-  app.on('open-url', keepLink);
+  app.on('open-url', queueLink);
   void app.whenReady().then(() => {
-    app.off('open-url', keepLink);
+    app.off('open-url', queueLink);
     const link = links.find(isInviteLink) ?? line.link;
     boot({ ...line, link }, root, store, views);
   });
@@ -188,7 +188,7 @@ function openerFor(
   hostServices: Pick<PeerOptions, 'mailbox' | 'nearby' | 'quota' | 'webRtc'>,
   pages: PhonePages,
 ): typeof openPeer {
-  const asked = {
+  const overrides = {
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
@@ -198,7 +198,7 @@ function openerFor(
       {
         loopbackUntilInvite,
         ...options,
-        ...asked,
+        ...overrides,
         ...hostServices,
         pages: pages.attachFor(options.data),
       },
@@ -215,7 +215,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
 
   const findFile: FindFile = (group, message) =>
     manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
-  guardPage(store.settings(), findFile);
+  hardenSession(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
   const window = openWindow({ store, preload, icon, hidden, tile: line.tile, logger });
@@ -280,11 +280,11 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
   hideOrQuitOnClose(window, { ...services, store, tray });
-  followLinks(window, controller);
+  handleInviteLinks(window, controller);
   if (!hidden) return;
   controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
-  void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
+  void tray.showWhenAvailable().then((isThere) => (isThere ? undefined : toFront()));
 }
 
 /** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
@@ -347,8 +347,8 @@ function openGroups(
     capabilities: DESKTOP_CAPABILITIES,
   });
   manager.subscribe(pages);
-  const sleeper = user.devices.withReadMarkFlush(suspendable);
-  const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(logger), logger);
+  const flushingPeers = user.devices.withReadMarkFlush(suspendable);
+  const suspend = suspendOnSleep(powerMonitor, flushingPeers, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.notifyChanged());
   powerMonitor.on('resume', () => relayProvider?.recheck());
@@ -374,8 +374,8 @@ function openGroups(
   });
   discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstStep = runStartupAction({ manager, controller, store, readClipboard }, line);
-  controller.deferFirstScreenUntil(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
+  const firstScreen = runStartupAction({ manager, controller, store, readClipboard }, line);
+  controller.deferFirstScreenUntil(withTimeout(firstScreen, FIRST_GROUP_TIMEOUT_MS));
   return {
     manager,
     discovery,
@@ -447,14 +447,14 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 function applyToSystem(now: Settings, before: Settings, args: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
   const isSame = now.spelling === before.spelling && now.language === before.language;
-  if (!isSame) checkSpelling(now.spelling, logger);
+  if (!isSame) configureSpellCheck(now.spelling, logger);
   const isOn = startsAtLogin(now);
   if (isOn !== startsAtLogin(before)) startAtLogin(isOn, args, logger);
 }
 
 /** Hardens Electron's session. Must run before a renderer exists. */
-function guardPage({ spelling }: Settings, findFile: FindFile): void {
-  checkSpelling(spelling, logger);
+function hardenSession({ spelling }: Settings, findFile: FindFile): void {
+  configureSpellCheck(spelling, logger);
   servePage(join(dist, 'renderer'), findFile, logger);
   limitPermissions();
   denyNetwork(logger);

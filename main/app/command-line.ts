@@ -88,12 +88,12 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
     problems.push(`--${key} needs a value.`);
     return null;
   };
-  const number = (key: string, least: number, most: number): number | null => {
+  const number = (key: string, min: number, max: number): number | null => {
     const value = text(key);
     if (value === null) return null;
     const parsed = /^\d{1,10}$/.test(value) ? Number(value) : Number.NaN;
-    if (parsed >= least && parsed <= most) return parsed;
-    problems.push(`--${key} takes a number from ${least} to ${most}, not “${value}”.`);
+    if (parsed >= min && parsed <= max) return parsed;
+    problems.push(`--${key} takes a number from ${min} to ${max}, not “${value}”.`);
     return null;
   };
   const tile = (): Tile | null => {
@@ -111,9 +111,9 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
   const urls = (key: string): readonly string[] =>
     [values[key] ?? []].flat().map((url) => (url === true ? '' : String(url)));
   const [mailbox, fileServers] = [urls('mailbox'), urls('file-server').map(normalizeFileServerUrl)];
-  for (const url of mailbox.filter((each) => !isRelayUrl(each)))
+  for (const url of mailbox.filter((url) => !isRelayUrl(url)))
     problems.push(`--mailbox takes a URL like wss://relay.example, not “${url}”.`);
-  for (const url of fileServers.filter((each) => !isFileServerUrl(each)))
+  for (const url of fileServers.filter((url) => !isFileServerUrl(url)))
     problems.push(`--file-server takes a URL like https://files.example, not “${url}”.`);
   return {
     data: text('data'),

@@ -138,7 +138,7 @@ function phases(): string[] {
   return sent.flatMap((event) => (event.kind === 'phase-changed' ? [event.payload.kind] : []));
 }
 
-async function untilShown(part: object): Promise<void> {
+async function showWhenAvailable(part: object): Promise<void> {
   await vi.waitFor(() => expect(shown()).toMatchObject(part));
 }
 
@@ -148,7 +148,7 @@ async function openGroup(): Promise<GroupRef> {
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
   fakePeer.emit(ready);
   expect(await started).toEqual(ok(null));
-  await untilShown({ kind: 'open' });
+  await showWhenAvailable({ kind: 'open' });
   return selected();
 }
 
@@ -395,7 +395,7 @@ describe('a clock skew warning', () => {
     await controller.startScreen.joinGroup(form);
     fakePeer.emit({ kind: 'error', error });
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ warning: words });
   });
 });
@@ -428,7 +428,7 @@ describe('joining', () => {
       hint: 'home:6001 does not answer; still trying.',
     });
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     // From now on the member list shows who is offline.
     fakePeer.emit({ kind: 'error', error });
     expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ warning: null });
@@ -471,13 +471,13 @@ describe('joining', () => {
     expect(shown()).not.toHaveProperty('isHere');
     expect(entered).toEqual([]);
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
     fakePeer.emit({ kind: 'closed' });
     controller.select(selected());
     await manager.get(selected())?.opener.reopen();
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
   });
 
@@ -489,7 +489,7 @@ describe('joining', () => {
     fakePeer.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
     expect(controller.view().groups).toMatchObject([{ name: 'Old friends' }]);
     fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(9), groupName: 'New friends' } });
@@ -545,7 +545,7 @@ describe('joining', () => {
   test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
     await controller.startScreen.joinGroup(form);
     await controller.startScreen.cancelJoin({ group: selected() });
-    await untilShown({ kind: 'start', error: null, proposed: ada });
+    await showWhenAvailable({ kind: 'start', error: null, proposed: ada });
     expect(fakePeer.closed).toBe(1);
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
     fakePeer.emit(ready);
@@ -568,7 +568,7 @@ describe('joining', () => {
   test('resumes at the next start, and its record is removed once the group opens', async () => {
     await controller.startScreen.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
-    await untilShown({ kind: 'joining', target: form.seed });
+    await showWhenAvailable({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
     expect(fakePeer.opened).toHaveLength(2);
     // The stored port, or a free one.
@@ -580,7 +580,7 @@ describe('joining', () => {
       code: 'K7QF',
     });
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     expect(openSettingsStore(root, logger).joins()).toEqual([]);
     await restart();
     expect(controller.view().groups).toHaveLength(1);
@@ -590,7 +590,7 @@ describe('joining', () => {
     await controller.startScreen.joinGroup(form);
     fakePeer.portInUse = form.port;
     await restart();
-    await untilShown({ kind: 'joining', target: form.seed });
+    await showWhenAvailable({ kind: 'joining', target: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
@@ -625,12 +625,12 @@ describe('joining', () => {
         controller.drafts.queueEarlyMessage({ group: selected(), text });
       controller.drafts.deleteEarlyMessage({ group: selected(), index: 1 });
       await restart();
-      await untilShown({ kind: 'joining' });
+      await showWhenAvailable({ kind: 'joining' });
       expect(controller.view().groups).toMatchObject([
         { early: [{ text: 'Hello' }, { text: 'I am Tess' }] },
       ]);
       fakePeer.emit(ready);
-      await untilShown({ kind: 'open' });
+      await showWhenAvailable({ kind: 'open' });
       controller.drafts.queueEarlyMessage({ group: selected(), text: 'Just now' });
       await vi.waitFor(() =>
         expect(fakePeer.sentTexts).toEqual(['Hello', 'I am Tess', 'Just now']),
@@ -642,7 +642,7 @@ describe('joining', () => {
       await controller.startScreen.joinGroup(invited);
       controller.drafts.queueEarlyMessage({ group: selected(), text: 'Hello' });
       fakePeer.fail('INVITE_EXPIRED');
-      await untilShown({ kind: 'start' });
+      await showWhenAvailable({ kind: 'start' });
       fakePeer.startupEvents = [ready];
       await controller.startScreen.joinGroup(invited);
       await vi.waitFor(() => expect(fakePeer.sentTexts).toEqual(['Hello']));
@@ -673,12 +673,12 @@ describe('joining', () => {
     const founder = fakePeer.options?.id ?? 0;
     await controller.startScreen.joinGroup({ ...form, id: null });
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     const { id, data } = fakePeer.options ?? { id: 0, data: '' };
     expect(id).toBeLessThan(founder);
     fakePeer.startupEvents = [{ ...ready, id: 8 }];
     fakePeer.fail('ID_TAKEN');
-    await untilShown({ kind: 'open', self: { id: 8 } });
+    await showWhenAvailable({ kind: 'open', self: { id: 8 } });
     expect(fakePeer.options).toMatchObject({ data });
     expect(fakePeer.options?.id).not.toBe(id);
     expect(phases()).not.toContain('ended');
@@ -687,13 +687,13 @@ describe('joining', () => {
   test('a rolled-back data folder is reopened under its new id', async () => {
     await controller.startScreen.startGroup(beginning);
     fakePeer.emit(ready);
-    await untilShown({ kind: 'open' });
+    await showWhenAvailable({ kind: 'open' });
     fakePeer.startupEvents = [{ ...ready, id: 8 }];
     fakePeer.emit({
       kind: 'error',
       error: { code: 'ROLLED_BACK', message: 'words', fatal: false },
     });
-    await untilShown({ kind: 'open', self: { id: 8 } });
+    await showWhenAvailable({ kind: 'open', self: { id: 8 } });
     expect(phases()).not.toContain('ended');
   });
 
@@ -728,7 +728,7 @@ describe('joining', () => {
   ] as const)('%s returns to the form, at the field %s', async (code, field) => {
     await controller.startScreen.joinGroup(form);
     fakePeer.fail(code);
-    await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
+    await showWhenAvailable({ kind: 'start', error: { code, field }, proposed: ada });
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
     expect(phases()).not.toContain('ended');
   });
@@ -947,7 +947,7 @@ describe('an open group', () => {
     fakePeer.emit({ ...ready, host: '0.0.0.0' });
     expect(await opening).toEqual(ok(null));
     expect(fakePeer.options).toMatchObject({ host: '0.0.0.0', id: 7 });
-    await untilShown({ self: { host: '0.0.0.0' } });
+    await showWhenAvailable({ self: { host: '0.0.0.0' } });
     expect(store.groups()).toMatchObject([{ host: '0.0.0.0' }]);
     expect(phases()).not.toContain('opening');
   });
@@ -965,7 +965,7 @@ describe('an open group', () => {
       await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
       fakePeer.emit({ ...ready, host: '0.0.0.0' });
       expect(await placed).toEqual(ok(null));
-      await untilShown({ self: { host: '0.0.0.0' } });
+      await showWhenAvailable({ self: { host: '0.0.0.0' } });
       expect(fakePeer.options).toMatchObject(options);
       expect(manager.get(ref)?.card().reach).toBe(friends);
     }

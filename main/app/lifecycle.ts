@@ -31,7 +31,7 @@ const SHUTDOWN_STEP_MS = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments. */
 const RENDERER_FLUSH_TIMEOUT_MS = 3_000;
 /** How long quitting waits for the renderer to finish sending attachments before it asks the user. */
-const SENDING_MS = 3_000;
+const SENDING_TIMEOUT_MS = 3_000;
 
 export interface ShutdownOptions {
   readonly manager: GroupManager;
@@ -50,12 +50,12 @@ export interface ShutdownOptions {
  * Closing the window hides it if a tray icon can bring it back. Otherwise, and on quit, the app stops all peers and
  * exits, after a confirmation if anything is unreplicated.
  */
-export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOptions): void {
-  let quits = false;
+export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOptions): void {
+  let isQuitRequested = false;
   let isClosing = false;
-  const sessionEnd = noticeSessionEnd(window, closing);
+  const sessionEnd = quitOnSessionEnd(window, options);
   app.on('before-quit', () => {
-    quits = true;
+    isQuitRequested = true;
   });
   window.on('close', (event) => {
     event.preventDefault();
@@ -63,28 +63,29 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
     if (isClosing) return;
     isClosing = true;
     void (async () => {
-      const staysInTray = !quits && (await closing.tray.applySettings());
+      const staysInTray = !isQuitRequested && (await options.tray.applySettings());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
-      const isAlwaysOn = !quits && closing.store.settings().alwaysOn === true;
-      const ends = !staysInTray && !isAlwaysOn && (await mayStopSending(window, sessionEnd));
-      if (ends && !sessionEnd.aborted) await closing.manager.flushMail();
+      const isAlwaysOn = !isQuitRequested && options.store.settings().alwaysOn === true;
+      const ends =
+        !staysInTray && !isAlwaysOn && (await finishSendingOrConfirm(window, sessionEnd));
+      if (ends && !sessionEnd.aborted) await options.manager.flushMail();
       const staysOpen = ends
-        ? await staysOpenForInvitees(window, closing, sessionEnd)
+        ? await staysOpenForInvitees(window, options, sessionEnd)
         : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
-      else if (ends && (await mayStop(window, closing.manager, sessionEnd, quits))) {
-        await shutDownAndQuit(window, closing);
+      else if (ends && (await confirmQuit(window, options.manager, sessionEnd, isQuitRequested))) {
+        await shutDownAndQuit(window, options);
         return;
       }
       // Without a tray icon the window stays visible, or the app would be unreachable.
-      if (staysInTray || (await closing.tray.applySettings())) window.hide();
-      quits = false;
+      if (staysInTray || (await options.tray.applySettings())) window.hide();
+      isQuitRequested = false;
       isClosing = false;
-      closing.updates.cancelInstall();
-      if (staysInTray) await explainStay(closing.store);
+      options.updates.cancelInstall();
+      if (staysInTray) await notifyStillRunning(options.store);
     })();
   });
-  const { controller } = closing;
+  const { controller } = options;
   window.on('hide', () => controller.setVisible(false));
   window.on('minimize', () => controller.setVisible(false));
   window.on('show', () => controller.setVisible(true));
@@ -94,7 +95,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
 }
 
 /** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
-function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOptions): AbortSignal {
+function quitOnSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOptions): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
@@ -121,8 +122,12 @@ function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOpt
 }
 
 /** Lets the renderer finish the files that it is preparing or copying, and asks for confirmation if that takes long. */
-async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): Promise<boolean> {
-  if (sessionEnd.aborted || (await askRenderer(window, 'beforequit', SENDING_MS))) return true;
+async function finishSendingOrConfirm(
+  window: BrowserWindow,
+  sessionEnd: AbortSignal,
+): Promise<boolean> {
+  if (sessionEnd.aborted || (await dispatchInRenderer(window, 'beforequit', SENDING_TIMEOUT_MS)))
+    return true;
   return sessionEnd.aborted || confirm(window, sessionEnd, unfinishedFilesWarning());
 }
 
@@ -130,14 +135,14 @@ async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): P
  * Asks for confirmation, except at shutdown or logout: if a join is unfinished and its request is in no mailbox, so that quitting
  * would stall it, and if there are unreplicated messages or files.
  */
-async function mayStop(
+async function confirmQuit(
   window: BrowserWindow,
   manager: GroupManager,
   sessionEnd: AbortSignal,
-  quits: boolean,
+  isQuitRequested: boolean,
 ): Promise<boolean> {
   // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be waiting.
-  if (!quits && manager.hasUnpostedJoin && !sessionEnd.aborted) {
+  if (!isQuitRequested && manager.hasUnpostedJoin && !sessionEnd.aborted) {
     const { close, detail, keepWaiting, message } = t.joining.closing;
     const buttons = [keepWaiting, close];
     if (!(await confirm(window, sessionEnd, { message, detail, buttons }))) return false;
@@ -185,12 +190,12 @@ async function confirm(
   return response === 1 || sessionEnd.aborted;
 }
 
-async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions): Promise<void> {
-  const { store, manager, discovery, notifications, updates, views } = closing;
+async function shutDownAndQuit(window: BrowserWindow, options: ShutdownOptions): Promise<void> {
+  const { store, manager, discovery, notifications, updates, views } = options;
   window.hide();
   discovery.hideAll();
   notifications.hideAll();
-  const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
+  const explained = manager.isAnyOpen ? explainClosingOnce(store, t.notifications.isAway) : null;
   // The renderer hears first, so that it does not take a closing group for a failed send.
   await Promise.all([flushRenderer(window), manager.shutDown(), explained]);
   store.flush();
@@ -208,14 +213,14 @@ async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions):
  * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
 async function flushRenderer(window: BrowserWindow): Promise<void> {
-  await askRenderer(window, 'pagehide', RENDERER_FLUSH_TIMEOUT_MS);
+  await dispatchInRenderer(window, 'pagehide', RENDERER_FLUSH_TIMEOUT_MS);
 }
 
 /**
  * Dispatches `event` in the renderer, whose listeners add promises to its `detail`. Resolves with whether all of them
  * settled within the timeout.
  */
-async function askRenderer(
+async function dispatchInRenderer(
   window: BrowserWindow,
   event: 'beforequit' | 'pagehide',
   timeoutMs: number,
@@ -236,16 +241,16 @@ async function askRenderer(
 }
 
 /** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
-async function explainStay(store: SettingsStore): Promise<void> {
+async function notifyStillRunning(store: SettingsStore): Promise<void> {
   if (store.joins().length > 0) await showNotification(t.joining.goesOn);
-  else await explain(store, t.notifications.goesOn);
+  else await explainClosingOnce(store, t.notifications.goesOn);
 }
 
 /**
  * Explains once what closing the window means, since users of other chat apps expect to stay reachable. It counts as
  * explained only when the notification was shown, which not every system can do.
  */
-async function explain(store: SettingsStore, text: NotificationText): Promise<void> {
+async function explainClosingOnce(store: SettingsStore, text: NotificationText): Promise<void> {
   if (!store.closingExplained()) await showNotification(text, () => store.trackClosingExplained());
 }
 
@@ -265,10 +270,10 @@ async function showNotification(text: NotificationText, onShown?: () => void): P
 }
 
 /** Focuses the window when a second instance starts, and handles invite links from the operating system. */
-export function followLinks(window: BrowserWindow, controller: WindowController): void {
-  app.on('second-instance', (_event, _words, _folder, data) => {
+export function handleInviteLinks(window: BrowserWindow, controller: WindowController): void {
+  app.on('second-instance', (_event, _argv, _folder, data) => {
     focusWindow(window);
-    const link = linkIn(data);
+    const link = inviteLinkIn(data);
     if (link !== null) void controller.startScreen.showInvite(link);
   });
   app.on('open-url', (event, url) => {
@@ -279,7 +284,7 @@ export function followLinks(window: BrowserWindow, controller: WindowController)
 }
 
 /** The invite link from a second instance. The data is validated, because that instance may be another version. */
-function linkIn(data: unknown): string | null {
+function inviteLinkIn(data: unknown): string | null {
   if (typeof data !== 'object' || data === null || !('link' in data)) return null;
   return typeof data.link === 'string' && isInviteLink(data.link) ? data.link : null;
 }

@@ -8,7 +8,7 @@ import { app } from 'electron';
 export function runNetworkServiceInProcess(): void {
   if (process.platform !== 'linux') return;
   // Setting `--enable-features` overwrites it, so keep the user's entries.
-  const asked = app.commandLine.getSwitchValue('enable-features').split(',');
-  const features = [...asked.filter((name) => name !== ''), 'NetworkServiceInProcess2'];
+  const enabled = app.commandLine.getSwitchValue('enable-features').split(',');
+  const features = [...enabled.filter((name) => name !== ''), 'NetworkServiceInProcess2'];
   app.commandLine.appendSwitch('enable-features', features.join());
 }

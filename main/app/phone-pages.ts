@@ -38,6 +38,7 @@ export interface PhonePagesDeps {
   readonly logger: Logger;
 }
 
+/** Starts the page server on demand, and lets browsers reach only the groups whose page the user has asked for. */
 export class PhonePages implements GroupListener {
   readonly #deps: PhonePagesDeps;
   readonly #stored: JsonDocument<Stored>;
@@ -82,17 +83,17 @@ export class PhonePages implements GroupListener {
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
     );
     for (const group of due) this.#served.add(group);
-    if (due.length > 0) void this.#keepStarting();
+    if (due.length > 0) void this.#startWithRetry();
   }
 
   onRemoved(group: GroupRef): void {
     this.#served.delete(group);
   }
 
-  async #keepStarting(): Promise<void> {
+  async #startWithRetry(): Promise<void> {
     const port = await this.#start();
     if (port.ok || port.error.kind !== 'port-in-use') return;
-    setTimeout(() => void this.#keepStarting(), RETRY_MS).unref();
+    setTimeout(() => void this.#startWithRetry(), RETRY_MS).unref();
   }
 
   #hasBrowserMembers(group: GroupRef): boolean {
@@ -113,8 +114,8 @@ export class PhonePages implements GroupListener {
     const { host, logger } = this.#deps;
     const port = this.#stored.data.port;
     let started = await host.start({ host: EVERY_INTERFACE, port });
-    const isNeeded = this.#stored.data.groups.some((group) => this.#hasBrowserMembers(group));
-    if (!started.ok && started.error.kind !== 'no-page' && !isNeeded) {
+    const isPortFixed = this.#stored.data.groups.some((group) => this.#hasBrowserMembers(group));
+    if (!started.ok && started.error.kind !== 'no-page' && !isPortFixed) {
       const free = await nextFreePort(EVERY_INTERFACE, port + 1);
       started = await host.start({ host: EVERY_INTERFACE, port: free });
     }

@@ -27,13 +27,13 @@ export function relaySourceOf(
   env: Environment,
 ): ServerSource {
   if (noMailbox === true) return { kind: 'none' };
-  return sourceOf(namedIn(mailbox, env['LOCKSTEP_MAILBOX']), isRelayUrl);
+  return sourceOf(urlsFrom(mailbox, env['LOCKSTEP_MAILBOX']), isRelayUrl);
 }
 
 /** Like {@link relaySourceOf}, for `LOCKSTEP_FILE_SERVERS`. The default file servers are used only if the default relays are. */
 export function fileServerSourceOf(line: ServerOptions, env: Environment): ServerSource {
   const relays = relaySourceOf(line, env);
-  const urls = namedIn(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
+  const urls = urlsFrom(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
   if (relays.kind === 'none' || (relays.kind === 'own' && urls.length === 0))
     return { kind: 'none' };
   return sourceOf(urls.map(normalizeFileServerUrl), isFileServerUrl);
@@ -48,7 +48,7 @@ export function serversOf(
   return { allowed, candidates: source.kind === 'defaults' ? defaults : allowed };
 }
 
-function namedIn(option: readonly string[], variable = ''): readonly string[] {
+function urlsFrom(option: readonly string[], variable = ''): readonly string[] {
   return option.length > 0 || variable === ''
     ? option
     : variable.split(',').map((url) => url.trim());

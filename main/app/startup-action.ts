@@ -43,11 +43,11 @@ export async function runStartupAction(
   options: StartupActionOptions,
   line: AppCommandLine,
 ): Promise<void> {
-  await showFirst(options, line);
+  await showFirstScreen(options, line);
   void options.manager.openAll();
 }
 
-async function showFirst(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
+async function showFirstScreen(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
   const { store, manager, controller } = options;
   const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
@@ -57,17 +57,17 @@ async function showFirst(options: StartupActionOptions, line: AppCommandLine): P
   }
   if (line.link !== null) return controller.startScreen.showInvite(line.link);
   const known = store.groups();
-  const meant = known.find(({ id }) => line.id === null || line.id === id);
-  const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
-  if (meant !== undefined) {
-    controller.select(meant.ref);
-    await manager.get(meant.ref)?.opener.reopen({ ...asked, seeds: line.seeds });
+  const requested = known.find(({ id }) => line.id === null || line.id === id);
+  const { id: _own, invite: _offered, ...overrides } = prefillFrom(line);
+  if (requested !== undefined) {
+    controller.select(requested.ref);
+    await manager.get(requested.ref)?.opener.reopen({ ...overrides, seeds: line.seeds });
     return;
   }
-  const entered = startsOrJoins(line) ? await enter(controller, line) : null;
+  const outcome = startsOrJoins(line) ? await startOrJoin(controller, line) : null;
   const [joining] = store.joins();
-  if (entered?.ok === true) return;
-  if (entered !== null) controller.startScreen.showForm({}, entered.error);
+  if (outcome?.ok === true) return;
+  if (outcome !== null) controller.startScreen.showForm({}, outcome.error);
   else if (joining !== undefined) controller.select(joining.ref);
   else controller.startScreen.showForm(isFirstStart ? await copiedInvite(options) : {});
 }
@@ -79,7 +79,7 @@ async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Pr
 }
 
 /** Starts or joins a group as the command line says, without the form. */
-async function enter(
+async function startOrJoin(
   controller: WindowController,
   line: AppCommandLine,
 ): Promise<Result<null, FormError>> {

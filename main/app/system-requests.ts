@@ -49,31 +49,31 @@ export function createSystemHandlers(
   const { applySettings, askExportPath, askSavePath, store, manager, getLinkPreview } = options;
   const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
-  let saved: string | null = null;
+  let lastSavedPath: string | null = null;
   return {
     exportConversation: async ({ form, group }) => {
-      const of = manager.get(group);
-      if (!of?.openGroup) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
-      const { status } = of.snapshot();
-      const title = (status && groupTitleOf(status)) || of.card().name;
-      const source = await of.openGroup.queries.exportSource(title, showProgress);
+      const session = manager.get(group);
+      if (!session?.openGroup) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
+      const { status } = session.snapshot();
+      const title = (status && groupTitleOf(status)) || session.card().name;
+      const source = await session.openGroup.queries.exportSource(title, showProgress);
       if (!source.ok) return source;
       const path = await askExportPath(source.value.title, form);
       if (path === null) return ok(null);
       const written = await writeTo(path, EXPORT_FORMATS[form].write(source.value));
       showProgress(null);
       if (!written.ok) return written;
-      saved = path;
+      lastSavedPath = path;
       return ok(path);
     },
-    ...createAttachmentHandlers(options, (path) => (saved = path)),
+    ...createAttachmentHandlers(options, (path) => (lastSavedPath = path)),
     ...createDraftFiles(store),
     saveRecoveryFile: async ({ text }) => {
       const path = await askSavePath(RECOVERY_FILE_NAME);
       return path === null ? ok(false) : saveFile(path, [text]);
     },
     showExportInFolder: () => {
-      if (saved !== null) shell.showItemInFolder(saved);
+      if (lastSavedPath !== null) shell.showItemInFolder(lastSavedPath);
       return null;
     },
     openInspector: ({ group, message }) => {

@@ -54,9 +54,9 @@ async function sendCopy(
   if (!(await peer.files.hasRoom(stats.size))) {
     return badCommand(`this computer’s disk has no room for ${path}`);
   }
-  const intake = await peer.files.startImport();
-  if (intake === null) return badCommand('the group is not open yet');
-  const copied = await withSourceAt(path, async (original) => {
+  const fileImport = await peer.files.startImport();
+  if (fileImport === null) return badCommand('the group is not open yet');
+  const copied = await withFileSource(path, async (original) => {
     const { metadata, parts } = isUnchanged
       ? ({ metadata: 'none', parts: [[0, original.size]] } as const)
       : await stripMetadata(original);
@@ -67,16 +67,16 @@ async function sendCopy(
     }
     const sent = assemble(original, parts);
     for (let at = 0; at < sent.size; at += FILE_CHUNK_BYTES) {
-      if (!(await intake.add(await readRange(sent, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
+      if (!(await fileImport.add(await readRange(sent, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }
     return probe(sent);
   }).catch((error: unknown) => `${path} can’t be read: ${String(error)}`);
   if (typeof copied === 'string') {
-    await intake.drop();
+    await fileImport.drop();
     return badCommand(copied);
   }
-  const { size } = intake;
-  const digest = await intake.end();
+  const { size } = fileImport;
+  const digest = await fileImport.end();
   const name = sanitizeFileName(basename(path));
   const file = { digest, size, ...copied, name, thumbnail: new Uint8Array(0) };
   return peer.messages.sendFile(file, options);
@@ -95,14 +95,17 @@ export async function setPictureFrom(
   const stats = await stat(path).catch(() => null);
   if (stats?.isFile() !== true) return badCommand(`there is no file ${path}`);
   if (stats.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
-  const bytes = await withSourceAt(path, (source) => readRange(source, 0, source.size)).catch(
+  const bytes = await withFileSource(path, (source) => readRange(source, 0, source.size)).catch(
     String,
   );
   if (typeof bytes === 'string') return badCommand(`${path} can’t be read: ${bytes}`);
   return peer.info.setPicture({ of, bytes });
 }
 
-async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
+async function withFileSource<T>(
+  path: string,
+  use: (source: ByteSource) => Promise<T>,
+): Promise<T> {
   const file = await open(path);
   try {
     const { size } = await file.stat();
@@ -130,8 +133,8 @@ export async function saveFileTo(
   if (typeof file === 'string') return file;
   try {
     const read: CompleteFile['read'] = (from, length) => peer.files.read(message, from, length);
-    for await (const piece of streamChunks({ size: state.size, read }))
-      await file.appendFile(piece);
+    for await (const chunk of streamChunks({ size: state.size, read }))
+      await file.appendFile(chunk);
     await quarantine(path);
     return null;
   } catch (error) {

@@ -169,8 +169,8 @@ describe('the exit code', () => {
     ['a fatal error', () => peer.emit({ kind: 'error', error: error('DISK') }), 1],
     ['a warning', () => peer.emit({ kind: 'error', error: error('UNREACHABLE', false) }), 0],
     ['nothing else', () => undefined, 0],
-    ['its reader went', () => headless.outputGone(true), 0],
-    ['the disk of its reader was full', () => headless.outputGone(false), 1],
+    ['its reader went', () => headless.onOutputFailed(true), 0],
+    ['the disk of its reader was full', () => headless.onOutputFailed(false), 1],
   ])('is correct after %s', async (_what, happen, code) => {
     const { exit } = await open();
     happen();

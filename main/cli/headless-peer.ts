@@ -100,8 +100,10 @@ export class HeadlessPeer {
     const { logger, onOpened, services } = this.#deps;
     const { facts, pages: _address, ...options } = this.#deps.options;
     // After a fork, keep the stored name: the user may have changed it since the start.
-    const how = { ...options, ...(fork && { fork, name: null }) };
-    const opened = await openPeer({ ...how, ...services, logger }, (event) => this.#onEvent(event));
+    const peerOptions = { ...options, ...(fork && { fork, name: null }) };
+    const opened = await openPeer({ ...peerOptions, ...services, logger }, (event) =>
+      this.#onEvent(event),
+    );
     if (!opened.ok) {
       this.#interface?.showError(opened.error);
       return opened.error;
@@ -116,9 +118,9 @@ export class HeadlessPeer {
    * Forks the group without its lost members or, with `follow`, joins a fork that another member made. False if there is
    * no such fork.
    */
-  fork(how: ForkRequest['kind']): boolean {
+  fork(kind: ForkRequest['kind']): boolean {
     if (this.#isQuitting || this.#pendingFork !== null || this.#peer === null) return true;
-    this.#pendingFork = forkDecisionOf(how, this.#announcedFork);
+    this.#pendingFork = forkDecisionOf(kind, this.#announcedFork);
     // Use `stop` rather than `close`, so that submitted messages are persisted first.
     if (this.#pendingFork !== null) void this.#peer.stop();
     return this.#pendingFork !== null;
@@ -135,7 +137,7 @@ export class HeadlessPeer {
   }
 
   /** Call when the output has failed: its reader has closed it, or its disk is full. */
-  outputGone(readerGone: boolean): void {
+  onOutputFailed(readerGone: boolean): void {
     if (!readerGone && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
@@ -218,8 +220,8 @@ export class HeadlessPeer {
     this.#lastFinalSeq = entries.at(-1)?.seq ?? this.#lastFinalSeq;
     // If the output's reader is slow, the entries are read again from disk later, which bounds memory. If such a read ended
     // early, these entries are not shown either, because the output would have a gap.
-    const follows = entries[0]?.seq === this.#lastShownSeq + 1;
-    if (!follows || this.#isReadingFromDisk || this.#deps.output.isCongested)
+    const isContiguous = entries[0]?.seq === this.#lastShownSeq + 1;
+    if (!isContiguous || this.#isReadingFromDisk || this.#deps.output.isCongested)
       void this.#showFromDisk();
     else this.#show(entries);
     if (this.#ownPending.size > 0) for (const { id } of entries) this.#ownPending.delete(id);
@@ -255,13 +257,13 @@ export class HeadlessPeer {
       onLine: (line) => {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
-        const behind = this.#interface?.idle?.() ?? null;
-        const isFree = !this.#deps.output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
-        if (isFree && behind === null) return;
+        const handlingDone = this.#interface?.idle?.() ?? null;
+        const hasRoom = !this.#deps.output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
+        if (hasRoom && handlingDone === null) return;
         this.#inputPaused = true;
         input.pause();
-        if (behind === null) this.#maybeResumeInput();
-        else void behind.then(() => this.#maybeResumeInput());
+        if (handlingDone === null) this.#maybeResumeInput();
+        else void handlingDone.then(() => this.#maybeResumeInput());
       },
       onUnreadable: (message) => {
         this.#interface?.showError({ code: 'BAD_COMMAND', message, fatal: false });
@@ -273,14 +275,14 @@ export class HeadlessPeer {
   #maybeResumeInput(): void {
     if (!this.#inputPaused || this.#unstoredCount > UNSTORED_MAX / 2) return;
     if (this.#deps.output.isOverfull) {
-      void this.#resumeWithRoom();
+      void this.#resumeWhenOutputHasRoom();
       return;
     }
     this.#inputPaused = false;
     this.#deps.input?.resume();
   }
 
-  async #resumeWithRoom(): Promise<void> {
+  async #resumeWhenOutputHasRoom(): Promise<void> {
     if (this.#waitsForOutput) return;
     this.#waitsForOutput = true;
     await this.#deps.output.untilNotOverfull();

@@ -29,8 +29,8 @@ const OLD_GROWTH_PERCENT = 100;
 const FILE_GROWTH_PERCENT = 800;
 
 /** Applies the limits to this process. */
-export function boundHeap(): void {
-  growBy(OLD_GROWTH_PERCENT);
+export function limitHeap(): void {
+  setHeapGrowth(OLD_GROWTH_PERCENT);
   // One thread scavenges a small young generation faster than several that must synchronise: 5 % less CPU time per
   // message, and 20 % shorter pauses.
   setFlagsFromString('--no-parallel-scavenge');
@@ -52,9 +52,9 @@ export function adjustHeapForDownload({ digest, isWanted, mail, sources }: FileS
   if (isWanted && sources > 0 && mail?.kind !== 'downloading') downloads.add(digest);
   else downloads.delete(digest);
   if (downloads.size === before) return;
-  growBy(downloads.size > 0 ? FILE_GROWTH_PERCENT : OLD_GROWTH_PERCENT);
+  setHeapGrowth(downloads.size > 0 ? FILE_GROWTH_PERCENT : OLD_GROWTH_PERCENT);
 }
 
-function growBy(percent: number): void {
+function setHeapGrowth(percent: number): void {
   setFlagsFromString(`--heap-growing-percent=${percent}`);
 }

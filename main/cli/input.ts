@@ -76,7 +76,7 @@ const NOT_UTF8 =
   'nothing was done with this line, because it is not UTF-8: set the terminal to UTF-8, then type it again';
 
 /** A terminal's input and output streams. */
-interface Screen {
+interface TerminalStreams {
   readonly stdin: NodeJS.ReadableStream;
   readonly stdout: NodeJS.WritableStream;
 }
@@ -91,7 +91,10 @@ export class TerminalInput implements LineInput {
   #isUtf8 = true;
 
   /** `onInterrupt` handles Ctrl-C, which readline intercepts before it becomes a signal. */
-  constructor(onInterrupt: () => void, { stdin: input, stdout: output }: Screen = process) {
+  constructor(
+    onInterrupt: () => void,
+    { stdin: input, stdout: output }: TerminalStreams = process,
+  ) {
     this.#onInterrupt = onInterrupt;
     this.#output = output;
     // Registered before readline's listener, so that a line's encoding is checked before readline emits the line.

@@ -22,7 +22,7 @@ const LAUNCHER = 'LOCKSTEP_LAUNCHER';
 const program = fileURLToPath(import.meta.url);
 
 /** The folder of an installed package; null if it is not installed. */
-function folderOf(name: string): string | null {
+function packageFolderOf(name: string): string | null {
   try {
     return dirname(createRequire(import.meta.url).resolve(`${name}/package.json`));
   } catch {
@@ -34,7 +34,7 @@ function folderOf(name: string): string | null {
 /** Whether this Node can load the addon. In a source checkout it may have been compiled for an old Node. */
 function isNewEnough(): boolean {
   if (Number(process.versions['napi']) >= NODE_API) return true;
-  const addon = folderOf('better-sqlite3');
+  const addon = packageFolderOf('better-sqlite3');
   return addon !== null && existsSync(join(addon, 'build', 'Release', 'better_sqlite3.node'));
 }
 
@@ -43,9 +43,11 @@ function bundledNode(): string | null {
   const isWindows = process.platform === 'win32';
   const machine = `${isWindows ? 'win' : process.platform}-${process.arch}`;
   const name = isWindows ? 'node.exe' : 'node';
-  const packages = [`node-${machine}`, `node-bin-${machine}`].map(folderOf);
-  const places = packages.flatMap((folder) => (folder === null ? [] : [join(folder, 'bin', name)]));
-  return places.find((file) => existsSync(file)) ?? null;
+  const packages = [`node-${machine}`, `node-bin-${machine}`].map(packageFolderOf);
+  const candidates = packages.flatMap((folder) =>
+    folder === null ? [] : [join(folder, 'bin', name)],
+  );
+  return candidates.find((file) => existsSync(file)) ?? null;
 }
 
 /** Relaunches this program on another Node, forwarding standard streams and signals. Both processes exit together. */
@@ -62,13 +64,13 @@ function relaunchOn(node: string): void {
       if (signal === 'SIGTERM' || !isAtTerminal) child.kill(signal);
     });
   }
-  child.once('error', refuse);
+  child.once('error', reportOldNode);
   child.once('exit', (code, signal) =>
     process.exit(code ?? 128 + (signal === null ? 0 : constants.signals[signal])),
   );
 }
 
-function refuse(): void {
+function reportOldNode(): void {
   process.stderr.write(
     `Lockstep needs Node.js ${OLDEST_NODE} or newer, and this is ${process.versions.node}. Install a current one from https://nodejs.org\n`,
   );
@@ -86,6 +88,6 @@ if (isNewEnough()) {
   await import('../cli.ts');
 } else {
   const newer = bundledNode();
-  if (newer === null) refuse();
+  if (newer === null) reportOldNode();
   else relaunchOn(newer);
 }

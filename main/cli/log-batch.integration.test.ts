@@ -15,7 +15,7 @@ import {
 } from '../peer/testing/peers.ts';
 import { exportAs } from './commands/export.ts';
 import { serveControlSocket } from '../platform/control-socket.ts';
-import { logBatchOf, pendingIn } from './log-batch.ts';
+import { logBatchOf, decodePendingMessages } from './log-batch.ts';
 
 /** A lossless WebP picture of one pixel. */
 const THUMBNAIL = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
@@ -41,7 +41,7 @@ test('a running peer exports its pending messages as a closed one does', async (
   const file = { ...picture, digest, size: 5, name: 'lake.webp' };
   valueOf(await peer.messages.sendFile(file, { text: 'the lake' }));
   const batch = must(await logBatchOf(peer, 1), 'it has a group');
-  const sent = pendingIn(batch);
+  const sent = decodePendingMessages(batch);
   // Other versions read and write these field names.
   expect(deserialize(Buffer.from(batch.pending, 'base64')).at(-2).said.list.look).toBe('poll');
   expect(sent.at(-2)?.payload).toMatchObject({ list: { style: 'poll' } });

@@ -21,7 +21,7 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
   };
 }
 
-export function pendingIn({ pending }: ControlLogBatch): readonly PendingMessage[] {
+export function decodePendingMessages({ pending }: ControlLogBatch): readonly PendingMessage[] {
   if (pending === undefined) return [];
   const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({

@@ -159,7 +159,7 @@ export function parseCommandLine(
   env: Readonly<Record<string, string | undefined>> = {},
 ): Result<CommandLine | 'help' | 'version', string> {
   try {
-    return ok(read(argv, env));
+    return ok(parseOrThrow(argv, env));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (error instanceof BadOption) return err(message);
@@ -173,7 +173,7 @@ export function wantsJson(argv: readonly string[]): boolean {
   return argv.includes('--json');
 }
 
-function read(
+function parseOrThrow(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): CommandLine | 'help' | 'version' {
@@ -203,7 +203,7 @@ function read(
   const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
   const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], DELAY_RANGE) ?? 30_000;
   const leadAfterMs = integer('--lead-after-ms', values['lead-after-ms'], DELAY_RANGE);
-  const silence = quietestSilenceMs(configFor(heartbeatMs, evictAfterMs));
+  const silence = minSuspicionDelayMs(configFor(heartbeatMs, evictAfterMs));
   if (evictAfterMs <= silence) {
     throw new BadOption(
       `--evict-after-ms must be above ${silence} with --heartbeat-ms ${heartbeatMs}`,
@@ -239,7 +239,7 @@ function read(
 }
 
 /** The shortest silence after which the failure detector can suspect a member, on a connection without jitter. */
-function quietestSilenceMs(config: ProtocolConfig): number {
+function minSuspicionDelayMs(config: ProtocolConfig): number {
   return config.heartbeatMs * config.floorIntervals * config.quietFactor;
 }
 

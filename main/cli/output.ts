@@ -13,7 +13,7 @@ const OVERFULL_BYTES = 64 * 1024 * 1024;
 const OVERFULL_LONG_LINES = 1_000;
 
 /** Size of one write. A reader that consumes this much counts as alive, however slow it is. */
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 export class BufferedStdout {
   readonly #stream: Writable;
@@ -22,10 +22,10 @@ export class BufferedStdout {
   #lineBytes = 0;
   /** Later lines that are not encoded yet, less than one chunk. Encoding them together is cheaper. */
   #text = '';
-  #scheduled = false;
-  #gone = false;
+  #isFlushScheduled = false;
+  #isClosed = false;
   /** Chunks not yet written, and their total size. The first chunk is in flight. */
-  #pieces: Buffer[] = [];
+  #chunks: Buffer[] = [];
   #waitingBytes = 0;
   /** Number of unfinished long lines; the first may be in progress. */
   #longLines = 0;
@@ -40,11 +40,11 @@ export class BufferedStdout {
   constructor(stream: Writable, onGone: (error: NodeJS.ErrnoException) => void) {
     this.#stream = stream;
     stream.on('error', (error) => {
-      if (this.#gone) return;
-      this.#gone = true;
-      this.#pieces = [];
+      if (this.#isClosed) return;
+      this.#isClosed = true;
+      this.#chunks = [];
       this.#waitingBytes = 0;
-      this.#wake();
+      this.#notifyWatchers();
       onGone(error);
     });
   }
@@ -52,9 +52,9 @@ export class BufferedStdout {
   /** Appends one line; `text` has no newline. */
   line(text: string): void {
     this.#text += `${text}\n`;
-    if (this.#text.length >= PIECE_BYTES) this.#encodeText();
-    if (this.#scheduled) return;
-    this.#scheduled = true;
+    if (this.#text.length >= CHUNK_BYTES) this.#encodeText();
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
     queueMicrotask(() => this.#flush());
   }
 
@@ -75,29 +75,29 @@ export class BufferedStdout {
   }
 
   async #writeLongLine(parts: AsyncIterable<string>): Promise<void> {
-    await this.#serveDrainers();
+    await this.#yieldToDrainers();
     this.#inLongLine = true;
     let text = '';
     for await (const part of parts) {
       text += part;
-      if (Buffer.byteLength(text) < PIECE_BYTES) continue;
+      if (Buffer.byteLength(text) < CHUNK_BYTES) continue;
       this.#push(Buffer.from(text));
       text = '';
-      while (this.#waitingBytes > PIECE_BYTES) await this.#awaitProgress(null);
+      while (this.#waitingBytes > CHUNK_BYTES) await this.#awaitProgress(null);
     }
     this.#push(Buffer.from(text));
     this.#inLongLine = false;
     this.#longLines -= 1;
     this.#flush();
-    this.#wake();
+    this.#notifyWatchers();
   }
 
   /** Lets callers of `drained` run between two long lines, so that they do not starve. */
-  async #serveDrainers(): Promise<void> {
+  async #yieldToDrainers(): Promise<void> {
     this.#flush();
     while (this.#drainers > 0) {
       if (this.#waitingBytes > 0) await this.#awaitProgress(null);
-      this.#wake();
+      this.#notifyWatchers();
       await new Promise<void>((resolve) => setImmediate(resolve));
     }
   }
@@ -123,7 +123,7 @@ export class BufferedStdout {
 
   /** Resolves once the output is no longer overfull, or the reader has closed. */
   async untilNotOverfull(): Promise<void> {
-    while (this.isOverfull && !this.#gone) await this.#awaitProgress(null);
+    while (this.isOverfull && !this.#isClosed) await this.#awaitProgress(null);
   }
 
   /** Resolves once all long lines are written, or the reader has been idle for `idleMs`. */
@@ -148,22 +148,22 @@ export class BufferedStdout {
   async #awaitProgress(ms: number | null): Promise<boolean> {
     return new Promise((resolve) => {
       const timer = ms === null ? undefined : setTimeout(() => done(false), ms);
-      const done = (moved: boolean): void => {
+      const done = (hasProgressed: boolean): void => {
         clearTimeout(timer);
-        this.#watchers.delete(moves);
-        resolve(moved);
+        this.#watchers.delete(watcher);
+        resolve(hasProgressed);
       };
-      const moves = (): void => done(true);
-      this.#watchers.add(moves);
+      const watcher = (): void => done(true);
+      this.#watchers.add(watcher);
     });
   }
 
-  #wake(): void {
-    for (const moves of this.#watchers) moves();
+  #notifyWatchers(): void {
+    for (const watcher of this.#watchers) watcher();
   }
 
   #flush(): void {
-    this.#scheduled = false;
+    this.#isFlushScheduled = false;
     if (this.#inLongLine) return;
     this.#encodeText();
     const lines = Buffer.concat(this.#lines);
@@ -173,10 +173,10 @@ export class BufferedStdout {
   }
 
   #push(bytes: Buffer): void {
-    if (this.#gone || bytes.length === 0) return;
-    const idle = this.#pieces.length === 0;
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
-      this.#pieces.push(bytes.subarray(at, at + PIECE_BYTES));
+    if (this.#isClosed || bytes.length === 0) return;
+    const idle = this.#chunks.length === 0;
+    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+      this.#chunks.push(bytes.subarray(at, at + CHUNK_BYTES));
     }
     this.#waitingBytes += bytes.length;
     if (idle) this.#writeNext();
@@ -187,14 +187,14 @@ export class BufferedStdout {
    * progress.
    */
   #writeNext(): void {
-    const [piece] = this.#pieces;
-    if (piece === undefined) return;
-    this.#stream.write(piece, (error) => {
-      if (error || this.#gone) return;
-      this.#pieces.shift();
-      this.#waitingBytes -= piece.length;
+    const [chunk] = this.#chunks;
+    if (chunk === undefined) return;
+    this.#stream.write(chunk, (error) => {
+      if (error || this.#isClosed) return;
+      this.#chunks.shift();
+      this.#waitingBytes -= chunk.length;
       this.#writeNext();
-      this.#wake();
+      this.#notifyWatchers();
     });
   }
 }

@@ -5,11 +5,11 @@ export class SerialTaskQueue {
 
   /** Runs `work` now, or after all earlier tasks. If it returns a promise, later tasks wait for that. */
   enqueue(work: () => Promise<unknown> | null): void {
-    const turn = this.#last === null ? work() : this.#last.then(work);
-    if (turn === null) return;
-    this.#last = turn;
-    void turn.then(() => {
-      if (this.#last === turn) this.#last = null;
+    const task = this.#last === null ? work() : this.#last.then(work);
+    if (task === null) return;
+    this.#last = task;
+    void task.then(() => {
+      if (this.#last === task) this.#last = null;
     });
   }
 

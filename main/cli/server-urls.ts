@@ -27,12 +27,12 @@ export type ServerOption = keyof typeof SERVER_OPTIONS;
 /** The distinct URLs, or a message about the first malformed one. */
 export function parseServerUrls(
   option: ServerOption,
-  words: readonly string[],
+  values: readonly string[],
 ): Result<readonly string[], string> {
   const { example, isUrl, noun } = SERVER_OPTIONS[option];
-  const urls = option === '--file-server' ? words.map(normalizeFileServerUrl) : words;
-  const wrong = urls.find((url) => !isUrl(url));
-  return wrong === undefined
+  const urls = option === '--file-server' ? values.map(normalizeFileServerUrl) : values;
+  const malformed = urls.find((url) => !isUrl(url));
+  return malformed === undefined
     ? ok([...new Set(urls)])
-    : err(`"${wrong}" is no ${noun} URL such as ${example}, in lower case`);
+    : err(`"${malformed}" is no ${noun} URL such as ${example}, in lower case`);
 }

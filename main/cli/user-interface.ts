@@ -37,5 +37,5 @@ export interface HeadlessActions {
   /** Stops the peer with `Peer.stop`, and ends the process. */
   readonly quit: (mode?: StopMode) => void;
   /** Forks the group without its lost members, or joins another member's fork. False if there is no fork to join. */
-  readonly fork: (how: ForkRequest['kind']) => boolean;
+  readonly fork: (kind: ForkRequest['kind']) => boolean;
 }

@@ -9,9 +9,9 @@
 const LENGTH_MAX = 4 * 1024 * 1024;
 
 /** Nesting depth of the array of entries. */
-const LIST = 2;
+const ENTRIES_DEPTH = 2;
 
-const codeOf = (sign: string): number => sign.charCodeAt(0);
+const codeOf = (character: string): number => character.charCodeAt(0);
 const [QUOTE, BACKSLASH, COMMA, COLON] = ['"', '\\', ',', ':'].map(codeOf);
 const OPENS = new Set(['{', '['].map(codeOf));
 const CLOSES = new Set(['}', ']'].map(codeOf));
@@ -45,11 +45,11 @@ export class ExportEntrySplitter {
         keep(at);
         from = at + 1;
         if (this.#before === 'word') this.#before = 'space';
-      } else if (code === COMMA && this.#depth === LIST) {
+      } else if (code === COMMA && this.#depth === ENTRIES_DEPTH) {
         keep(at + 1);
         this.#emitLine();
       } else if (CLOSES.has(code)) {
-        if (this.#depth === LIST) {
+        if (this.#depth === ENTRIES_DEPTH) {
           keep(at);
           this.#emitLine();
         }
@@ -58,7 +58,7 @@ export class ExportEntrySplitter {
       } else if (OPENS.has(code)) {
         this.#depth += 1;
         this.#before = 'other';
-        if (this.#depth !== LIST) continue;
+        if (this.#depth !== ENTRIES_DEPTH) continue;
         keep(at + 1);
         this.#emitLine();
       } else if (code === QUOTE || code === COMMA || code === COLON) {

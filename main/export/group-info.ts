@@ -60,17 +60,17 @@ export async function pictureRulesOf({
   pictures,
 }: ExportSource): Promise<ReadonlyMap<PersonKey | null, string>> {
   const rules = new Map<PersonKey | null, string>();
-  for (const [of, read] of pictures ?? []) {
+  for (const [owner, read] of pictures ?? []) {
     const bytes = await read().catch(() => null);
     const type = bytes && pictureTypeOf(bytes);
     if (bytes === null || type === null) continue;
     const url = `data:${type};base64,${Buffer.from(bytes).toString('base64')}`;
-    rules.set(of, `.${pictureClassOf(of)} { background-image: url(${url}); }\n`);
+    rules.set(owner, `.${pictureClassOf(owner)} { background-image: url(${url}); }\n`);
   }
   return rules;
 }
 
-/** The CSS class for a member's picture, or for the group's picture if `of` is null. */
-export function pictureClassOf(of: PersonKey | null): string {
-  return `of-${of ?? 'group'}`;
+/** The CSS class for a member's picture, or for the group's picture if `owner` is null. */
+export function pictureClassOf(owner: PersonKey | null): string {
+  return `of-${owner ?? 'group'}`;
 }

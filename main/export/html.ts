@@ -8,7 +8,7 @@ import type { Row } from '../../shared/view/row.ts';
 import { NO_SEQ } from '../view/export-source.ts';
 import { exportedName, type Names } from './row-text.ts';
 
-const SIGNS: Readonly<Record<string, string>> = {
+const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
   '>': '&gt;',
@@ -17,7 +17,7 @@ const SIGNS: Readonly<Record<string, string>> = {
 
 /** Escapes text for HTML content and attribute values. */
 export function escapeExportHtml(text: string): string {
-  return text.replaceAll(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign);
+  return text.replaceAll(/[&<>"]/g, (character) => ENTITIES[character] ?? character);
 }
 
 /** A person's name, isolated from the text direction around it. */

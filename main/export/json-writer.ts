@@ -8,7 +8,7 @@ const CONTROLS = /[\u007f-\u009f]/g;
  */
 export function escapeJsonControls(json: string): string {
   if (json.search(CONTROLS) === -1) return json;
-  return json.replaceAll(CONTROLS, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+  return json.replaceAll(CONTROLS, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
 }
 
 /** `JSON.stringify` whose output is safe to print on a terminal. */

@@ -52,7 +52,7 @@ export async function sourceOfLog(
   exportable: ExportableLog,
 ): Promise<{ readonly source: ExportSource; readonly close: () => void }> {
   const { commit, folder, group, pending = () => [], readEntries } = exportable;
-  const people = new MembersFromLog(group);
+  const directory = new DirectoryFromLog(group);
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
     title: '',
@@ -67,28 +67,28 @@ export async function sourceOfLog(
   };
   try {
     for await (const entries of readExportEntries(log)) {
-      for (const entry of entries) people.track(entry);
+      for (const entry of entries) directory.track(entry);
       view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
-        people.verdictsFrom(entries[0]?.seq ?? 1),
+        directory.verdictsFrom(entries[0]?.seq ?? 1),
       );
     }
   } catch (error) {
     view.abandon();
     throw error;
   }
-  const shown = people.applyPending(pending(people.admins));
-  const { groupName, info, names, topics } = people;
-  const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
+  const shown = directory.applyPending(pending(directory.admins));
+  const { groupName, info, names, topics } = directory;
+  const pictures = folder === undefined ? new Map() : directory.picturesIn(folder);
   const title = groupName === '' ? t.common.newGroup : groupName;
   const final = { ...log, title, info, pictures, names, topics, rowCount: view.rowCount };
   return { source: withPending(final, shown), close: () => view.abandon() };
 }
 
-/** The group's members and their names, derived from the final entries. */
-class MembersFromLog {
-  readonly #state: GroupProfile;
+/** The group's members, names, topics, pins and pictures, derived from the final entries. */
+class DirectoryFromLog {
+  readonly #profile: GroupProfile;
   readonly #roster: Roster;
   readonly #topics: TopicDirectory;
   readonly #info: GroupInfo;
@@ -98,7 +98,7 @@ class MembersFromLog {
   constructor({ origin, roots }: GroupIdentity) {
     const signatures = new RecordVerifier(origin);
     const hasValidSignature = (message: Message): boolean => signatures.isSignedByAuthor(message);
-    this.#state = new GroupProfile(hasValidSignature, () => this.#roster);
+    this.#profile = new GroupProfile(hasValidSignature, () => this.#roster);
     this.#topics = new TopicDirectory(hasValidSignature);
     this.#info = new GroupInfo(hasValidSignature);
     const checks = { hasValidSignature, verify: verifySignature };
@@ -111,9 +111,9 @@ class MembersFromLog {
       for (const voter of voters) this.#members.set(voter.key, voter);
       const keys = voters.map(({ key }) => key);
       this.#roster.applyVoters(entry.seq, keys);
-      this.#state.trackVoters(entry.seq, voters);
+      this.#profile.trackVoters(entry.seq, voters);
     } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
-      this.#state.applyFinal(entry);
+      this.#profile.applyFinal(entry);
       this.#roster.applyFinal(entry);
       this.#topics.applyFinal(entry, this.#roster);
       this.#info.applyFinal(entry, this.#roster);
@@ -169,20 +169,20 @@ class MembersFromLog {
   }
 
   get groupName(): string {
-    return this.#state.groupName;
+    return this.#profile.groupName;
   }
 
   get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberDevice => {
       const person = this.#roster.personOf(member.key);
       const first = this.#members.get(person) ?? member;
-      const name = this.#pendingNames.get(person) ?? this.#state.nameOf(person) ?? first.name;
+      const name = this.#pendingNames.get(person) ?? this.#profile.nameOf(person) ?? first.name;
       return {
         ...member,
         ...(person !== member.key && { person }),
         name,
         voter: false,
-        ...this.#state.seniorityOf(person),
+        ...this.#profile.seniorityOf(person),
       };
     });
     return displayNamesOf(members);

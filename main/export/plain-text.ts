@@ -22,34 +22,35 @@ import {
 } from './row-text.ts';
 
 /** Every sequence that some program treats as a line break. */
-const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
+const LINE_BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
 
 /** Streams the file in chunks. */
 export async function* plainTextOf(source: ExportSource): AsyncGenerator<string> {
-  yield `${sanitizeExportText(source.title.replaceAll(BREAKS, ' '))}\n\n`;
+  yield `${sanitizeExportText(source.title.replaceAll(LINE_BREAKS, ' '))}\n\n`;
   for (const paragraph of await infoParagraphsOf(source))
-    yield sanitizeExportText(`${paragraph.replaceAll(BREAKS, '\n    ')}\n\n`);
-  for await (const piece of readExportRows(source)) {
-    yield sanitizeExportText(piece.rows.map((row) => linesOf(row, piece, source)).join(''));
+    yield sanitizeExportText(`${paragraph.replaceAll(LINE_BREAKS, '\n    ')}\n\n`);
+  for await (const batch of readExportRows(source)) {
+    yield sanitizeExportText(batch.rows.map((row) => linesOf(row, batch, source)).join(''));
   }
 }
 
 function linesOf(row: Row, { answered }: ExportRowBatch, { names, topics }: ExportSource): string {
   const { day, time } = localDayAndTime(row.sentAt);
   const start = `#${row.seq === NO_SEQ ? '?' : row.seq} ${day} ${time} `;
-  const words = exportedRowText(row, names).replaceAll(BREAKS, '\n    ');
+  const words = exportedRowText(row, names).replaceAll(LINE_BREAKS, '\n    ');
   if (!isExportedMessage(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
-  const to = text?.re === undefined ? undefined : answered.get(text.re);
+  const parent = text?.re === undefined ? undefined : answered.get(text.re);
   const topic = exportedTopicLabel(row, topics);
-  const parent = to?.seq === NO_SEQ ? exportedName(names, to.author) : `#${to?.seq}`;
-  const about = [
+  const parentLabel =
+    parent?.seq === NO_SEQ ? exportedName(names, parent.author) : `#${parent?.seq}`;
+  const labels = [
     ...(row.seq === NO_SEQ ? [` (${t.exported.notFinal})`] : []),
     ...(topic === '' ? [] : [` (${topic})`]),
-    ...(to === undefined ? [] : [` ${t.exported.to(parent).join('')}`]),
+    ...(parent === undefined ? [] : [` ${t.exported.to(parentLabel).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
     ...(text?.isUnsigned === true ? [` (${t.exported.unsigned})`] : []),
   ];
-  const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(BREAKS, ' ')}\n`);
-  return `${start}${exportedName(names, row.author)}${about.join('')}: ${words}\n${below.join('')}`;
+  const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(LINE_BREAKS, ' ')}\n`);
+  return `${start}${exportedName(names, row.author)}${labels.join('')}: ${words}\n${below.join('')}`;
 }

@@ -20,10 +20,10 @@ import {
   sanitizeExportText,
 } from './row-text.ts';
 
-const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
+const DAY_FORMAT = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
 /** Consecutive messages by one author within this interval share a heading. */
-const TOGETHER_MS = 5 * 60_000;
+const SHARED_HEADER_MS = 5 * 60_000;
 
 const STYLE = `
 :root { color-scheme: light dark; --quiet: light-dark(#66655f, #a2a19a); --line: light-dark(#e8e7e3, #2c2e2c); }
@@ -71,8 +71,8 @@ export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
 `;
   yield sanitizeExportText(await infoHtmlOf(source));
   const writer = new PageWriter(source, pictures);
-  for await (const piece of readExportRows(source)) {
-    yield sanitizeExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
+  for await (const batch of readExportRows(source)) {
+    yield sanitizeExportText(batch.rows.map((row) => writer.add(row, batch.answered)).join(''));
   }
   yield '</section>\n</html>\n';
 }
@@ -83,9 +83,9 @@ class PageWriter {
   readonly #topics: ExportSource['topics'];
   readonly #today = localDayAndTime(Date.now()).day;
   readonly #pictures: PictureRules;
-  readonly #days = new Intl.DateTimeFormat(locale(), DAY);
+  readonly #days = new Intl.DateTimeFormat(locale(), DAY_FORMAT);
   #day = '';
-  #above: Row | null = null;
+  #previous: Row | null = null;
 
   constructor({ names, topics }: ExportSource, pictures: PictureRules) {
     this.#pictures = pictures;
@@ -96,14 +96,14 @@ class PageWriter {
   add(row: Row, answered: ExportRowBatch['answered']): string {
     const { day } = localDayAndTime(row.sentAt);
     // A message may become final days after it was written, so day headings only move forwards.
-    const begins = this.#above === null || (day > this.#day && day <= this.#today);
-    const isLate = !begins && day !== this.#day;
-    const sharesHeader = !begins && !isLate && this.#sharesHeader(row);
-    const section = begins
-      ? `${this.#above === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.sentAt)}</h2>\n`
+    const beginsDay = this.#previous === null || (day > this.#day && day <= this.#today);
+    const isLate = !beginsDay && day !== this.#day;
+    const sharesHeader = !beginsDay && !isLate && this.#sharesHeader(row);
+    const section = beginsDay
+      ? `${this.#previous === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.sentAt)}</h2>\n`
       : '';
-    if (begins) this.#day = day;
-    this.#above = row;
+    if (beginsDay) this.#day = day;
+    this.#previous = row;
     if (!isExportedMessage(row)) return section + this.#systemRow(row);
     const header = sharesHeader ? '' : this.#header(row, isLate);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
@@ -115,9 +115,12 @@ class PageWriter {
   }
 
   #sharesHeader(row: Row): boolean {
-    const above = this.#above;
-    if (above === null || !isExportedMessage(above) || above.author !== row.author) return false;
-    return above.topic === row.topic && Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
+    const previous = this.#previous;
+    if (previous === null || !isExportedMessage(previous) || previous.author !== row.author)
+      return false;
+    return (
+      previous.topic === row.topic && Math.abs(row.sentAt - previous.sentAt) <= SHARED_HEADER_MS
+    );
   }
 
   #systemRow(row: Row): string {
@@ -134,11 +137,13 @@ class PageWriter {
 
   #body(row: Row, answered: ExportRowBatch['answered']): string {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
-    const to = row.re === undefined ? undefined : answered.get(row.re);
+    const parent = row.re === undefined ? undefined : answered.get(row.re);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
     const file = exportedFileLabel(row);
     return [
-      ...(to === undefined ? [] : [small(t.exported.to(rowLinkHtml(this.#names, to)).join(''))]),
+      ...(parent === undefined
+        ? []
+        : [small(t.exported.to(rowLinkHtml(this.#names, parent)).join(''))]),
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
@@ -150,8 +155,8 @@ class PageWriter {
 
 type PictureRules = ReadonlyMap<PersonKey | null, string>;
 
-function pictureOf(rules: PictureRules, of: PersonKey | null): string {
-  return rules.has(of) ? `<span class="picture ${pictureClassOf(of)}"></span>` : '';
+function pictureOf(rules: PictureRules, owner: PersonKey | null): string {
+  return rules.has(owner) ? `<span class="picture ${pictureClassOf(owner)}"></span>` : '';
 }
 
 function small(html: string): string {

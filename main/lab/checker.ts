@@ -85,7 +85,7 @@ interface ProcessCursor {
   events: number;
   garbage: number;
   /** Sequence number of the next expected `final` event; null before `ready`. */
-  due: number | null;
+  nextSeq: number | null;
   readonly reported: Set<string>;
   /** Commit index and hash of each status that has not been compared with the history yet. */
   readonly claims: Map<number, string>;
@@ -115,7 +115,7 @@ export class HistoryChecker {
   readonly #ids = new Set<string>();
   readonly #canonical = new Map<number, ObservedFinal>();
   /** Entries after a gap in the history: the peer that knew the missing entries died before reporting them. */
-  readonly #ahead = new Map<number, ObservedFinal>();
+  readonly #afterGap = new Map<number, ObservedFinal>();
   readonly #seqs = new Map<string, number>();
   readonly #refused = new Set<string>();
   /**
@@ -126,7 +126,7 @@ export class HistoryChecker {
   /** Accepted and not final, by id. */
   readonly #open = new Map<string, Sent>();
   readonly #lastFinal = new Map<number, number>();
-  readonly #led = new Set<string>();
+  readonly #begunEpochs = new Set<string>();
   readonly #cursors = new Map<ObservedProcess, ProcessCursor>();
   #accepted = 0;
   #final = 0;
@@ -147,7 +147,7 @@ export class HistoryChecker {
     { message, text }: { readonly message: string; readonly text: string },
   ): string {
     this.#deleted.set(message, text);
-    const ref = encodeDeletion(message);
+    const ref = deletionRefOf(message);
     this.sent(peer, ref);
     return ref;
   }
@@ -166,7 +166,7 @@ export class HistoryChecker {
       finals: 0,
       events: 0,
       garbage: 0,
-      due: null,
+      nextSeq: null,
       reported: new Set(),
       claims: new Map(),
     });
@@ -247,7 +247,7 @@ export class HistoryChecker {
   #onEvent(cursor: ProcessCursor, event: ObservedEvent, fault: ReportFault): void {
     switch (event.event) {
       case 'ready':
-        cursor.due = event.commit + 1;
+        cursor.nextSeq = event.commit + 1;
         break;
       case 'accepted':
         this.#onAccepted(cursor.id, event, fault);
@@ -271,10 +271,10 @@ export class HistoryChecker {
     fault: ReportFault,
   ): void {
     const same = this.#sent.get(String(event.ref)) ?? [];
-    const mine = same.filter(({ peer }) => peer === id);
-    const sent = mine.find(({ message }) => message === null);
+    const own = same.filter(({ peer }) => peer === id);
+    const sent = own.find(({ message }) => message === null);
     if (sent === undefined) {
-      const how = mine.length === 0 ? ', which it was never given' : ' twice';
+      const how = own.length === 0 ? ', which it was never given' : ' twice';
       fault(`accepted ${String(event.ref)}${how}`);
       return;
     }
@@ -292,41 +292,42 @@ export class HistoryChecker {
 
   /** Checks G2 (total order without gaps) within one process, then G1 (agreement) or the rules for a new final entry. */
   #onFinal(cursor: ProcessCursor, entry: ObservedFinal, fault: ReportFault): void {
-    if (cursor.due === null) fault(`told seq ${entry.seq} before it was ready`);
-    else if (entry.seq !== cursor.due) fault(`told seq ${entry.seq} where ${cursor.due} was due`);
-    cursor.due = entry.seq + 1;
+    if (cursor.nextSeq === null) fault(`told seq ${entry.seq} before it was ready`);
+    else if (entry.seq !== cursor.nextSeq)
+      fault(`told seq ${entry.seq} where ${cursor.nextSeq} was due`);
+    cursor.nextSeq = entry.seq + 1;
     if (cursor.reported.has(entry.message)) fault(`told message ${entry.message} twice`);
     cursor.reported.add(entry.message);
-    const known = this.#canonical.get(entry.seq) ?? this.#ahead.get(entry.seq);
+    const known = this.#canonical.get(entry.seq) ?? this.#afterGap.get(entry.seq);
     if (known === undefined) {
-      this.#learn(entry, fault);
+      this.#addEntry(entry, fault);
     } else if (!this.#isSame(known, entry)) {
       fault(`told another entry ${entry.seq}: ${describe(entry)}, not ${describe(known)}`);
     }
   }
 
   /** A new entry either extends the history, along with any buffered successors, or is buffered. */
-  #learn(entry: ObservedFinal, fault: ReportFault): void {
-    this.#ahead.set(entry.seq, entry);
+  #addEntry(entry: ObservedFinal, fault: ReportFault): void {
+    this.#afterGap.set(entry.seq, entry);
     for (;;) {
-      const next = this.#ahead.get(this.#end + 1);
+      const next = this.#afterGap.get(this.#end + 1);
       if (next === undefined) return;
-      this.#ahead.delete(next.seq);
+      this.#afterGap.delete(next.seq);
       this.#extend(next, fault);
     }
   }
 
   /** The range of entries that no process has reported although later ones were; null if there is no gap. */
   get gap(): { readonly from: number; readonly to: number } | null {
-    if (this.#ahead.size === 0) return null;
-    return { from: this.#end + 1, to: Math.min(...this.#ahead.keys()) - 1 };
+    if (this.#afterGap.size === 0) return null;
+    return { from: this.#end + 1, to: Math.min(...this.#afterGap.keys()) - 1 };
   }
 
   /** Fills a gap with entries read from a peer's disk. */
   learn(entries: readonly ObservedFinal[]): readonly string[] {
     const faults: string[] = [];
     for (const entry of entries) {
-      if (entry.seq > this.#end) this.#learn(entry, (what) => faults.push(what));
+      if (entry.seq > this.#end) this.#addEntry(entry, (what) => faults.push(what));
     }
     return faults;
   }
@@ -339,12 +340,12 @@ export class HistoryChecker {
 
   /** True if this entry still has its text although its deletion is final. */
   hasDeletedText({ message, text }: ObservedFinal): boolean {
-    const deletions = this.#sent.get(encodeDeletion(message)) ?? [];
+    const deletions = this.#sent.get(deletionRefOf(message)) ?? [];
     return text !== null && deletions.some(({ isFinal }) => isFinal);
   }
 
   #isSame(a: ObservedFinal, b: ObservedFinal): boolean {
-    return isSame(a, b) && (a.text === b.text || this.isDeletionRequested(a.message));
+    return isSameExceptText(a, b) && (a.text === b.text || this.isDeletionRequested(a.message));
   }
 
   /** Checks G3 (integrity), G5 (author order) and G6 (one leader per epoch) for an entry that no peer has reported before. */
@@ -357,10 +358,10 @@ export class HistoryChecker {
     if (seq !== undefined) fault(`${entry.message} is final at ${seq} and at ${entry.seq}`);
     if (entry.kind === 'leader') {
       const epoch = entry.epoch.join('.');
-      if (this.#led.has(epoch)) fault(`epoch ${epoch} began twice`);
+      if (this.#begunEpochs.has(epoch)) fault(`epoch ${epoch} began twice`);
       const isLeader = this.#ids.has(`${entry.epoch[1]} ${entry.author}`);
       if (!isLeader) fault(`epoch ${epoch} began by ${this.#peers.get(entry.author)}`);
-      this.#led.add(epoch);
+      this.#begunEpochs.add(epoch);
     }
     // Peers write membership and feature records on their own, so these match no registered send.
     const { belonging, features, kind } = entry;
@@ -374,15 +375,15 @@ export class HistoryChecker {
 
   #onFinalMessage(entry: ObservedFinal, fault: ReportFault): void {
     const { deletes, message } = entry;
-    const unsaid = deletes === undefined ? this.#deleted.get(message) : encodeDeletion(deletes);
-    const text = entry.picks === undefined ? (entry.text ?? unsaid ?? '') : PICK_REF;
+    const standInText = deletes === undefined ? this.#deleted.get(message) : deletionRefOf(deletes);
+    const text = entry.picks === undefined ? (entry.text ?? standInText ?? '') : PICK_REF;
     const author = this.#peers.get(entry.author);
     const same = (this.#sent.get(text) ?? []).filter(({ peer }) => peer === author);
     if (same.length === 0) {
       fault(`told “${text.slice(0, 60)}” of peer ${author}, which nobody sent`);
       return;
     }
-    const sent = this.#whichIs(entry, same);
+    const sent = this.#matchSent(entry, same);
     if (sent === undefined) {
       this.#doubled += 1;
       fault(`“${text.slice(0, 60)}” is final twice`);
@@ -401,7 +402,7 @@ export class HistoryChecker {
   }
 
   /** Among messages with the same text: the one with this id, or else one whose id is not known yet. */
-  #whichIs(entry: ObservedFinal, same: readonly Sent[]): Sent | undefined {
+  #matchSent(entry: ObservedFinal, same: readonly Sent[]): Sent | undefined {
     const open = same.filter(({ isFinal }) => !isFinal);
     const last = this.#lastFinal.get(same[0]?.peer ?? 0) ?? 0;
     return (
@@ -413,12 +414,11 @@ export class HistoryChecker {
 }
 
 /** The key that stands in for the text of a deletion. */
-function encodeDeletion(message: string): string {
+function deletionRefOf(message: string): string {
   return `delete ${message}`;
 }
 
-/** Compares two entries, ignoring their texts. */
-function isSame(a: ObservedFinal, b: ObservedFinal): boolean {
+function isSameExceptText(a: ObservedFinal, b: ObservedFinal): boolean {
   return (
     a.seq === b.seq &&
     a.hash === b.hash &&

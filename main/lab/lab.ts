@@ -51,7 +51,7 @@ export interface LabProcessOptions {
 }
 
 /** Starts the headless peer. */
-export type StartProcess = (options: LabProcessOptions) => Promise<LabProcess>;
+export type StartLabProcess = (options: LabProcessOptions) => Promise<LabProcess>;
 
 /** Receives the events that the lab reports to its renderer. */
 export type LabTraceListener = (events: readonly (ReportedTraceEvent | TraceEvent)[]) => void;
@@ -82,7 +82,7 @@ type LabOutputLine =
   | { readonly event: 'provisional' | 'progress' };
 
 export class Lab {
-  readonly #start: StartProcess;
+  readonly #start: StartLabProcess;
   readonly #listener: LabTraceListener;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
@@ -94,16 +94,16 @@ export class Lab {
   #verdict: CheckerVerdict = { final: 0, open: 0, broken: null };
   #checkTimer: NodeJS.Timeout | null = null;
   /** Messages that restarted peers found on disk, not yet checked. */
-  #returned: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
+  #recovered: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
   /** The peers on the far side of the network partition. */
-  #beyond: ReadonlySet<PeerId> = new Set();
+  #partitioned: ReadonlySet<PeerId> = new Set();
   /** Directed connections with an injected fault. */
-  #treated = new Map<string, Extract<LabAction, { kind: 'treat' }>>();
+  #faultyLinks = new Map<string, Extract<LabAction, { kind: 'treat' }>>();
   #network: LabNetwork | null = null;
   #isEnding = false;
 
   /** The lab owns `folder` and deletes everything in it. */
-  constructor(folder: string, start: StartProcess, listener: LabTraceListener) {
+  constructor(folder: string, start: StartLabProcess, listener: LabTraceListener) {
     this.#folder = folder;
     this.#start = start;
     this.#listener = listener;
@@ -115,8 +115,8 @@ export class Lab {
       nameOfKey: (key) => nameOf(this.#ids.get(key) ?? 0),
       command: (peer, command) => this.#command(peer, command),
       fail: (what) => this.#checkSoon([what]),
-      mend: () => this.#mend(),
-      split: (beyond) => this.#split(beyond),
+      mend: () => this.#restoreAll(),
+      split: (partitioned) => this.#split(partitioned),
     });
   }
 
@@ -141,7 +141,7 @@ export class Lab {
         void this.#scenarios.play(act.scenario);
         break;
       case 'join': {
-        const id = LAB_IDS.find((each) => !this.#members.has(each));
+        const id = LAB_IDS.find((candidate) => !this.#members.has(candidate));
         if (id !== undefined) this.#invite(id);
         break;
       }
@@ -154,9 +154,9 @@ export class Lab {
         }
         break;
       case 'cross': {
-        const beyond = new Set(this.#beyond);
-        if (!beyond.delete(act.peer)) beyond.add(act.peer);
-        this.#split(beyond);
+        const partitioned = new Set(this.#partitioned);
+        if (!partitioned.delete(act.peer)) partitioned.add(act.peer);
+        this.#split(partitioned);
         break;
       }
       default: {
@@ -172,7 +172,7 @@ export class Lab {
     this.#scenarios.stop();
     if (this.#checkTimer !== null) clearTimeout(this.#checkTimer);
     const running = [...this.#running.values()];
-    for (const { process } of running) signal(process, 'SIGKILL');
+    for (const { process } of running) sendSignal(process, 'SIGKILL');
     await Promise.all(running.map(({ ended }) => ended));
     await this.#network?.close();
     await this.#deleteAll();
@@ -191,12 +191,12 @@ export class Lab {
         this.#command(peer, { cmd: 'send', text: act.text, ref: act.text });
         break;
       case 'kill':
-        if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
+        if (running.isKilled || !sendSignal(running.process, 'SIGKILL')) break;
         running.isKilled = true;
         this.#emit({ at, peer, kind: 'ends', how: 'crashed' });
         break;
       case 'pause':
-        if (running.isPaused || !signal(running.process, 'SIGSTOP')) break;
+        if (running.isPaused || !sendSignal(running.process, 'SIGSTOP')) break;
         running.isPaused = true;
         this.#emit({ at, peer, kind: 'freezes' });
         break;
@@ -204,7 +204,7 @@ export class Lab {
         if (!running.isPaused) break;
         running.isPaused = false;
         this.#emit({ at, peer, kind: 'thaws' });
-        signal(running.process, 'SIGCONT');
+        sendSignal(running.process, 'SIGCONT');
         break;
       default:
         break;
@@ -238,9 +238,9 @@ export class Lab {
     return new Promise((resolve) => {
       const splitter = new LineSplitter(
         (line) => {
-          const words = JSON.parse(line) as LabOutputLine;
-          this.#handleLine(id, words, output);
-          if (words.event === 'ready') resolve();
+          const parsed = JSON.parse(line) as LabOutputLine;
+          this.#handleLine(id, parsed, output);
+          if (parsed.event === 'ready') resolve();
         },
         () => undefined,
       );
@@ -256,7 +256,7 @@ export class Lab {
       void this.#start({ args, env: { LOCKSTEP_HOME: home }, onOutput, onExit }).then((process) => {
         this.#running.set(id, { process, ended, isPaused: false, isKilled: false });
         // The lab was closed meanwhile.
-        if (this.#isEnding) signal(process, 'SIGKILL');
+        if (this.#isEnding) sendSignal(process, 'SIGKILL');
       });
     });
   }
@@ -308,11 +308,11 @@ export class Lab {
     // A process's last output may arrive after its exit.
     if (this.#running.has(id)) this.#scenarios.onTraceEvent(id, fact);
     if (fact.kind !== 'begins') return;
-    const numbered = fact.log.flatMap(({ content }) =>
+    const logged = fact.log.flatMap(({ content }) =>
       content.kind === 'message' ? [content.message] : [],
     );
-    const held = new Set([...numbered, ...fact.waiting].map((words) => words.id));
-    this.#returned.push({ peer: id, held });
+    const held = new Set([...logged, ...fact.waiting].map((message) => message.id));
+    this.#recovered.push({ peer: id, held });
   }
 
   #emit(...events: readonly (ReportedTraceEvent | TraceEvent)[]): void {
@@ -332,9 +332,9 @@ export class Lab {
   #emitVerdict(): void {
     const faults = [
       ...this.#checker.check(),
-      ...this.#returned.flatMap(({ peer, held }) => this.#checker.checkRecovered(peer, held)),
+      ...this.#recovered.flatMap(({ peer, held }) => this.#checker.checkRecovered(peer, held)),
     ];
-    this.#returned = [];
+    this.#recovered = [];
     const { final, open } = this.#checker.counts();
     const verdict = { final, open, broken: this.#verdict.broken ?? faults[0] ?? null };
     if (!isDeepEqual(verdict, this.#verdict)) {
@@ -354,9 +354,9 @@ export class Lab {
   }
 
   /** Brings every peer back and heals the network. */
-  #mend(): void {
-    if (this.#beyond.size > 0) this.#split(new Set());
-    for (const way of this.#treated.values()) this.#treat({ ...way, how: 'whole' });
+  #restoreAll(): void {
+    if (this.#partitioned.size > 0) this.#split(new Set());
+    for (const link of this.#faultyLinks.values()) this.#treat({ ...link, how: 'whole' });
     for (const peer of this.#members) {
       this.act({ kind: 'resume', peer });
       this.act({ kind: 'start', peer });
@@ -365,17 +365,20 @@ export class Lab {
 
   #treat(act: Extract<LabAction, { kind: 'treat' }>): void {
     const { from, to, how } = act;
-    if (how === 'whole') this.#treated.delete(`${from} ${to}`);
-    else this.#treated.set(`${from} ${to}`, act);
+    if (how === 'whole') this.#faultyLinks.delete(`${from} ${to}`);
+    else this.#faultyLinks.set(`${from} ${to}`, act);
     this.#network?.treat(from, to, how);
     this.#emit({ at: monotonicNow(), kind: 'treats', from, to, how });
   }
 
-  #split(beyond: ReadonlySet<PeerId>): void {
-    this.#beyond = beyond;
-    this.#network?.split(beyond);
+  #split(partitioned: ReadonlySet<PeerId>): void {
+    this.#partitioned = partitioned;
+    this.#network?.split(partitioned);
     const ids = [...this.#members].toSorted((a, b) => a - b);
-    const both = [ids.filter((id) => !beyond.has(id)), ids.filter((id) => beyond.has(id))];
+    const both = [
+      ids.filter((id) => !partitioned.has(id)),
+      ids.filter((id) => partitioned.has(id)),
+    ];
     const sides = both.filter(({ length }) => length > 0);
     this.#emit({ at: monotonicNow(), kind: 'splits', sides });
   }
@@ -386,7 +389,7 @@ function nameOf(id: PeerId): string {
 }
 
 /** False if the OS lacks this signal or the process has exited. */
-function signal({ pid }: LabProcess, name: NodeJS.Signals): boolean {
+function sendSignal({ pid }: LabProcess, name: NodeJS.Signals): boolean {
   try {
     return pid !== undefined && process.kill(pid, name);
   } catch {

@@ -10,7 +10,7 @@ import { ChaosProxy, type ProxyFaults } from './proxy.ts';
 const HOST = '127.0.0.1';
 
 /** The proxy's settings for each state of a direction. */
-const TREATMENTS: Readonly<Record<ConnectionCondition, ProxyFaults>> = {
+const FAULTS: Readonly<Record<ConnectionCondition, ProxyFaults>> = {
   whole: { delayMs: 0, loss: 0, swallow: false },
   slow: { delayMs: 150, loss: 0, swallow: false },
   lossy: { delayMs: 0, loss: 0.25, swallow: false },
@@ -32,7 +32,7 @@ export class LabNetwork {
   readonly #ports = new Map<PeerId, number>();
   /** The state of each direction between two peers; healthy if absent. */
   readonly #states = new Map<string, ConnectionCondition>();
-  #beyond: ReadonlySet<PeerId> = new Set();
+  #partitioned: ReadonlySet<PeerId> = new Set();
 
   /** Peers get their dial addresses at start-up, so a port is reserved for every peer that may ever join. */
   static async open(ids: readonly PeerId[]): Promise<LabNetwork> {
@@ -40,7 +40,7 @@ export class LabNetwork {
     for (const from of ids) {
       for (const to of ids) {
         if (from === to) continue;
-        const proxy = await ChaosProxy.open(() => network.#placeOf(to));
+        const proxy = await ChaosProxy.open(() => network.#addressOf(to));
         network.#links.push({ from, to, port: proxy.port, proxy });
       }
     }
@@ -60,50 +60,50 @@ export class LabNetwork {
     for (const link of this.#links) {
       if (link.to !== id || link.proxy !== null) continue;
       // Another program may have taken the port meanwhile. The pair still connects, since the returning peer dials too.
-      link.proxy = await ChaosProxy.open(() => this.#placeOf(id), link.port).catch(() => null);
-      this.#treat(link);
+      link.proxy = await ChaosProxy.open(() => this.#addressOf(id), link.port).catch(() => null);
+      this.#applyFaults(link);
     }
   }
 
   /** Closes the proxies to a dead peer, so that dialling it fails as it would without a proxy. */
   async down(id: PeerId): Promise<void> {
     const gone = this.#links.filter(({ to }) => to === id);
-    await Promise.all(gone.map(shut));
+    await Promise.all(gone.map(closeProxy));
   }
 
   /** Partitions these peers from the rest. An empty set heals the partition. */
-  split(beyond: ReadonlySet<PeerId>): void {
-    this.#beyond = beyond;
-    for (const link of this.#links) this.#treat(link);
+  split(partitioned: ReadonlySet<PeerId>): void {
+    this.#partitioned = partitioned;
+    for (const link of this.#links) this.#applyFaults(link);
   }
 
   /** Sets the state of the direction from one peer to another. */
   treat(from: PeerId, to: PeerId, how: ConnectionCondition): void {
     this.#states.set(`${from} ${to}`, how);
-    for (const link of this.#links) this.#treat(link);
+    for (const link of this.#links) this.#applyFaults(link);
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#links.map(shut));
+    await Promise.all(this.#links.map(closeProxy));
   }
 
-  #placeOf(id: PeerId): Address | null {
+  #addressOf(id: PeerId): Address | null {
     const port = this.#ports.get(id);
     return port === undefined ? null : { host: HOST, port };
   }
 
-  #treat({ from, to, proxy }: Link): void {
-    proxy?.setFaults('out', this.#treatmentOf(from, to));
-    proxy?.setFaults('back', this.#treatmentOf(to, from));
+  #applyFaults({ from, to, proxy }: Link): void {
+    proxy?.setFaults('out', this.#faultsOf(from, to));
+    proxy?.setFaults('back', this.#faultsOf(to, from));
   }
 
-  #treatmentOf(from: PeerId, to: PeerId): ProxyFaults {
-    const isApart = this.#beyond.has(from) !== this.#beyond.has(to);
-    return TREATMENTS[isApart ? 'cut' : (this.#states.get(`${from} ${to}`) ?? 'whole')];
+  #faultsOf(from: PeerId, to: PeerId): ProxyFaults {
+    const isApart = this.#partitioned.has(from) !== this.#partitioned.has(to);
+    return FAULTS[isApart ? 'cut' : (this.#states.get(`${from} ${to}`) ?? 'whole')];
   }
 }
 
-async function shut(link: Link): Promise<void> {
+async function closeProxy(link: Link): Promise<void> {
   const { proxy } = link;
   link.proxy = null;
   await proxy?.close();

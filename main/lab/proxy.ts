@@ -20,7 +20,7 @@ export interface ProxyFaults {
   readonly swallow: boolean;
 }
 
-const untreated: ProxyFaults = { delayMs: 0, loss: 0, swallow: false };
+const NO_FAULTS: ProxyFaults = { delayMs: 0, loss: 0, swallow: false };
 
 /** Roughly TCP's retransmission timeout. */
 const RESEND_MS = 250;
@@ -34,50 +34,50 @@ class Pipe {
   broken = false;
   /** Total number of chunks delayed so far, including delivered ones. */
   delayed = 0;
-  readonly #treatment: () => ProxyFaults;
+  readonly #faults: () => ProxyFaults;
   /** Delayed chunks, in order. */
-  readonly #late: { readonly due: number; readonly pass: () => void }[] = [];
+  readonly #queue: { readonly due: number; readonly deliver: () => void }[] = [];
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(from: Socket, to: Socket, treatment: () => ProxyFaults) {
-    this.#treatment = treatment;
+  constructor(from: Socket, to: Socket, faults: () => ProxyFaults) {
+    this.#faults = faults;
     from.on('data', (chunk: Buffer) => this.#forward(() => to.write(chunk)));
     from.on('end', () => this.#forward(() => to.end()));
   }
 
   /** Forwards a chunk or the end of stream, now or after a delay. */
-  #forward(pass: () => void): void {
-    const { delayMs, loss, swallow } = this.#treatment();
+  #forward(deliver: () => void): void {
+    const { delayMs, loss, swallow } = this.#faults();
     if (swallow) this.broken = true;
     if (this.broken) return;
-    const lateMs = delayMs + (Math.random() < loss ? RESEND_MS : 0);
-    if (lateMs === 0 && this.#late.length === 0) {
-      pass();
+    const totalDelayMs = delayMs + (Math.random() < loss ? RESEND_MS : 0);
+    if (totalDelayMs === 0 && this.#queue.length === 0) {
+      deliver();
       return;
     }
     this.delayed += 1;
-    this.#late.push({ due: performance.now() + lateMs, pass });
-    if (this.#timer === null) this.#wait();
+    this.#queue.push({ due: performance.now() + totalDelayMs, deliver });
+    if (this.#timer === null) this.#scheduleDelivery();
   }
 
   /**
    * Uses a single timer for the queue's head: timers of different durations that expire together fire in no defined
    * order.
    */
-  #wait(): void {
-    const first = this.#late[0];
+  #scheduleDelivery(): void {
+    const first = this.#queue[0];
     if (first === undefined) return;
     this.#timer = setTimeout(
       () => {
         this.#timer = null;
         // The direction was cut while the chunk was in flight.
-        if (this.#treatment().swallow) this.broken = true;
+        if (this.#faults().swallow) this.broken = true;
         const now = performance.now();
-        while (this.#late[0] !== undefined && this.#late[0].due <= now) {
-          const pass = this.#late.shift()?.pass;
-          if (!this.broken) pass?.();
+        while (this.#queue[0] !== undefined && this.#queue[0].due <= now) {
+          const deliver = this.#queue.shift()?.deliver;
+          if (!this.broken) deliver?.();
         }
-        this.#wait();
+        this.#scheduleDelivery();
       },
       Math.max(0, first.due - performance.now()),
     );
@@ -85,7 +85,7 @@ class Pipe {
 
   close(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#late.length = 0;
+    this.#queue.length = 0;
   }
 }
 
@@ -100,7 +100,7 @@ export class ChaosProxy {
   readonly #server: Server;
   readonly #target: () => Address | null;
   readonly #connections = new Set<Connection>();
-  readonly #treatments: Record<ProxyDirection, ProxyFaults> = { out: untreated, back: untreated };
+  readonly #faults: Record<ProxyDirection, ProxyFaults> = { out: NO_FAULTS, back: NO_FAULTS };
 
   /** Listens on loopback; port 0 picks a free port. `target` is called for each connection and may not be known yet. */
   static async open(target: () => Address | null, port = 0): Promise<ChaosProxy> {
@@ -125,7 +125,7 @@ export class ChaosProxy {
   }
 
   get #swallows(): boolean {
-    return this.#treatments.out.swallow || this.#treatments.back.swallow;
+    return this.#faults.out.swallow || this.#faults.back.swallow;
   }
 
   /** Total number of chunks delayed on open connections, including delivered ones. */
@@ -135,8 +135,8 @@ export class ChaosProxy {
   }
 
   /** Changes the faults of one direction. The change breaks any connection that has lost bytes. */
-  setFaults(way: ProxyDirection, treatment: Partial<ProxyFaults>): void {
-    this.#treatments[way] = { ...this.#treatments[way], ...treatment };
+  setFaults(direction: ProxyDirection, faults: Partial<ProxyFaults>): void {
+    this.#faults[direction] = { ...this.#faults[direction], ...faults };
     if (this.#swallows) return;
     for (const connection of this.#connections) {
       const { ends, pipes } = connection;
@@ -167,16 +167,16 @@ export class ChaosProxy {
   /** Blackholes a connection that is opened while either direction is cut. */
   #swallow(client: Socket): void {
     client.resume();
-    this.#keep({ ends: [client], pipes: [] });
+    this.#track({ ends: [client], pipes: [] });
   }
 
   #join(client: Socket, server: Socket): void {
-    const out = new Pipe(client, server, () => this.#treatments.out);
-    const back = new Pipe(server, client, () => this.#treatments.back);
-    this.#keep({ ends: [client, server], pipes: [out, back] });
+    const out = new Pipe(client, server, () => this.#faults.out);
+    const back = new Pipe(server, client, () => this.#faults.back);
+    this.#track({ ends: [client, server], pipes: [out, back] });
   }
 
-  #keep(connection: Connection): void {
+  #track(connection: Connection): void {
     this.#connections.add(connection);
     for (const end of connection.ends) {
       end.setNoDelay(true);

@@ -32,7 +32,7 @@ export interface ScenarioHost {
   readonly fail: (what: string) => void;
   /** Starts stopped peers, resumes paused ones, and heals every connection. */
   readonly mend: () => void;
-  readonly split: (beyond: ReadonlySet<PeerId>) => void;
+  readonly split: (partitioned: ReadonlySet<PeerId>) => void;
 }
 
 /** How often a flapping peer dies and returns. */
@@ -42,10 +42,10 @@ export class Scenarios {
   readonly #host: ScenarioHost;
   readonly #statuses = new Map<PeerId, TracedStatus>();
   /** Per peer: the commit index, and the sequence number of the last message in its log. */
-  readonly #finals = new Map<PeerId, Seq>();
-  readonly #messages = new Map<PeerId, Seq>();
+  readonly #commitIndexes = new Map<PeerId, Seq>();
+  readonly #lastMessageSeqs = new Map<PeerId, Seq>();
   /** Per peer: the sequence number of the newest voter set in its log. */
-  readonly #voterSets = new Map<PeerId, Seq>();
+  readonly #lastVoterSetSeqs = new Map<PeerId, Seq>();
   /** Provisional leaders that have given a message a provisional position. */
   readonly #placed = new Set<PeerId>();
   /** The first message is still to be sent. */
@@ -67,16 +67,16 @@ export class Scenarios {
         this.#statuses.set(id, fact.standing);
         break;
       case 'finds-final':
-        this.#finals.set(id, fact.seq);
+        this.#commitIndexes.set(id, fact.seq);
         break;
       case 'places':
         this.#placed.add(id);
         break;
       case 'logs': {
         const message = fact.cells.findLast(({ content }) => content.kind === 'message');
-        if (message !== undefined) this.#messages.set(id, message.seq);
+        if (message !== undefined) this.#lastMessageSeqs.set(id, message.seq);
         const voters = fact.cells.findLast(({ content }) => content.kind === 'voters');
-        if (voters !== undefined) this.#voterSets.set(id, voters.seq);
+        if (voters !== undefined) this.#lastVoterSetSeqs.set(id, voters.seq);
         break;
       }
       default:
@@ -120,7 +120,7 @@ export class Scenarios {
     if (!this.#isOpening) return;
     this.#isOpening = false;
     const [first = 1] = this.#host.members();
-    const before = this.#messages.get(first) ?? 0;
+    const before = this.#lastMessageSeqs.get(first) ?? 0;
     this.#host.act({ kind: 'say', peer: first, text: t.inspector.said.lunch });
     await this.#until(() => this.#isFinalAfter(first, before));
   }
@@ -169,7 +169,7 @@ export class Scenarios {
     split(new Set([alone]));
     await this.#until(() => this.#leader(alone) !== null);
     const next = this.#leader(alone) as PeerId;
-    const before = this.#messages.get(next) ?? 0;
+    const before = this.#lastMessageSeqs.get(next) ?? 0;
     act({ kind: 'say', peer: alone, text: said.canYouHear });
     act({ kind: 'say', peer: next, text: said.weGoOn });
     await this.#until(
@@ -183,7 +183,7 @@ export class Scenarios {
     const { act, members } = this.#host;
     const { said } = t.inspector;
     const [first = 1, second = first] = members();
-    const before = this.#messages.get(first) ?? 0;
+    const before = this.#lastMessageSeqs.get(first) ?? 0;
     act({ kind: 'say', peer: first, text: said.where });
     act({ kind: 'say', peer: second, text: said.there });
     await this.#until(() => this.#isFinalAfter(first, before));
@@ -236,7 +236,7 @@ export class Scenarios {
     const race = new SeatRace(t.inspector.said.lastSeat);
     const [driver = 1] = all;
     const isEverywhere = (): boolean =>
-      all.every((peer) => (this.#finals.get(peer) ?? 0) >= race.seq);
+      all.every((peer) => (this.#commitIndexes.get(peer) ?? 0) >= race.seq);
     this.#race = race;
     command(driver, { cmd: 'list', look: 'task', text: race.question, ref: race.question });
     await this.#until(isEverywhere);
@@ -262,7 +262,7 @@ export class Scenarios {
     return members().every((id) => {
       const status = this.#statuses.get(id);
       if (!isUp(id) || status?.established !== true || status.leader !== highest) return false;
-      const isFinal = (this.#finals.get(id) ?? 0) >= (this.#voterSets.get(id) ?? 0);
+      const isFinal = (this.#commitIndexes.get(id) ?? 0) >= (this.#lastVoterSetSeqs.get(id) ?? 0);
       return isFinal && status.voters.length === members().length;
     });
   }
@@ -272,8 +272,8 @@ export class Scenarios {
   }
 
   #isFinalAfter(peer: PeerId, before: Seq): boolean {
-    const message = this.#messages.get(peer) ?? 0;
-    return message > before && (this.#finals.get(peer) ?? 0) >= message;
+    const message = this.#lastMessageSeqs.get(peer) ?? 0;
+    return message > before && (this.#commitIndexes.get(peer) ?? 0) >= message;
   }
 
   /** The leader with a quorum, other than `except`. */

@@ -11,7 +11,7 @@ export const FALLBACK_ENCODING = 'windows-1252';
 const SAMPLE_BYTES_MAX = 8_192;
 
 /** With fewer non-ASCII bytes than this the detector is unreliable, and the top-level domain decides, as in Firefox. */
-const TELLING_BYTES = 24;
+const DETECTABLE_BYTES_MIN = 24;
 
 const BY_COUNTRY: ReadonlyMap<string, string> = new Map([
   ['jp', 'shift_jis'],
@@ -28,7 +28,7 @@ const BY_COUNTRY: ReadonlyMap<string, string> = new Map([
 const LATIN = /^(?:windows-125[024]|iso-8859-2)$/;
 
 /** The encoding from the byte order mark or the Content-Type header; null if neither names a known one. */
-export function encodingUpFront(beginning: Uint8Array, contentType: string): string | null {
+export function encodingFromBomOrHeader(beginning: Uint8Array, contentType: string): string | null {
   return encodingFromBom(beginning) ?? encodingIn(contentType);
 }
 
@@ -36,7 +36,7 @@ export function encodingUpFront(beginning: Uint8Array, contentType: string): str
 export function encodingOfMeta(attributes: Readonly<Record<string, string>>): string | null {
   const { charset, content = '', 'http-equiv': header = '' } = attributes;
   const inHeader = header.toLowerCase() === 'content-type' ? encodingIn(content) : null;
-  const named = charset === undefined ? inHeader : known(charset);
+  const named = charset === undefined ? inHeader : canonicalEncoding(charset);
   return named?.startsWith('utf-16') === true ? 'utf-8' : named;
 }
 
@@ -49,7 +49,7 @@ export function guessEncoding(bytes: Buffer, host: string): string {
   const sample = words.subarray(0, SAMPLE_BYTES_MAX);
   const beyondAscii = sample.filter((byte) => byte >= 0x80).length;
   const isLatin = 2 * beyondAscii < sample.length;
-  if (beyondAscii < TELLING_BYTES) {
+  if (beyondAscii < DETECTABLE_BYTES_MIN) {
     const usual = BY_COUNTRY.get(host.slice(host.lastIndexOf('.') + 1));
     if (usual !== undefined || isLatin) return usual ?? FALLBACK_ENCODING;
   }
@@ -57,18 +57,18 @@ export function guessEncoding(bytes: Buffer, host: string): string {
     name !== null && !name.startsWith('utf-') && (isLatin || !LATIN.test(name));
   return (
     analyse(sample)
-      .map(({ name }) => known(name))
+      .map(({ name }) => canonicalEncoding(name))
       .find(fits) ?? FALLBACK_ENCODING
   );
 }
 
 function encodingIn(contentType: string): string | null {
   const [, label] = /charset\s*=\s*["']?([\w:.-]+)/i.exec(contentType) ?? [];
-  return label === undefined ? null : known(label);
+  return label === undefined ? null : canonicalEncoding(label);
 }
 
 /** The canonical name for an encoding label; null if there is no decoder for it. */
-function known(label: string): string | null {
+function canonicalEncoding(label: string): string | null {
   try {
     return new TextDecoder(label).encoding;
   } catch {

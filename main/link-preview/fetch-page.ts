@@ -60,13 +60,13 @@ export async function openWebPage(
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
     if (next === undefined || !URL.canParse(next, from?.href)) return null;
     const url: URL = new URL(next, from);
-    const answer = await ask(url, network, signal);
-    if (answer === null) return null;
-    const { headers, statusCode = 0 } = answer;
-    if (statusCode === 200 && isPlain(headers['content-encoding'])) {
-      return { address: url, type: headers['content-type'] ?? '', body: answer };
+    const response = await request(url, network, signal);
+    if (response === null) return null;
+    const { headers, statusCode = 0 } = response;
+    if (statusCode === 200 && isUncompressed(headers['content-encoding'])) {
+      return { address: url, type: headers['content-type'] ?? '', body: response };
     }
-    answer.destroy();
+    response.destroy();
     if (!REDIRECT_CODES.has(statusCode)) return null;
     next = headers.location;
     from = url;
@@ -74,20 +74,20 @@ export async function openWebPage(
   return null;
 }
 
-function isPlain(encoding = 'identity'): boolean {
+function isUncompressed(encoding = 'identity'): boolean {
   return encoding === 'identity';
 }
 
-async function ask(
+async function request(
   url: URL,
   { connect, lookUp }: LinkPreviewNetwork,
   signal: AbortSignal,
 ): Promise<IncomingMessage | null> {
-  if (!hasOnlyName(url)) return null;
+  if (!isAllowedUrl(url)) return null;
   const name = url.hostname;
   const addresses = await Promise.race([lookUp(name), rejectionOf(signal)]);
   if (addresses.length === 0 || !addresses.every(isPublicIpAddress)) return null;
-  const connection = await connectToOne(addresses, name, connect, signal);
+  const connection = await connectWithFallback(addresses, name, connect, signal);
   return new Promise((resolve, reject) => {
     const options = {
       createConnection: () => connection,
@@ -100,7 +100,7 @@ async function ask(
 }
 
 /** Tries the first address, then the first one of the other IP family. */
-async function connectToOne(
+async function connectWithFallback(
   [first = '', ...others]: readonly string[],
   name: string,
   connect: LinkPreviewNetwork['connect'],
@@ -116,8 +116,8 @@ async function connectToOne(
   }
 }
 
-/** Whether the URL has a host name rather than an IP address, and no explicit port or credentials. */
-function hasOnlyName({ hostname, password, port, protocol, username }: URL): boolean {
+/** Whether the URL is HTTPS, has a host name rather than an IP address, and has no explicit port or credentials. */
+function isAllowedUrl({ hostname, password, port, protocol, username }: URL): boolean {
   const isNamed = hostname.includes('.') && isIP(hostname) === 0;
   return protocol === 'https:' && port === '' && username === '' && password === '' && isNamed;
 }

@@ -4,7 +4,12 @@
  */
 import { TextDecoder } from 'node:util';
 import { Parser } from 'htmlparser2';
-import { encodingOfMeta, encodingUpFront, FALLBACK_ENCODING, guessEncoding } from './charset.ts';
+import {
+  encodingOfMeta,
+  encodingFromBomOrHeader,
+  FALLBACK_ENCODING,
+  guessEncoding,
+} from './charset.ts';
 import type { WebPage } from './fetch-page.ts';
 
 /** A page's raw metadata; a missing field is empty. */
@@ -41,12 +46,12 @@ const WANTED: ReadonlySet<string> = new Set(Object.values(TAGS).flat());
 export async function readHead({ address, body, type }: WebPage): Promise<PageHead> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
-  let upFront: string | null = null;
+  let declaredEncoding: string | null = null;
   let reader: TagReader | null = null;
   try {
     for await (const part of body) {
-      if (reader === null) upFront = encodingUpFront(part, type);
-      reader ??= new TagReader(upFront ?? FALLBACK_ENCODING);
+      if (reader === null) declaredEncoding = encodingFromBomOrHeader(part, type);
+      reader ??= new TagReader(declaredEncoding ?? FALLBACK_ENCODING);
       reader.write(part);
       parts.push(part);
       bytes += part.length;
@@ -56,7 +61,7 @@ export async function readHead({ address, body, type }: WebPage): Promise<PageHe
     // A stalled or broken body does not invalidate a complete head.
     if (reader?.isPastHead !== true) throw error;
   }
-  if (reader !== null && upFront !== null) return reader.end();
+  if (reader !== null && declaredEncoding !== null) return reader.end();
   // Tags are ASCII in every encoding that a meta tag can declare. Parse the page again now that the encoding is known.
   const page = Buffer.concat(parts);
   const again = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
@@ -73,7 +78,7 @@ class TagReader {
   readonly #meta = new Map<string, string>();
   #title = '';
   #isInTitle = false;
-  #isSharedInHead = false;
+  #hasMetaTitleInHead = false;
   /** An SVG has `title` elements of its own. */
   #svgDepth = 0;
   readonly #parser = new Parser({
@@ -93,7 +98,7 @@ class TagReader {
   }
 
   get isDone(): boolean {
-    return this.#isSharedInHead && this.isPastHead;
+    return this.#hasMetaTitleInHead && this.isPastHead;
   }
 
   write(part: Uint8Array): void {
@@ -121,7 +126,7 @@ class TagReader {
         this.#meta.set(key, content);
       }
     }
-    this.#isSharedInHead ||= !this.isPastHead && this.#first(TAGS.title) !== '';
+    this.#hasMetaTitleInHead ||= !this.isPastHead && this.#first(TAGS.title) !== '';
   }
 
   #first(keys: readonly string[]): string {

@@ -27,7 +27,7 @@ export async function fetchLinkPreview(
     const head = await readHead(page);
     const [title, site] = [linkPreviewLine(head.title), linkPreviewLine(head.site)];
     if (title === '') return null;
-    const picture = await pictureAt(head.picture, page.address, network, signal);
+    const picture = await fetchPicture(head.picture, page.address, network, signal);
     return { title, site, picture: picture ?? NO_PICTURE };
   } catch {
     // To the user, all network failures mean the same: no preview.
@@ -38,12 +38,12 @@ export async function fetchLinkPreview(
 /** Previews a link that points directly to a picture, with the file name as its title. */
 async function previewOfPicture(page: WebPage): Promise<LinkPreviewData | null> {
   const { hostname, pathname } = page.address;
-  const picture = await pictureIn(page);
-  const name = decoded(pathname.slice(pathname.lastIndexOf('/') + 1));
+  const picture = await readPicture(page);
+  const name = decodeUriOrKeep(pathname.slice(pathname.lastIndexOf('/') + 1));
   return picture === null ? null : { title: linkPreviewLine(name) || hostname, site: '', picture };
 }
 
-function decoded(part: string): string {
+function decodeUriOrKeep(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
@@ -52,7 +52,7 @@ function decoded(part: string): string {
 }
 
 /** Null if there is no usable picture; the page still gets a preview. */
-async function pictureAt(
+async function fetchPicture(
   address: string,
   page: URL,
   network: LinkPreviewNetwork,
@@ -64,7 +64,7 @@ async function pictureAt(
   if (url.protocol === 'http:') url.protocol = 'https:';
   try {
     const picture = await openWebPage(url.href, network, signal);
-    return picture === null ? null : await pictureIn(picture);
+    return picture === null ? null : await readPicture(picture);
   } catch {
     return null;
   }
@@ -73,15 +73,15 @@ async function pictureAt(
 /**
  * Returns the original bytes, because the renderer re-encodes the picture. Null if it is not a picture or is too large.
  */
-async function pictureIn(page: WebPage): Promise<Uint8Array | null> {
-  const bytes = await allOf(page);
+async function readPicture(page: WebPage): Promise<Uint8Array | null> {
+  const bytes = await readBody(page);
   if (bytes === null) return null;
   const size = sniffMedia(bytes.subarray(0, HEAD_BYTES))?.size ?? null;
   return size !== null && size.width * size.height <= DRAWN_PIXELS_MAX ? bytes : null;
 }
 
 /** Reads the whole body; null if it is too large. */
-async function allOf({ body }: WebPage): Promise<Uint8Array | null> {
+async function readBody({ body }: WebPage): Promise<Uint8Array | null> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
   for await (const part of body) {

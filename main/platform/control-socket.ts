@@ -91,18 +91,18 @@ export function serveControlSocket(
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     socket.setTimeout(ANSWER_MS, () => socket.destroy());
-    let asked = '';
-    socket.setEncoding('utf8').on('data', (piece: string) => {
-      asked += piece;
-      const [, request, from = '1'] = REQUEST.exec(asked) ?? [];
-      const [isPin, group] = PIN_REQUEST.exec(asked) ?? [];
+    let received = '';
+    socket.setEncoding('utf8').on('data', (chunk: string) => {
+      received += chunk;
+      const [, request, from = '1'] = REQUEST.exec(received) ?? [];
+      const [isPin, group] = PIN_REQUEST.exec(received) ?? [];
       if (isPin !== undefined) {
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
       } else if (request !== undefined && handlers !== null) {
         if (request === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
         const answer = Promise.resolve(handlers[request as ControlRequest](Number(from)));
         void answer.then((given) => socket.end(JSON.stringify(given)));
-      } else if (asked.includes('\n') || asked.length > REQUEST_LENGTH_MAX) socket.destroy();
+      } else if (received.includes('\n') || received.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
   const warnNotListening = (why: string): void => logger.warn('commands-not-heard', { why });
@@ -161,7 +161,7 @@ export async function pinRunningDatabase(folder: string, group?: string): Promis
 function connectTo(folder: string): Socket {
   return process.platform === 'win32'
     ? connect(readFileSync(join(folder, PIPE_FILE), 'utf8'))
-    : bySocketPath(folder, (path) => connect(path));
+    : withShortSocketPath(folder, (path) => connect(path));
 }
 
 function listenIn(folder: string, server: Server): void {
@@ -171,7 +171,7 @@ function listenIn(folder: string, server: Server): void {
   }
   const path = join(resolve(folder), SOCKET_FILE);
   rmSync(path, { force: true });
-  bySocketPath(folder, (short) => server.listen(short));
+  withShortSocketPath(folder, (short) => server.listen(short));
   // The socket was created with default permissions. Restrict it to its owner, because it hands out invites.
   if (server.listening) chmodSync(path, 0o600);
 }
@@ -180,7 +180,7 @@ function listenIn(folder: string, server: Server): void {
  * Calls `use` with a socket path that is short enough for the OS, through a temporary symlink if necessary. The symlink
  * is needed only for bind and connect, which are both synchronous.
  */
-function bySocketPath<T>(folder: string, use: (path: string) => T): T {
+function withShortSocketPath<T>(folder: string, use: (path: string) => T): T {
   const path = join(resolve(folder), SOCKET_FILE);
   if (Buffer.byteLength(path) <= SOCKET_PATH_MAX) return use(path);
   // A private folder, so that no other user can replace the symlink.

@@ -33,16 +33,16 @@ async function send(request: HttpRequest): Promise<HttpOutcome> {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     outgoing.on('response', resolve).on('error', reject).on('close', reject).end(body);
   });
-  const pieces: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let length = 0;
-  for await (const piece of response as AsyncIterable<Buffer>) {
-    if ((length += piece.length) > responseBytesMax) return 'lost';
-    pieces.push(piece);
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    if ((length += chunk.length) > responseBytesMax) return 'lost';
+    chunks.push(chunk);
     onData();
   }
   // A server may answer without reading the body.
   if (!outgoing.writableFinished) outgoing.destroy();
   const status = response.statusCode ?? 0;
   if (status >= 300 && status < 400) return 'lost';
-  return { status, date: Date.parse(response.headers.date ?? ''), body: Buffer.concat(pieces) };
+  return { status, date: Date.parse(response.headers.date ?? ''), body: Buffer.concat(chunks) };
 }

@@ -9,7 +9,7 @@ import { writeSync } from 'node:fs';
 import type { LogFields, Logger } from '../util/logger.ts';
 
 /** Lines a minute for one event. Further ones are counted, and summarised at the end of the minute. */
-const LINES_A_MINUTE = 100;
+const LINES_PER_MINUTE = 100;
 
 /** Longest string in a field, UTF-16 units: enough for a stack trace. */
 const TEXT_LENGTH_MAX = 4_000;
@@ -41,45 +41,46 @@ export function isLogLevel(text: string): text is LogLevel {
 export function createLogger(options: LoggerOptions): Logger {
   const write = options.write ?? writeStderr;
   const now = options.now ?? Date.now;
-  const put: Put = (level, event, fields) => {
+  const writeEvent: WriteEvent = (level, event, fields) => {
     write(lineOf({ time: new Date(now()).toISOString(), level, event, ...fields }));
   };
-  const least = LOG_LEVELS.indexOf(options.level);
-  const isSuppressed = rateLimiter(put);
+  const threshold = LOG_LEVELS.indexOf(options.level);
+  const isSuppressed = rateLimiter(writeEvent);
   const at =
     (level: LogLevel) =>
     (event: string, fields: LogFields = {}): void => {
-      if (LOG_LEVELS.indexOf(level) >= least && !isSuppressed(event)) put(level, event, fields);
+      if (LOG_LEVELS.indexOf(level) >= threshold && !isSuppressed(event))
+        writeEvent(level, event, fields);
     };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 
-type Put = (level: LogLevel, event: string, fields: LogFields) => void;
+type WriteEvent = (level: LogLevel, event: string, fields: LogFields) => void;
 
 /**
  * Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. Only a
  * minute with suppressed lines needs a timer.
  */
-function rateLimiter(put: Put): (event: string) => boolean {
-  const asked = new Map<string, number>();
+function rateLimiter(writeEvent: WriteEvent): (event: string) => boolean {
+  const counts = new Map<string, number>();
   let endsAt = 0;
   let isReportDue = false;
   const report = (): void => {
-    const counts = [...asked];
-    asked.clear();
+    const lastMinute = [...counts];
+    counts.clear();
     isReportDue = false;
-    for (const [event, count] of counts) {
-      if (count <= LINES_A_MINUTE) continue;
-      put('warn', 'more-like-this', { like: event, count: count - LINES_A_MINUTE });
+    for (const [event, count] of lastMinute) {
+      if (count <= LINES_PER_MINUTE) continue;
+      writeEvent('warn', 'more-like-this', { like: event, count: count - LINES_PER_MINUTE });
     }
   };
   return (event) => {
     const now = performance.now();
-    if (now >= endsAt && !isReportDue) asked.clear();
-    if (asked.size === 0) endsAt = now + 60_000;
-    const count = (asked.get(event) ?? 0) + 1;
-    asked.set(event, count);
-    if (count <= LINES_A_MINUTE) return false;
+    if (now >= endsAt && !isReportDue) counts.clear();
+    if (counts.size === 0) endsAt = now + 60_000;
+    const count = (counts.get(event) ?? 0) + 1;
+    counts.set(event, count);
+    if (count <= LINES_PER_MINUTE) return false;
     if (!isReportDue) setTimeout(report, endsAt - now).unref();
     isReportDue = true;
     return true;

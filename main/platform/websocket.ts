@@ -105,15 +105,15 @@ class NodeWebSocket implements WebSocketClient {
       this.#listener.opened();
     });
     socket.on('message', (data: Buffer, isBinary) => {
-      this.#heard(socket);
+      this.#onActivity(socket);
       if (isBinary) this.#end('lost');
       if (!this.#isClosed) this.#listener.message(data.toString());
     });
-    for (const event of ['ping', 'pong']) socket.on(event, () => this.#heard(socket));
+    for (const event of ['ping', 'pong']) socket.on(event, () => this.#onActivity(socket));
     for (const event of ['error', 'close']) socket.on(event, () => this.#end('lost'));
   }
 
-  #heard(socket: WebSocket): void {
+  #onActivity(socket: WebSocket): void {
     if (this.#isClosed) return;
     this.#isPinged = false;
     this.#keepalive?.refresh();

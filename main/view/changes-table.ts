@@ -62,10 +62,10 @@ type ChangeColumns = [
 ];
 
 export class ChangesTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
 
   constructor(db: SqlDatabase) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
   }
 
   add(
@@ -76,40 +76,40 @@ export class ChangesTable {
     const columns = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
       const [type, kept] = STORED[change.kind];
-      this.#run.addVersion.run(...columns, type, bodyOf(body));
-      this.#run.pruneVersions.run(message, author, type, message, author, type, kept);
-    } else if (change.isOn) this.#run.react.run(...columns, change.emoji, message, author, message);
-    else this.#run.deleteReaction.run(message, author, change.emoji);
+      this.#sql.addVersion.run(...columns, type, bodyOf(body));
+      this.#sql.pruneVersions.run(message, author, type, message, author, type, kept);
+    } else if (change.isOn) this.#sql.react.run(...columns, change.emoji, message, author, message);
+    else this.#sql.deleteReaction.run(message, author, change.emoji);
   }
 
   /** The effective changes of a message: its reactions, and its author's last edit, link preview and reduced picture. */
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
     const key = [message, author];
-    const stored = this.#run.of.all(key, key, key) as ChangeColumns[];
+    const stored = this.#sql.of.all(key, key, key) as ChangeColumns[];
     // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
-    stored.sort((one, other) => one[3] - other[3]);
+    stored.sort((a, b) => a[3] - b[3]);
     return stored.flatMap((columns) => changeOf(id, columns) ?? []);
   }
 
   /** The edit history of a message, oldest first. */
   versions(id: MessageId): readonly MessageVersion[] {
     const message = idBytes(id);
-    const stored = this.#run.versions.all(message, message) as [number, Uint8Array][];
+    const stored = this.#sql.versions.all(message, message) as [number, Uint8Array][];
     return stored.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));
   }
 
   /** The id of the message that change `id` targets; null unless `author` made that change. */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
-    return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
+    return (this.#sql.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
   }
 
   remove(id: Uint8Array): void {
-    this.#run.remove.run(id);
+    this.#sql.remove.run(id);
   }
 
   removeAllOf(message: Uint8Array): void {
-    this.#run.removeAllOf.run(message);
+    this.#sql.removeAllOf.run(message);
   }
 }
 

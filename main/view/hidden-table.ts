@@ -14,37 +14,37 @@ CREATE TABLE hidden (message BLOB PRIMARY KEY, by BLOB NOT NULL) STRICT, WITHOUT
 `;
 
 export class HiddenTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
 
   constructor(db: SqlDatabase) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
   }
 
   /** Hides or unhides a message. If it is hidden twice, the first admin is kept. */
   track({ author, isHidden, message }: Extract<MessageChange, { readonly kind: 'hiding' }>): void {
     const id = idBytes(message);
     if (isHidden) {
-      this.#run.hide.run(id, keyBytes(author));
-      this.#run.setKind.run(HIDDEN_ROW, id, TEXT_ROW);
+      this.#sql.hide.run(id, keyBytes(author));
+      this.#sql.setKind.run(HIDDEN_ROW, id, TEXT_ROW);
     } else {
-      this.#run.show.run(id);
-      this.#run.setKind.run(TEXT_ROW, id, HIDDEN_ROW);
+      this.#sql.show.run(id);
+      this.#sql.setKind.run(TEXT_ROW, id, HIDDEN_ROW);
     }
   }
 
   /** Hides those of the rows after `rowIndex` whose hiding record came before them in the log. */
   applyAfter(rowIndex: RowIndex): void {
-    this.#run.apply.run(rowIndex);
+    this.#sql.apply.run(rowIndex);
   }
 
   /** The admin who hid a message; null if it is not hidden. */
   hiderOf(message: Uint8Array): PersonKey | null {
-    const by = this.#run.by.get(message) as Uint8Array | undefined;
+    const by = this.#sql.by.get(message) as Uint8Array | undefined;
     return by === undefined ? null : readKey(by, 0);
   }
 
   remove(message: Uint8Array): void {
-    this.#run.show.run(message);
+    this.#sql.show.run(message);
   }
 }
 

@@ -30,34 +30,34 @@ export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
   SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = ${AUTHOR}) END`;
 
 export class ListsTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
 
   constructor(db: SqlDatabase) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
   }
 
   /** Stores a step. It is ignored unless its list precedes it in the log. */
   add(change: ListChange, { id, seq }: Entry): void {
     const label = change.kind === 'option' ? change.label : null;
     const [list, author] = [idBytes(change.message), keyBytes(change.author)];
-    this.#run.add.run(seq, idBytes(id), author, label, JSON.stringify(change), list, seq);
+    this.#sql.add.run(seq, idBytes(id), author, label, JSON.stringify(change), list, seq);
   }
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
   trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
-    this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
-    return this.#run.listsWith.all(keyBytes(author)) as RowIndex[];
+    this.#sql.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
+    return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
   of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListStep[] {
-    const steps = this.#run.of.all(idBytes(id), upTo, seq, upTo) as string[];
+    const steps = this.#sql.of.all(idBytes(id), upTo, seq, upTo) as string[];
     return steps.map((step) => JSON.parse(step) as ListStep);
   }
 
   /** The row indexes of all lists that are neither deleted nor hidden, the newest first. */
   rowIndexes(): readonly RowIndex[] {
-    return this.#run.rowIndexes.all() as RowIndex[];
+    return this.#sql.rowIndexes.all() as RowIndex[];
   }
 
   /**
@@ -65,15 +65,15 @@ export class ListsTable {
    * deleted.
    */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
-    return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
+    return (this.#sql.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
   }
 
   remove(id: Uint8Array): void {
-    this.#run.remove.run(id);
+    this.#sql.remove.run(id);
   }
 
   removeAllOf(list: Uint8Array): void {
-    this.#run.removeAllOf.run(list);
+    this.#sql.removeAllOf.run(list);
   }
 }
 

@@ -13,14 +13,14 @@ export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();
 
   add(deletions: readonly Deletion[]): void {
-    for (const one of deletions) this.#byTarget.set(targetOf(one.message, one.author), one);
+    for (const deletion of deletions)
+      this.#byTarget.set(keyOf(deletion.message, deletion.author), deletion);
   }
 
   targeting(entries: readonly Entry[], verdicts = NO_VERDICTS): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(
-      ({ author, id, seq }) =>
-        this.#byTarget.get(targetOf(id, personAt(verdicts, author, seq))) ?? [],
+      ({ author, id, seq }) => this.#byTarget.get(keyOf(id, personAt(verdicts, author, seq))) ?? [],
     );
   }
 
@@ -29,13 +29,12 @@ export class PendingDeletions {
     if (this.#byTarget.size === 0) return;
     for (const { author, body, seq } of entries) {
       const message = deletionTargetOf(body);
-      if (message !== null)
-        this.#byTarget.delete(targetOf(message, personAt(verdicts, author, seq)));
+      if (message !== null) this.#byTarget.delete(keyOf(message, personAt(verdicts, author, seq)));
     }
   }
 }
 
 /** The key includes the author, so that another member's deletion can't displace the valid one. */
-function targetOf(message: MessageId, author: PersonKey): string {
+function keyOf(message: MessageId, author: PersonKey): string {
   return `${message} ${author}`;
 }

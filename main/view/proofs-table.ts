@@ -29,37 +29,37 @@ type UnverifiedText = [
 
 /** Writes inside the transactions of `ViewDatabase`. */
 export class ProofsTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
 
   constructor(db: SqlDatabase, signatures: RecordVerifier) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
     this.#signatures = signatures;
   }
 
   /** `contentBytes`: the length of the record's content, which is in the row. */
   add(row: Row, { after, author, body }: Entry, contentBytes: number): void {
     if (row.kind === 'text' && row.isUnsigned === true) {
-      this.#run.markForged.run(row.rowIndex);
+      this.#sql.markForged.run(row.rowIndex);
       return;
     }
     const signer = author === row.author ? null : keyBytes(author);
     const head = body.subarray(0, body.length - contentBytes);
-    this.#run.add.run(row.rowIndex, after === null ? null : idBytes(after), head, signer);
+    this.#sql.add.run(row.rowIndex, after === null ? null : idBytes(after), head, signer);
   }
 
   remove(rowIndex: RowIndex): void {
-    this.#run.remove.run(rowIndex, rowIndex);
+    this.#sql.remove.run(rowIndex, rowIndex);
   }
 
   /** The index of the oldest unverified message; null if there is none. */
   first(): RowIndex | null {
-    return this.#run.first.get() as RowIndex | null;
+    return this.#sql.first.get() as RowIndex | null;
   }
 
   /** Verifies the texts in this inclusive range of row indexes, and marks the rows that fail. False if any did. */
   verify(from: RowIndex, to: RowIndex): boolean {
-    const forged = (this.#run.read.all(from, to) as UnverifiedText[]).filter(
+    const forged = (this.#sql.read.all(from, to) as UnverifiedText[]).filter(
       ([, author, sentAt, after, body]) =>
         !this.#signatures.isSignedByAuthor({
           author: readKey(author, 0),
@@ -68,8 +68,8 @@ export class ProofsTable {
           body,
         }),
     );
-    for (const [rowIndex] of forged) this.#run.markForged.run(rowIndex);
-    this.#run.remove.run(from, to);
+    for (const [rowIndex] of forged) this.#sql.markForged.run(rowIndex);
+    this.#sql.remove.run(from, to);
     return forged.length === 0;
   }
 }

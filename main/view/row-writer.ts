@@ -48,13 +48,13 @@ export interface Tables {
 export class RowWriter {
   /** Erased text may still be in the WAL. `ViewDatabase` resets this when it truncates the WAL. */
   hasErased = false;
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #tables: Tables;
   /** A cache of the `authors` table. */
   readonly #authors = new Map<PeerKey, number>();
 
   constructor(db: SqlDatabase, tables: Tables) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
     this.#tables = tables;
   }
 
@@ -93,7 +93,7 @@ export class RowWriter {
     const { id, kind, body, more } = columnsOf(row, entry, sentAt, arrivedAt);
     const { rowIndex, seq, topic = null } = row;
     const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
-    this.#run.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);
+    this.#sql.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
@@ -102,7 +102,7 @@ export class RowWriter {
   }
 
   #authorNumberOf(author: PeerKey): number {
-    const number = this.#authors.get(author) ?? (this.#run.author.get(keyBytes(author)) as number);
+    const number = this.#authors.get(author) ?? (this.#sql.author.get(keyBytes(author)) as number);
     this.#authors.set(author, number);
     return number;
   }
@@ -175,12 +175,12 @@ export class RowWriter {
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
     this.#tables.proofs.remove(rowIndex);
-    this.#run.erase.run(ERASED_ROW, rowIndex);
+    this.#sql.erase.run(ERASED_ROW, rowIndex);
     return rowIndex;
   }
 
   #find(id: Uint8Array): StoredRow | undefined {
-    return this.#run.find.get(id) as StoredRow | undefined;
+    return this.#sql.find.get(id) as StoredRow | undefined;
   }
 
   rowIndexOfMessage(id: Uint8Array): RowIndex | null {

@@ -43,7 +43,7 @@ interface SearchScope {
 
 /** Writes inside the transactions of `ViewDatabase`. */
 export class SearchIndex {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #vocabulary: VocabularyTable;
   readonly #indexedUpTo: () => RowIndex;
   /** The indexed version of each text that has changed since the last flush, by message id (hex). */
@@ -51,7 +51,7 @@ export class SearchIndex {
 
   /** `indexedUpTo` returns the last row index that was passed to {@link addRows}. */
   constructor(db: SqlDatabase, indexedUpTo: () => RowIndex) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
     this.#vocabulary = new VocabularyTable(db);
     this.#indexedUpTo = indexedUpTo;
   }
@@ -64,17 +64,17 @@ export class SearchIndex {
     const query = ftsQueryFor(
       wanted,
       people,
-      (part, most) => this.#vocabulary.withPart(part, most),
-      (key) => authorToken((this.#run.numberOf.get(keyBytes(key)) as number | undefined) ?? 0),
+      (part, wordsMax) => this.#vocabulary.wordsContaining(part, wordsMax),
+      (key) => authorToken((this.#sql.numberOf.get(keyBytes(key)) as number | undefined) ?? 0),
     );
     if (query === null) return [];
     const { match, since, until } = query;
-    const range = this.#run.rowIndexesIn.get(dayOf(since), dayOf(until));
+    const range = this.#sql.rowIndexesIn.get(dayOf(since), dayOf(until));
     const [first, last] = range as [RowIndex, RowIndex];
-    const meant = matchingTopicIds(wanted, topics);
-    const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
+    const topicIds = matchingTopicIds(wanted, topics);
+    const within = { topics: topicIds && JSON.stringify(topicIds), hidden: JSON.stringify(hidden) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
-    const { withWords, written } = this.#run;
+    const { withWords, written } = this.#sql;
     const found =
       match === '' ? written.all(where, within) : withWords.all([match, ...where], within);
     return found as StoredRow[];
@@ -84,13 +84,13 @@ export class SearchIndex {
   rowIndexFrom(time: number): RowIndex | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
     const now = wallNow();
-    const rowIndex = this.#run.rowIndexFrom.get(dayOf(time), dayOf(now), time, now);
+    const rowIndex = this.#sql.rowIndexFrom.get(dayOf(time), dayOf(now), time, now);
     return (rowIndex as RowIndex | undefined) ?? null;
   }
 
   /** Indexes the texts in this inclusive range of row indexes. */
   addRows(from: RowIndex, to: RowIndex): void {
-    for (const row of this.#run.texts.all(from, to) as TextColumns[]) this.#addWords(row);
+    for (const row of this.#sql.texts.all(from, to) as TextColumns[]) this.#addWords(row);
   }
 
   /** Must be called before a message's searchable text is changed or removed. */
@@ -98,7 +98,7 @@ export class SearchIndex {
     const name = hexOf(id);
     if (this.#dirty.has(name)) return;
     if (this.#dirty.size >= DIRTY_MAX) this.flush();
-    this.#dirty.set(name, this.#run.text.get(id) as TextColumns | undefined);
+    this.#dirty.set(name, this.#sql.text.get(id) as TextColumns | undefined);
   }
 
   /**
@@ -106,7 +106,7 @@ export class SearchIndex {
    * more than a thousand short edits.
    */
   flush(): void {
-    const { removeWords, text } = this.#run;
+    const { removeWords, text } = this.#sql;
     for (const [name, before] of this.#dirty) {
       const after = text.get(bytesOfHex(name)) as TextColumns | undefined;
       // Skips messages that are missing or not indexed yet. `before` is undefined for one that was hidden until now.
@@ -124,7 +124,7 @@ export class SearchIndex {
   #addWords(columns: TextColumns): string {
     const row = wordsToIndex(columns);
     const [, words] = row;
-    this.#run.addWords.run(row);
+    this.#sql.addWords.run(row);
     this.#vocabulary.add(words);
     return words;
   }
@@ -137,7 +137,7 @@ export class SearchIndex {
       const [first] = days.get(dayOf(sentAt)) ?? [rowIndex];
       days.set(dayOf(sentAt), [first, rowIndex]);
     }
-    for (const [day, rowIndexes] of days) this.#run.noteDay.run(day, ...rowIndexes);
+    for (const [day, rowIndexes] of days) this.#sql.noteDay.run(day, ...rowIndexes);
   }
 }
 
@@ -154,13 +154,18 @@ type TextColumns = [
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] {
   const [rowIndex, author, body, edit, linkPreviewBody, labels] = columns;
-  const things = attachmentsInBody(body);
+  const attachments = attachmentsInBody(body);
   const linkPreview = linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody);
   const text = textOf(edit ?? body);
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
-  const words = searchableTextOf({ ...things, text, ...(isShown && { linkPreview }) });
+  const words = searchableTextOf({ ...attachments, text, ...(isShown && { linkPreview }) });
   const all = labels === null ? words : `${words}\n${labels}`;
-  return [rowIndex, normalizeForSearch(all), authorToken(author), attachmentKindOf(things) ?? ''];
+  return [
+    rowIndex,
+    normalizeForSearch(all),
+    authorToken(author),
+    attachmentKindOf(attachments) ?? '',
+  ];
 }
 
 /** Base 36, so that the authors of most groups get one-character tokens, which the index of two-character prefixes omits. */

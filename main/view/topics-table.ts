@@ -31,18 +31,18 @@ CREATE TABLE moves (
 
 /** Maps each topic's positions to the row indexes of the whole conversation. */
 export class TopicsTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   /** Per topic, how often a move has added or removed a row. */
   readonly #shifts = new Map<TopicId, number>();
 
   constructor(db: SqlDatabase) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
   }
 
   /** Registers a new row that has a topic. `assignment` is the id of the record that named the topic. */
   add({ author, rowIndex, seq }: Row, topic: TopicId, assignment: MessageId): void {
-    this.#run.addMove.run(rowIndex, seq, idBytes(assignment), keyBytes(author), topic);
-    this.#run.count.run(topic, blockOf(rowIndex), 1);
+    this.#sql.addMove.run(rowIndex, seq, idBytes(assignment), keyBytes(author), topic);
+    this.#sql.count.run(topic, blockOf(rowIndex), 1);
   }
 
   /** Moves a row, if the author of the move is allowed to. */
@@ -53,28 +53,28 @@ export class TopicsTable {
   ): void {
     if (!mayMove(move, row.author)) return;
     const author = move.asAdmin ? null : keyBytes(move.author);
-    this.#run.addMove.run(row.rowIndex, seq, idBytes(id), author, move.topic);
+    this.#sql.addMove.run(row.rowIndex, seq, idBytes(id), author, move.topic);
     this.#applyLastMove(row.rowIndex);
   }
 
   /** Deletes a topic assignment or a move. Returns the index of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): RowIndex | null {
-    const rowIndex = this.#run.removeMove.get(id, author) as RowIndex | undefined;
+    const rowIndex = this.#sql.removeMove.get(id, author) as RowIndex | undefined;
     if (rowIndex !== undefined) this.#applyLastMove(rowIndex);
     return rowIndex ?? null;
   }
 
   /** Sets a row's topic to that of its last move. */
   #applyLastMove(rowIndex: RowIndex): void {
-    const [before, now] = this.#run.topics.get(rowIndex) as [TopicId | null, TopicId | null];
+    const [before, now] = this.#sql.topics.get(rowIndex) as [TopicId | null, TopicId | null];
     if (before === now) return;
-    this.#run.setTopic.run(now, rowIndex);
+    this.#sql.setTopic.run(now, rowIndex);
     if (before !== null) this.#shift(before, rowIndex, -1);
     if (now !== null) this.#shift(now, rowIndex, 1);
   }
 
   #shift(topic: TopicId, rowIndex: RowIndex, by: 1 | -1): void {
-    this.#run.count.run(topic, blockOf(rowIndex), by);
+    this.#sql.count.run(topic, blockOf(rowIndex), by);
     this.#shifts.set(topic, this.shiftsIn(topic) + 1);
   }
 
@@ -86,15 +86,15 @@ export class TopicsTable {
   /** The number of a topic's rows before a row index. */
   countBefore(topic: TopicId, rowIndex: RowIndex): number {
     const block = blockOf(rowIndex);
-    return this.#run.before.get(topic, block, topic, block * BLOCK, rowIndex) as number;
+    return this.#sql.before.get(topic, block, topic, block * BLOCK, rowIndex) as number;
   }
 
   /** The indexes of up to `limit` rows of a topic, from a position on. */
   rowIndexesFrom(topic: TopicId, position: number, limit: number): readonly RowIndex[] {
     let skipped = position - 1;
-    for (const [block, size] of this.#run.blocks.all(topic) as [number, number][]) {
+    for (const [block, size] of this.#sql.blocks.all(topic) as [number, number][]) {
       if (skipped < size)
-        return this.#run.rowIndexes.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
+        return this.#sql.rowIndexes.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
       skipped -= size;
     }
     return [];

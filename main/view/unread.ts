@@ -12,12 +12,12 @@ import type { UnreadQuery } from './view-messages.ts';
 export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1];
 
 export class UnreadRows {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #rowIndexOf: (seq: Seq) => RowIndex;
 
   /** `rowIndexOf` returns the first row at or after a seq. */
   constructor(db: SqlDatabase, rowIndexOf: (seq: Seq) => RowIndex) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
     this.#rowIndexOf = rowIndexOf;
   }
 
@@ -39,11 +39,11 @@ export class UnreadRows {
     };
     if (topic === undefined) {
       const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
-      return this.#run.inAll.all({ ...common, ...topics }) as UnreadColumns[];
+      return this.#sql.inAll.all({ ...common, ...topics }) as UnreadColumns[];
     }
     const readTo = Math.max(after, readIn[topic] ?? 0);
     const next = this.#rowIndexOf(readTo + 1);
-    return this.#run.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
+    return this.#sql.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
   }
 }
 

@@ -34,7 +34,7 @@ export class ViewClient {
   readonly #open = new Map<number, ViewOptions>();
   readonly #answers = new Map<number, (answer: never) => void>();
   /** One counter for view numbers and request tokens. */
-  #numbers = 0;
+  #lastNumber = 0;
 
   /** Starts the server at once, so that it loads while the logs are being opened. */
   constructor(logger: Logger) {
@@ -45,8 +45,8 @@ export class ViewClient {
 
   /** Opens or creates the view of a group. */
   open(options: ViewOptions): View {
-    this.#numbers += 1;
-    const view = this.#numbers;
+    this.#lastNumber += 1;
+    const view = this.#lastNumber;
     this.#open.set(view, options);
     const { folder, origin, wasTruncated, selfPerson } = options;
     this.#post({ kind: 'open', view, folder, origin, selfPerson, wasTruncated });
@@ -72,8 +72,8 @@ export class ViewClient {
   }
 
   #ask<Answer>(request: (token: number) => ViewRequest): Promise<Answer> {
-    this.#numbers += 1;
-    const token = this.#numbers;
+    this.#lastNumber += 1;
+    const token = this.#lastNumber;
     return new Promise((resolve) => {
       this.#answers.set(token, resolve);
       this.#post(request(token));
@@ -108,8 +108,8 @@ export class ViewClient {
   }
 
   async #read(view: number, options: ViewOptions, from: Seq): Promise<void> {
-    const part = await options.read(from);
-    if (this.#open.has(view)) this.#post({ kind: 'chunk', view, ...part });
+    const chunk = await options.read(from);
+    if (this.#open.has(view)) this.#post({ kind: 'chunk', view, ...chunk });
   }
 }
 

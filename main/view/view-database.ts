@@ -61,7 +61,7 @@ const TRANSACTION_ROWS = 20_000;
 
 export class ViewDatabase {
   readonly #db: SqlDatabase;
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
   readonly #tables: Tables;
   readonly #unread: UnreadRows;
@@ -72,7 +72,7 @@ export class ViewDatabase {
 
   private constructor(db: SqlDatabase, state: StoredViewState) {
     this.#db = db;
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
     this.#signatures = new RecordVerifier(bytesOfHex(state.group));
     this.#tables = {
       changes: new ChangesTable(db),
@@ -154,7 +154,7 @@ export class ViewDatabase {
     this.#tables.search.flush();
     this.#tables.search.addDays(changes);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
-    this.#wrote(changes.length);
+    this.#countWritten(changes.length);
     return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
   }
 
@@ -174,7 +174,7 @@ export class ViewDatabase {
     this.#begin();
     this.#tables.search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
-    this.#wrote(to - indexed);
+    this.#countWritten(to - indexed);
     return true;
   }
 
@@ -184,15 +184,15 @@ export class ViewDatabase {
     if (first === null) return false;
     this.#begin();
     this.#tables.proofs.verify(first, first + limit - 1);
-    this.#wrote(limit);
+    this.#countWritten(limit);
     return true;
   }
 
   /** Commits the open transaction, if any, together with the fold's state. */
   commit(): void {
     if (!this.#db.inTransaction) return;
-    this.#run.saveState.run(JSON.stringify(stateAsStored(this.#state)));
-    this.#run.commit.run();
+    this.#sql.saveState.run(JSON.stringify(stateAsStored(this.#state)));
+    this.#sql.commit.run();
     this.#written = 0;
     if (!this.#writer.hasErased) return;
     // Otherwise the erased text would stay in the WAL until that part is overwritten.
@@ -202,7 +202,7 @@ export class ViewDatabase {
 
   /** Up to `limit` rows from a row index on. */
   rows(from: RowIndex, limit: number): Row[] {
-    const found = this.#run.read.all(from, from + limit - 1) as StoredRow[];
+    const found = this.#sql.read.all(from, from + limit - 1) as StoredRow[];
     return found.map((stored) => this.#read(stored));
   }
 
@@ -212,7 +212,7 @@ export class ViewDatabase {
     let [low, high] = [1, Math.min(this.rowCount + 1, seq)];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if ((this.#run.seqAt.get(middle) as Seq) < seq) low = middle + 1;
+      if ((this.#sql.seqAt.get(middle) as Seq) < seq) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -220,21 +220,21 @@ export class ViewDatabase {
 
   /** The newest chat message; null if there is none. */
   newest(): Row | null {
-    const stored = this.#run.newest.get() as StoredRow | undefined;
+    const stored = this.#sql.newest.get() as StoredRow | undefined;
     return stored === undefined ? null : this.#read(stored);
   }
 
   /** Counts the messages by others strictly between two row indexes. */
   messagesBetween(after: RowIndex, before: RowIndex, selfPerson: PersonKey): SkippedRows | null {
-    const found = this.#run.between.get(after, before, keyBytes(selfPerson));
+    const found = this.#sql.between.get(after, before, keyBytes(selfPerson));
     const [count, first] = found as [number, RowIndex | null];
     return first === null ? null : { count, first };
   }
 
   /** Unread messages by others. For a topic, `first` is a position within it. */
-  unread(question: UnreadQuery): Unread {
-    const { muted = [], selfPerson, topic } = question;
-    const found = this.#unread.find(question).flatMap(([rowIndex, refers]) => {
+  unread(request: UnreadQuery): Unread {
+    const { muted = [], selfPerson, topic } = request;
+    const found = this.#unread.find(request).flatMap(([rowIndex, refers]) => {
       const [row] = refers === 1 ? this.rows(rowIndex, 1) : [];
       const isMention = row !== undefined && this.#isMention(row, selfPerson);
       const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
@@ -248,10 +248,10 @@ export class ViewDatabase {
   }
 
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
-  unreadIn(topics: readonly TopicId[], question: UnreadQuery): Record<TopicId, number> {
+  unreadIn(topics: readonly TopicId[], request: UnreadQuery): Record<TopicId, number> {
     const counts = topics.map(
       (topic) =>
-        [topic, this.#unread.find({ ...question, topic }, TOPIC_UNREAD_MAX).length] as const,
+        [topic, this.#unread.find({ ...request, topic }, TOPIC_UNREAD_MAX).length] as const,
     );
     return Object.fromEntries(counts.filter(([, count]) => count > 0));
   }
@@ -259,7 +259,7 @@ export class ViewDatabase {
   /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
   rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
     const rowIndexes = JSON.stringify(this.#tables.topics.rowIndexesFrom(topic, from, limit));
-    const found = this.#run.readAt.all(rowIndexes) as StoredRow[];
+    const found = this.#sql.readAt.all(rowIndexes) as StoredRow[];
     return found.map((stored, i) => ({
       ...this.#read(stored),
       rowIndex: from + i,
@@ -291,7 +291,7 @@ export class ViewDatabase {
   /** Notifications for `selfPerson` about the lists at these row indexes, from their changes after seq `since`. */
   listNoticesFor(selfPerson: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
     return rowIndexes.flatMap((rowIndex) => {
-      const stored = this.#run.list.get(rowIndex) as StoredRow | undefined;
+      const stored = this.#sql.list.get(rowIndex) as StoredRow | undefined;
       if (stored === undefined) return [];
       const [before, now] = [this.#read(stored, since), this.#read(stored)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
@@ -306,20 +306,20 @@ export class ViewDatabase {
   /** Rows of messages by their ids; nothing for those that are not final. */
   find(ids: readonly MessageId[]): Row[] {
     return ids.flatMap((id) => {
-      const stored = this.#run.find.get(idBytes(id)) as StoredRow | undefined;
+      const stored = this.#sql.find.get(idBytes(id)) as StoredRow | undefined;
       return stored === undefined ? [] : [this.#read(stored)];
     });
   }
 
   /** Null for a message that is not final. */
   details(id: MessageId): MessageDetails | null {
-    const finalAt = this.#run.finalAt.get(idBytes(id)) as number | null | undefined;
+    const finalAt = this.#sql.finalAt.get(idBytes(id)) as number | null | undefined;
     return finalAt === undefined ? null : { finalAt, versions: this.#tables.changes.versions(id) };
   }
 
   /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
-  search(question: ViewSearchQuery): SearchResult {
-    const { before, pendingHidings = new Map(), limit, names = [], topics = [], query } = question;
+  search(request: ViewSearchQuery): SearchResult {
+    const { before, pendingHidings = new Map(), limit, names = [], topics = [], query } = request;
     const target = parseJumpTarget(query);
     if (target !== null) {
       const rowIndex =
@@ -384,10 +384,10 @@ export class ViewDatabase {
   }
 
   #begin(): void {
-    if (!this.#db.inTransaction) this.#run.begin.run();
+    if (!this.#db.inTransaction) this.#sql.begin.run();
   }
 
-  #wrote(rows: number): void {
+  #countWritten(rows: number): void {
     this.#written += rows;
     if (this.#written >= TRANSACTION_ROWS) this.commit();
   }

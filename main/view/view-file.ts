@@ -74,7 +74,7 @@ export function openViewFile<T>(
   origin: string,
   begin: (db: SqlDatabase, state: StoredViewState) => T,
 ): T {
-  const existing = use(sql.open(folder, VIEW_FILE), (db) => {
+  const existing = closeOnError(sql.open(folder, VIEW_FILE), (db) => {
     const isNew = isEmpty(db);
     configure(db);
     const state = isNew ? createViewSchema(db, origin, EMPTY_VIEW) : storedState(db);
@@ -84,7 +84,7 @@ export function openViewFile<T>(
   });
   if (existing !== null) return existing;
   removeView(folder);
-  return use(sql.open(folder, VIEW_FILE), (db) => {
+  return closeOnError(sql.open(folder, VIEW_FILE), (db) => {
     configure(db);
     return begin(db, createViewSchema(db, origin, EMPTY_VIEW));
   });
@@ -106,7 +106,7 @@ export function removeView(folder: string): void {
 }
 
 /** Closes the database if `begin` throws, so that its file can be deleted. */
-function use<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
+function closeOnError<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
   try {
     return begin(db);
   } catch (error) {
@@ -144,7 +144,10 @@ function storedState(db: SqlDatabase): StoredViewState | null {
     places: rowCount,
     ...view
   } = state.view;
-  const people = mapPeople(view.people, ({ hasSaid, ...one }) => ({ ...one, hasOwnName: hasSaid }));
+  const people = mapPeople(view.people, ({ hasSaid, ...person }) => ({
+    ...person,
+    hasOwnName: hasSaid,
+  }));
   return { ...state, view: { ...view, people, rowCount, topicAssignments, trailingProtocol } };
 }
 
@@ -156,8 +159,8 @@ export function stateAsStored(state: StoredViewState) {
     trailingProtocol: end,
     ...view
   } = state.view;
-  const people = mapPeople(view.people, ({ hasOwnName, ...one }) => ({
-    ...one,
+  const people = mapPeople(view.people, ({ hasOwnName, ...person }) => ({
+    ...person,
     hasSaid: hasOwnName,
   }));
   return { ...state, view: { ...view, end, filings, people, places } };
@@ -165,7 +168,7 @@ export function stateAsStored(state: StoredViewState) {
 
 function mapPeople<From, To>(
   people: Readonly<Record<string, From>>,
-  map: (one: From) => To,
+  map: (person: From) => To,
 ): Record<string, To> {
-  return Object.fromEntries(Object.entries(people).map(([key, one]) => [key, map(one)]));
+  return Object.fromEntries(Object.entries(people).map(([key, person]) => [key, map(person)]));
 }

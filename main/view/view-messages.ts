@@ -126,7 +126,7 @@ export type ViewQuery =
   | ({ readonly kind: 'unread' } & UnreadQuery)
   /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
-  /** Selects the topic for `ViewChange.shown`, or none. The first such change is emitted before the answer. */
+  /** Selects the topic for `ViewChange.topicChange`, or none. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null }
   /** The newest lists that are not closed. */
   | { readonly kind: 'lists'; readonly limit: number }

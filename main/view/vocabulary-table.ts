@@ -24,13 +24,13 @@ const LONGER_WORD = /[a-z0-9\u0080-\uffff]{4,}/g;
 const KNOWN_MAX = 50_000;
 
 export class VocabularyTable {
-  readonly #run: ReturnType<typeof prepare>;
+  readonly #sql: ReturnType<typeof prepare>;
   readonly #known = new Set<string>();
   /** All words, delimited by line feeds; loaded at the first substring search. */
   #list: string | null = null;
 
   constructor(db: SqlDatabase) {
-    this.#run = prepare(db);
+    this.#sql = prepare(db);
   }
 
   /** Adds the words of a text that is being indexed. */
@@ -39,18 +39,18 @@ export class VocabularyTable {
       if (this.#known.has(word)) continue;
       if (this.#known.size >= KNOWN_MAX) this.#known.clear();
       this.#known.add(word);
-      if (this.#run.find.get(`"${word}"`) !== undefined) continue;
-      this.#run.add.run(word);
+      if (this.#sql.find.get(`"${word}"`) !== undefined) continue;
+      this.#sql.add.run(word);
       if (this.#list !== null) this.#list += `${word}\n`;
     }
   }
 
   /** Removes the words of a text that has left the index, unless its replacement or another text contains them. */
-  remove(text: string, inItsPlace: string): void {
-    const kept = new Set(inItsPlace.match(LONGER_WORD));
+  remove(text: string, replacement: string): void {
+    const kept = new Set(replacement.match(LONGER_WORD));
     for (const word of new Set(text.match(LONGER_WORD))) {
-      if (kept.has(word) || this.#run.isInText.get(`text : "${word}"`) !== undefined) continue;
-      this.#run.remove.run(this.#run.find.get(`"${word}"`), word);
+      if (kept.has(word) || this.#sql.isInText.get(`text : "${word}"`) !== undefined) continue;
+      this.#sql.remove.run(this.#sql.find.get(`"${word}"`), word);
       this.#known.delete(word);
       this.#list = null;
     }
@@ -60,8 +60,8 @@ export class VocabularyTable {
    * Words that contain `part` but don't begin with it. Above `limit`, the shortest are preferred, since they occur in
    * most texts.
    */
-  withPart(part: string, limit: number): readonly string[] {
-    this.#list ??= `\n${this.#run.list.get() as string}\n`;
+  wordsContaining(part: string, limit: number): readonly string[] {
+    this.#list ??= `\n${this.#sql.list.get() as string}\n`;
     const list = this.#list;
     const found: string[] = [];
     for (let at = list.indexOf(part); at !== -1; at = list.indexOf(part, at)) {
@@ -70,7 +70,7 @@ export class VocabularyTable {
       if (start < at) found.push(list.slice(start, end));
       at = end;
     }
-    return found.toSorted((one, other) => one.length - other.length).slice(0, limit);
+    return found.toSorted((a, b) => a.length - b.length).slice(0, limit);
   }
 }
 

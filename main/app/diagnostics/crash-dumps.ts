@@ -24,8 +24,8 @@ export function deleteOldDumps(folder: string, now: number): void {
   try {
     for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
       const path = join(folder, file);
-      const isOfDump = /\.(?:dmp|meta)$/.test(file);
-      if (isOfDump && now - statSync(path).mtimeMs > DUMP_AGE_MAX_MS) rmSync(path);
+      const isDumpFile = /\.(?:dmp|meta)$/.test(file);
+      if (isDumpFile && now - statSync(path).mtimeMs > DUMP_AGE_MAX_MS) rmSync(path);
     }
   } catch {
     // There are no dumps yet, or another instance is deleting the same files.

@@ -12,13 +12,13 @@ const BUG_EXIT_CODE = 70;
 
 /** Ends the app on any unexpected exception. Call first. */
 export function exitOnUncaughtErrors(logger: () => Logger, logFile: () => string | null): void {
-  let ending = false;
-  const end = (error: unknown): void => {
+  let isExiting = false;
+  const exit = (error: unknown): void => {
     // Later exceptions are ignored while the dialog is open.
-    if (ending) return;
-    ending = true;
-    const body = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    logger().error('bug', { reason: body });
+    if (isExiting) return;
+    isExiting = true;
+    const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    logger().error('bug', { reason });
     try {
       const file = logFile();
       const { log, title, body } = t.failures.bug;
@@ -27,6 +27,6 @@ export function exitOnUncaughtErrors(logger: () => Logger, logFile: () => string
       app.exit(BUG_EXIT_CODE);
     }
   };
-  process.on('uncaughtException', end);
-  process.on('unhandledRejection', end);
+  process.on('uncaughtException', exit);
+  process.on('unhandledRejection', exit);
 }

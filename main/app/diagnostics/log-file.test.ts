@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { rotatingFile, openDiagnosticLog } from './log-file.ts';
+import { createRotatingAppender, openDiagnosticLog } from './log-file.ts';
 
 let root = '';
 
@@ -30,7 +30,7 @@ test.each([
 ])('the log stays below one megabyte while the app runs%s', (_, files) => {
   const [file, old] = [join(root, 'now.log'), join(root, 'old.log')];
   if (files === 1) mkdirSync(join(old, 'in the way'), { recursive: true });
-  const append = rotatingFile(file, old);
+  const append = createRotatingAppender(file, old);
   for (let i = 0; i < 3_000; i += 1) append(`${i} ${'x'.repeat(1_000)}\n`);
   const sizes = [file, old]
     .map((path) => statSync(path))

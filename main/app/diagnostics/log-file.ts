@@ -17,7 +17,7 @@ export function openDiagnosticLog(root: string, level: string): { logger: Logger
   const folder = join(root, 'logs');
   const file = join(folder, 'lockstep.log');
   makePrivateFolder(folder);
-  const append = rotatingFile(file, join(folder, 'lockstep.old.log'));
+  const append = createRotatingAppender(file, join(folder, 'lockstep.old.log'));
   const write = (line: string): void => {
     ignoreErrors(() => writeSync(2, line));
     append(line);
@@ -28,7 +28,7 @@ export function openDiagnosticLog(root: string, level: string): { logger: Logger
 }
 
 /** Returns a function that appends lines to `file` and rotates it to `old` when it is full. */
-export function rotatingFile(file: string, old: string): (line: string) => void {
+export function createRotatingAppender(file: string, old: string): (line: string) => void {
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
     if (size >= LOG_BYTES_MAX) {

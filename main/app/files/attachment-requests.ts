@@ -40,7 +40,7 @@ export function createAttachmentHandlers(
       if (open === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
       const file = open.files.completeFile(message);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
-      const path = await askSavePath(await nameOf(open, message));
+      const path = await askSavePath(await fileNameOf(open, message));
       if (path === null) return ok(null);
       const written = await saveFile(path, streamChunks(file));
       if (!written.ok) return written;
@@ -48,13 +48,13 @@ export function createAttachmentHandlers(
       return ok(path);
     },
     openFile: async (args) => {
-      const copy = await temporaryCopy(manager, args, canBeOpened);
+      const copy = await createTemporaryCopy(manager, args, canBeOpened);
       if (!copy.ok) return copy;
       const problem = await openPath(copy.value);
       return problem === '' ? ok(null) : REQUESTS.openFile.fallback(t.files.notOpened(problem));
     },
     dragFile: async (args) => {
-      const copy = await temporaryCopy(manager, args, () => true);
+      const copy = await createTemporaryCopy(manager, args, () => true);
       if (!copy.ok) return copy;
       startDrag(copy.value);
       return ok(null);
@@ -72,7 +72,7 @@ export function createAttachmentHandlers(
 }
 
 /** The path of a read-only copy of an attachment, for another program. `isAllowed` checks the file's name. */
-async function temporaryCopy(
+async function createTemporaryCopy(
   manager: AttachmentHandlerOptions['manager'],
   { group, message }: Args<'dragFile' | 'openFile'>,
   isAllowed: (name: string) => boolean,
@@ -80,12 +80,12 @@ async function temporaryCopy(
   const refuse = (why: string) => err<PeerError>({ code: 'NOT_READY', message: why, fatal: false });
   const open = manager.get(group)?.openGroup ?? null;
   if (open === null) return refuse(t.errors.notOpen);
-  const name = await nameOf(open, message);
+  const name = await fileNameOf(open, message);
   if (!isAllowed(name)) return refuse(t.files.onlySaved);
   return open.files.createTemporaryCopy(message, portableFileName(name));
 }
 
 /** The file name that the sender gave. */
-async function nameOf(open: OpenGroup, message: MessageId): Promise<string> {
+async function fileNameOf(open: OpenGroup, message: MessageId): Promise<string> {
   return (await open.queries.fileOf(message))?.name ?? t.files.media.file;
 }

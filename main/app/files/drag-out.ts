@@ -6,8 +6,9 @@ import { nativeImage, type WebContents } from 'electron';
 import { takeHold } from '../security/user-activation.ts';
 
 /** Size of the generic drag icon, pixels. A thumbnail of the file would mean decoding untrusted content. */
-const SHEET = { width: 24, height: 32 };
-const [PAPER, EDGE] = [250, 110];
+const ICON_SIZE = { width: 24, height: 32 };
+/** The icon's grey levels. */
+const [FILL, BORDER] = [250, 110];
 
 /**
  * Starts only while the mouse button is still down: copying a large file may have taken long, and a script cannot fake
@@ -15,11 +16,11 @@ const [PAPER, EDGE] = [250, 110];
  */
 export function startDrag(page: WebContents, file: string): void {
   if (page.isDestroyed() || !takeHold(page)) return;
-  const { height, width } = SHEET;
-  const pixels = Buffer.alloc(4 * width * height, Uint8Array.of(EDGE, EDGE, EDGE, 255));
+  const { height, width } = ICON_SIZE;
+  const pixels = Buffer.alloc(4 * width * height, Uint8Array.of(BORDER, BORDER, BORDER, 255));
   for (let y = 1; y < height - 1; y += 1) {
     const [from, to] = [4 * (y * width + 1), 4 * (y * width + width - 1)];
-    pixels.fill(Uint8Array.of(PAPER, PAPER, PAPER, 255), from, to);
+    pixels.fill(Uint8Array.of(FILL, FILL, FILL, 255), from, to);
   }
-  page.startDrag({ file, icon: nativeImage.createFromBitmap(pixels, SHEET) });
+  page.startDrag({ file, icon: nativeImage.createFromBitmap(pixels, ICON_SIZE) });
 }

@@ -33,15 +33,15 @@ export async function serveAttachment(
   const headers = { ...HEADERS, 'content-type': type };
   const part = parseRange(range, file.size);
   if (part === null) {
-    const none = { ...headers, 'content-range': `bytes */${file.size}` };
-    return new Response(null, { status: 416, headers: none });
+    const unsatisfiable = { ...headers, 'content-range': `bytes */${file.size}` };
+    return new Response(null, { status: 416, headers: unsatisfiable });
   }
   const { from, to } = part;
-  const body = bytesOf(file, from, to);
+  const body = streamRange(file, from, to);
   const length = { 'content-length': String(to - from) };
   if (range === null) return new Response(body, { headers: { ...headers, ...length } });
-  const place = { 'content-range': `bytes ${from}-${to - 1}/${file.size}` };
-  return new Response(body, { status: 206, headers: { ...headers, ...length, ...place } });
+  const contentRange = { 'content-range': `bytes ${from}-${to - 1}/${file.size}` };
+  return new Response(body, { status: 206, headers: { ...headers, ...length, ...contentRange } });
 }
 
 /** Parses an HTTP `Range` header; `to` is exclusive. Null if the range is not satisfiable. */
@@ -60,7 +60,7 @@ function parseRange(
 /**
  * Streams with backpressure. Reads end at chunk boundaries, because every chunk that a read touches is verified whole.
  */
-function bytesOf(file: CompleteFile, from: number, to: number): ReadableStream<Uint8Array> {
+function streamRange(file: CompleteFile, from: number, to: number): ReadableStream<Uint8Array> {
   let at = from;
   return new ReadableStream({
     async pull(controller) {

@@ -10,7 +10,7 @@ type AnyClipboard =
   | { readonly writeImage: (image: NativeImage) => void }
   | { readonly write: (items: readonly object[]) => Promise<void> };
 
-type MakeItem = new (items: Readonly<Record<string, Blob>>) => object;
+type ClipboardItemConstructor = new (items: Readonly<Record<string, Blob>>) => object;
 
 export async function copyPixels(
   pixels: Uint8Array,
@@ -22,7 +22,9 @@ export async function copyPixels(
     clipboard.writeImage(image);
     return;
   }
-  const { ClipboardItem: Item } = electron as unknown as { readonly ClipboardItem: MakeItem };
+  const { ClipboardItem: Item } = electron as unknown as {
+    readonly ClipboardItem: ClipboardItemConstructor;
+  };
   const png = new Blob([new Uint8Array(image.toPNG())], { type: 'image/png' });
   await clipboard.write([new Item({ 'image/png': png })]);
 }

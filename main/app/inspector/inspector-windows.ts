@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../../shared/trace/events.ts';
 import { isRecording, serializeRecording } from '../../../shared/trace/recording.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
 import { decodeLabAction } from '../../../shared/ipc/lab-action.ts';
-import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
+import { Lab, LAB_IDS, type StartLabProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../util/logger.ts';
 import { askPath, writeTo } from '../files/save-dialog.ts';
 import { recordTrace, type TraceSource } from './trace-recording.ts';
@@ -21,18 +21,19 @@ import type { GroupManager } from '../../groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
 /** Maximum delivery skew between simultaneous trace events from different local processes. */
-const PROCESSES_APART_MS = 150;
+const LAB_REORDER_DELAY_MS = 150;
 /** Maximum delay of the trace events of remote members, which send batches a few times a second. */
-const MEMBERS_APART_MS = 600;
+const REMOTE_REORDER_DELAY_MS = 600;
+
 /** A window's trace source and its actions. */
 interface InspectorContent extends TraceSource {
   readonly view: Pick<InspectorView, 'kind' | 'recording' | 'title'>;
-  readonly act: (asked: unknown) => void;
+  readonly act: (request: unknown) => void;
 }
 
 export interface InspectorWindowsOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  readonly startProcess: StartProcess;
+  readonly startProcess: StartLabProcess;
   /** The data folder of the lab's peers. */
   readonly labFolder: string;
   /** Path of the bundled preload script. */
@@ -41,6 +42,7 @@ export interface InspectorWindowsOptions {
   readonly logger: Logger;
 }
 
+/** Opens the inspector, lab and recording windows, and feeds each its trace events. */
 export class InspectorWindows {
   readonly #options: InspectorWindowsOptions;
   readonly #windows = new Map<GroupRef | null, BrowserWindow>();
@@ -59,7 +61,7 @@ export class InspectorWindows {
       () => ({
         view: { kind: 'inspector', title: open.card().name, recording: null },
         watched: [id],
-        reorderDelayMs: () => (open.traceSharing.isShared ? MEMBERS_APART_MS : 0),
+        reorderDelayMs: () => (open.traceSharing.isShared ? REMOTE_REORDER_DELAY_MS : 0),
         begin: (listener) => open.traceSharing.setTraceListener(listener),
         pause: () => open.traceSharing.setTraceListener(null),
         act: () => undefined,
@@ -77,13 +79,13 @@ export class InspectorWindows {
       return {
         view: { kind: 'lab', title: t.inspector.lab, recording: null },
         watched: LAB_IDS,
-        reorderDelayMs: () => PROCESSES_APART_MS,
+        reorderDelayMs: () => LAB_REORDER_DELAY_MS,
         begin: (listener) => {
           lab = new Lab(labFolder, startProcess, listener);
           lab.begin().catch((error: Error) => logger.error('lab-failed', { why: error.message }));
         },
-        act: (asked) => {
-          const act = decodeLabAction(asked);
+        act: (request) => {
+          const act = decodeLabAction(request);
           if (act !== null) lab?.act(act);
         },
         end: async () => lab?.end(),
@@ -152,7 +154,7 @@ export class InspectorWindows {
       const canPause = process.platform !== 'win32';
       return { ...content.view, canPause, language, facts: facts.all, message };
     });
-    ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => content.act(asked));
+    ipc.handle(INSPECTOR_CHANNELS.act, (_event, request: unknown) => content.act(request));
     ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));
     ipc.handle(INSPECTOR_CHANNELS.open, () => this.openRecording());
     let isClosing = false;

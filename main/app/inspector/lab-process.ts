@@ -4,10 +4,10 @@
  */
 import { once } from 'node:events';
 import { utilityProcess } from 'electron';
-import type { StartProcess } from '../../lab/lab.ts';
+import type { StartLabProcess } from '../../lab/lab.ts';
 
 /** `program` is the built cli.js. */
-export function startLabProcess(program: string): StartProcess {
+export function startLabProcess(program: string): StartLabProcess {
   return async ({ args, env, onOutput, onExit }) => {
     const child = utilityProcess.fork(program, [...args], {
       env: { ...process.env, ...env },

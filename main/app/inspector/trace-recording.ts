@@ -43,18 +43,18 @@ const EVENTS_MAX = 400_000;
 /** Starts recording, and passes new events to `send` until the recording is ended or full. */
 export function recordTrace(
   source: TraceSource,
-  send: (fresh: readonly TraceEvent[]) => void,
+  send: (unsent: readonly TraceEvent[]) => void,
 ): LiveRecording {
   const all: TraceEvent[] = [];
-  let fresh: TraceEvent[] = [];
+  let unsent: TraceEvent[] = [];
   let reported = 0;
   let pauseTimer: NodeJS.Timeout | undefined;
   let ending: Promise<void> | null = null;
-  const collector = new TraceCollector(source.watched, (fact) => fresh.push(fact));
+  const collector = new TraceCollector(source.watched, (fact) => unsent.push(fact));
   const begin = (): void => {
-    source.begin((some) => {
-      for (const each of some) reported += each.kind === 'logs' ? each.cells.length : 1;
-      collector.collect(some);
+    source.begin((events) => {
+      for (const event of events) reported += event.kind === 'logs' ? event.cells.length : 1;
+      collector.collect(events);
       if (reported > EVENTS_PER_FLUSH_MAX && source.pause !== undefined) pause(source.pause);
     });
   };
@@ -77,14 +77,14 @@ export function recordTrace(
   const timer = setInterval(() => {
     reported = 0;
     collector.flushUntil(monotonicNow() - source.reorderDelayMs());
-    if (fresh.length === 0) return;
-    if (all.length + fresh.length > EVENTS_MAX) {
-      fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.inspector.full });
+    if (unsent.length === 0) return;
+    if (all.length + unsent.length > EVENTS_MAX) {
+      unsent.push({ at: unsent.at(-1)?.at ?? 0, kind: 'notes', text: t.inspector.full });
       void end();
     }
-    for (const fact of fresh) all.push(fact);
-    send(fresh);
-    fresh = [];
+    for (const fact of unsent) all.push(fact);
+    send(unsent);
+    unsent = [];
   }, FLUSH_MS);
   begin();
   return { all, end };

@@ -25,13 +25,13 @@ import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
 import { trackUserActivation, takeClick, takePress } from './user-activation.ts';
 import { serveAttachment, type FindFile } from '../files/file-protocol.ts';
 
-const scheme = 'lockstep-app';
+const SCHEME = 'lockstep-app';
 
 /** Origin of the app's pages, the only one allowed to call the main process. */
-export const PAGE_ORIGIN = `${scheme}://app`;
+export const PAGE_ORIGIN = `${SCHEME}://app`;
 
 /** Origin of attachments: images, audio and video. */
-const FILES_ORIGIN = `${scheme}://files`;
+const FILES_ORIGIN = `${SCHEME}://files`;
 
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 
@@ -63,9 +63,9 @@ export const CONTENT_SECURITY_POLICY = [
 ].join('; ');
 
 /** Characters of a URL shown in a confirmation dialog; more would make the dialog larger than the screen. */
-const SHOWN_LETTERS = 300;
+const SHOWN_URL_LENGTH_MAX = 300;
 
-const contentTypes: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -80,7 +80,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 export function registerPageScheme(): void {
   protocol.registerSchemesAsPrivileged([
     {
-      scheme,
+      scheme: SCHEME,
       privileges: {
         standard: true,
         secure: true,
@@ -97,14 +97,14 @@ export function registerPageScheme(): void {
 
 /** Items 7 and 18: serves the built renderer with content types and the CSP, and serves attachments. */
 export function servePage(folder: string, findFile: FindFile, logger: Logger): void {
-  protocol.handle(scheme, async (request) => {
+  protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {
       const answer = await serveAttachment(url, request.headers.get('range'), findFile);
       return answer ?? notFound();
     }
     const path = pageFile(folder, url.pathname);
-    const type = path === null ? undefined : contentTypes[extname(path)];
+    const type = path === null ? undefined : CONTENT_TYPES[extname(path)];
     if (url.host !== 'app' || request.method !== 'GET' || path === null || type === undefined) {
       logger.warn('page-request-refused', { url: request.url });
       return notFound();
@@ -196,14 +196,14 @@ function denyWebRtc(contents: WebContents): void {
 /** Cancels every network request of a renderer, as a second line of defence behind the CSP. */
 export function denyNetwork(logger: Logger): void {
   session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
-    if (isOwn(details)) return answer({});
+    if (isAllowedRequest(details)) return answer({});
     logger.warn('page-network-refused', { url: redactUrl(details.url) });
     answer({ cancel: true });
   });
 }
 
 /** Allowed: the app's own files, `data:` and DevTools URLs, and attachments loaded as images or media. */
-function isOwn({ resourceType, url }: OnBeforeRequestListenerDetails): boolean {
+function isAllowedRequest({ resourceType, url }: OnBeforeRequestListenerDetails): boolean {
   if (url.startsWith(`${FILES_ORIGIN}/`)) return /^(?:image|media)$/.test(resourceType);
   return [`${PAGE_ORIGIN}/`, 'devtools:', 'data:'].some((start) => url.startsWith(start));
 }
@@ -218,14 +218,14 @@ export function denyDownloads(logger: Logger): void {
 
 /** Item 13: blocks navigation, except for a reload of the same page. */
 export function denyNavigation(contents: WebContents, logger: Logger, page = PAGE_URL): void {
-  const stay = (event: { preventDefault: () => void }, url: string): void => {
+  const blockNavigation = (event: { preventDefault: () => void }, url: string): void => {
     if (url === page) return;
     event.preventDefault();
     logger.warn('navigation-refused', { url: redactUrl(url) });
   };
-  contents.on('will-navigate', (event) => stay(event, event.url));
-  contents.on('will-redirect', (event) => stay(event, event.url));
-  contents.on('will-frame-navigate', (event) => stay(event, event.url));
+  contents.on('will-navigate', (event) => blockNavigation(event, event.url));
+  contents.on('will-redirect', (event) => blockNavigation(event, event.url));
+  contents.on('will-frame-navigate', (event) => blockNavigation(event, event.url));
 }
 
 /** Item 14: no new windows. A link that the user has clicked opens in the system's browser. */
@@ -267,13 +267,13 @@ export async function openExternalLink(
 
 /** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
 export async function isLinkPreviewWanted(address: string, page: WebContents): Promise<boolean> {
-  const detail = truncateToLength(address, SHOWN_LETTERS);
+  const detail = truncateToLength(address, SHOWN_URL_LENGTH_MAX);
   return takeClick(page) || confirm({ ...t.links.asking, detail });
 }
 
 function confirmLink(link: string): Promise<boolean> {
   const { open, question } = t.opening;
-  return confirm({ question, detail: truncateToLength(link, SHOWN_LETTERS), agree: open });
+  return confirm({ question, detail: truncateToLength(link, SHOWN_URL_LENGTH_MAX), agree: open });
 }
 
 interface Question {

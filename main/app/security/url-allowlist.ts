@@ -11,7 +11,7 @@ const LINK_LENGTH_MAX = 4096;
  * A `mailto:` link is reduced to one plain address. Some mail programs attach files named in the query, and some
  * interpret quotes and commas as commands.
  */
-const mailAddress = /^[\w.+-]+@[\w.-]+$/;
+const MAIL_ADDRESS = /^[\w.+-]+@[\w.-]+$/;
 
 /** Resolves a URL path to a file in `folder`; null on path traversal or a malformed path. */
 export function pageFile(folder: string, pathname: string): string | null {
@@ -31,7 +31,7 @@ export function externalLink(text: string): string | null {
   if (text.length > LINK_LENGTH_MAX || !URL.canParse(text)) return null;
   const url = new URL(text);
   if (url.protocol === 'mailto:')
-    return mailAddress.test(url.pathname) ? `mailto:${url.pathname}` : null;
+    return MAIL_ADDRESS.test(url.pathname) ? `mailto:${url.pathname}` : null;
   if (url.protocol !== 'http:' && url.protocol !== 'https:') return null;
   // Credentials in a URL only serve to disguise its host.
   return url.username === '' && url.password === '' ? url.href : null;

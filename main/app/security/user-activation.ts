@@ -8,51 +8,51 @@ import type { WebContents } from 'electron';
 const ACTIVATION_MS = 5_000;
 
 /** Monotonic time of the last unconsumed click. */
-const unused = new WeakMap<WebContents, number>();
+const clickedAt = new WeakMap<WebContents, number>();
 
 /** Time of the last unconsumed space key, tracked separately because it activates buttons but also occurs in all typing. */
-const unusedSpace = new WeakMap<WebContents, number>();
+const spacePressedAt = new WeakMap<WebContents, number>();
 
 /** When the mouse button went down, while it is held. Users hold it on the microphone button while they speak. */
-const held = new WeakMap<WebContents, number>();
+const mouseDownAt = new WeakMap<WebContents, number>();
 
 /** Renderers whose mouse press was consumed while the button was still down. The release must not count as another click. */
-const spent = new WeakSet<WebContents>();
+const consumedPresses = new WeakSet<WebContents>();
 
 /** Starts tracking clicks, taps, Enter and space in a renderer. */
 export function trackUserActivation(page: WebContents): void {
-  const note = (map = unused): void => void map.set(page, performance.now());
+  const track = (map = clickedAt): void => void map.set(page, performance.now());
   page.on('input-event', (_event, { type }) => {
-    if (type === 'mouseDown') note(held);
+    if (type === 'mouseDown') track(mouseDownAt);
     else if (type === 'mouseUp') {
-      held.delete(page);
-      if (!spent.delete(page)) note();
-    } else if (type === 'gestureTap') note();
+      mouseDownAt.delete(page);
+      if (!consumedPresses.delete(page)) track();
+    } else if (type === 'gestureTap') track();
   });
   page.on('before-input-event', (_event, { isAutoRepeat, key, type }) => {
     if (type !== 'keyDown' || isAutoRepeat) return;
-    if (key === 'Enter') note();
-    else if (key === ' ') note(unusedSpace);
+    if (key === 'Enter') track();
+    else if (key === ' ') track(spacePressedAt);
   });
 }
 
 /** Consumes a recent click; false if there is none. */
 export function takeClick(page: WebContents): boolean {
-  return takeFrom(unused, page);
+  return takeFrom(clickedAt, page);
 }
 
 /** Consumes a recent click, space key or held mouse button; false if there is none. */
 export function takePress(page: WebContents): boolean {
-  if (takeFrom(held, page)) {
-    spent.add(page);
+  if (takeFrom(mouseDownAt, page)) {
+    consumedPresses.add(page);
     return true;
   }
-  return takeFrom(unusedSpace, page) || takeClick(page);
+  return takeFrom(spacePressedAt, page) || takeClick(page);
 }
 
 /** Whether the mouse button is down. Each press counts once, because a native drag swallows the release event. */
 export function takeHold(page: WebContents): boolean {
-  return held.delete(page);
+  return mouseDownAt.delete(page);
 }
 
 function takeFrom(map: WeakMap<WebContents, number>, page: WebContents): boolean {

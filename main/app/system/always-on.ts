@@ -35,7 +35,7 @@ const POLL_MS = 60_000;
 export class SleepBlocker {
   readonly #options: SleepBlockerOptions;
   /** The blocker's id; null while the computer may sleep. */
-  #block: number | null = null;
+  #blockerId: number | null = null;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: SleepBlockerOptions) {
@@ -49,10 +49,10 @@ export class SleepBlocker {
     clearTimeout(this.#timer);
     if (isOn) this.#timer = setTimeout(() => this.applySettings(), POLL_MS);
     if (isOn && !isOnBattery()) {
-      this.#block ??= blocker.start('prevent-app-suspension');
-    } else if (this.#block !== null) {
-      blocker.stop(this.#block);
-      this.#block = null;
+      this.#blockerId ??= blocker.start('prevent-app-suspension');
+    } else if (this.#blockerId !== null) {
+      blocker.stop(this.#blockerId);
+      this.#blockerId = null;
     }
   }
 }

@@ -6,10 +6,11 @@ import type { DesktopNotification } from '../../groups/notifier.ts';
 import type { Logger } from '../../util/logger.ts';
 
 /** Click handler: opens the group, and the message if the notification is about a single one. */
-type Open = (group: GroupRef, message: MessageId | null) => void;
+type OnClick = (group: GroupRef, message: MessageId | null) => void;
 
+/** Shows at most one native notification per group, and one summary. */
 export class Notifications {
-  readonly #open: Open;
+  readonly #open: OnClick;
   readonly #logger: Logger;
   /**
    * The last notification of each group; the key null is the summary. References are held because a garbage-collected
@@ -18,17 +19,17 @@ export class Notifications {
    */
   readonly #shown = new Map<GroupRef | null, Notification>();
 
-  constructor(open: Open, logger: Logger) {
+  constructor(open: OnClick, logger: Logger) {
     this.#open = open;
     this.#logger = logger;
   }
 
   show({ body, group, isSummary, message, title }: DesktopNotification): void {
     if (!Notification.isSupported()) return;
-    const about = isSummary ? null : group;
-    this.hide(about);
+    const key = isSummary ? null : group;
+    this.hide(key);
     const notification = new Notification({ title, body: withoutMarkup(body) });
-    this.#shown.set(about, notification);
+    this.#shown.set(key, notification);
     notification.on('click', () => this.#open(group, message));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
     notification.on('failed', (_event, reason) => {

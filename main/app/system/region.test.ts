@@ -1,6 +1,6 @@
 /** Reading the regional locale from the environment. */
 import { expect, test, vi } from 'vitest';
-import { localeOf, regionIn } from './region.ts';
+import { localeOf, regionFromEnvironment } from './region.ts';
 
 vi.mock('electron', () => ({ app: {} }));
 
@@ -12,7 +12,7 @@ test.each([
   [{ LC_TIME: 'POSIX', LANG: 'en_US.UTF-8' }, null],
   [{}, null],
 ])('%j', (environment, region) => {
-  expect(regionIn(environment)).toBe(region);
+  expect(regionFromEnvironment(environment)).toBe(region);
 });
 
 test.each([

@@ -12,7 +12,7 @@ import type { Logger } from '../../util/logger.ts';
 /** Releases the delay lock. */
 export type ReleaseSleepLock = () => void;
 
-const holdLock =
+const HOLD_LOCK =
   'exec systemd-inhibit --what=sleep --mode=delay --who=Lockstep --why="Leaving the group" cat';
 
 /**
@@ -20,25 +20,25 @@ const holdLock =
  * about one window in four stayed blank where the GPU process could not start, probably because Chromium waited for
  * that process's sockets to close. bash can close any descriptor number; plain sh cannot.
  */
-const closeInherited =
+const CLOSE_INHERITED =
   'for path in /proc/self/fd/*; do fd=${path##*/}; if ((fd > 2)); then exec {fd}>&-; fi; done';
 
 /** Takes the delay lock. Without logind it logs a warning, and sleep is not delayed. */
 export function delaySleep(logger: Logger): ReleaseSleepLock {
   if (process.platform !== 'linux') return () => undefined;
   // Detached, so that Ctrl+C in a terminal reaches only the app, which still has to leave.
-  const holder = spawn('bash', ['-c', `${closeInherited}; ${holdLock}`], {
+  const holder = spawn('bash', ['-c', `${CLOSE_INHERITED}; ${HOLD_LOCK}`], {
     stdio: ['pipe', 'ignore', 'pipe'],
     detached: true,
   });
-  let complaint = '';
-  holder.stderr.setEncoding('utf8').on('data', (more: string) => {
-    complaint += more;
+  let stderrText = '';
+  holder.stderr.setEncoding('utf8').on('data', (chunk: string) => {
+    stderrText += chunk;
   });
   const failed = (reason: string): void => logger.warn('sleep-not-delayed', { reason });
   holder.once('error', (error) => failed(error.message));
   holder.once('close', (code) => {
-    if (code !== null && code > 0) failed(complaint.trim());
+    if (code !== null && code > 0) failed(stderrText.trim());
   });
   // Nothing is ever written, but closing fails if the child has already exited.
   holder.stdin.on('error', () => undefined);

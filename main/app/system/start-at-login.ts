@@ -11,7 +11,7 @@ import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { AppCommandLine } from '../command-line.ts';
 
-const withoutWindow = '--hidden';
+const HIDDEN_OPTION = '--hidden';
 
 /** Turns the start at login on or off. `extraArgs` are the arguments to start with. */
 export function startAtLogin(isOn: boolean, extraArgs: readonly string[], logger: Logger): void {
@@ -22,7 +22,7 @@ export function startAtLogin(isOn: boolean, extraArgs: readonly string[], logger
     app.setLoginItemSettings({ openAtLogin: isOn, path, args });
     return;
   }
-  changeEntry(logger, (file) => {
+  changeAutostartFile(logger, (file) => {
     if (isOn) {
       makePrivateFolder(dirname(file));
       writeFileSync(file, desktopEntry(command));
@@ -47,11 +47,11 @@ export function renewStartAtLogin(
     app.setLoginItemSettings({ openAtLogin: true, path, args });
   }
   if (platform !== 'linux') return;
-  changeEntry(logger, (file) => {
+  changeAutostartFile(logger, (file) => {
     if (!existsSync(file)) return;
     const before = readFileSync(file, 'utf8');
-    const now = before.replace(/^Exec=.*$/mu, () => execLine(command));
-    if (now !== before) writeFileSync(file, now);
+    const after = before.replace(/^Exec=.*$/mu, () => execLine(command));
+    if (after !== before) writeFileSync(file, after);
   });
 }
 
@@ -60,10 +60,10 @@ function commandWith(extraArgs: readonly string[]): readonly string[] {
   const program = app.isPackaged
     ? [process.env['APPIMAGE'] ?? process.execPath]
     : [process.execPath, app.getAppPath()];
-  return [...program, ...extraArgs, withoutWindow];
+  return [...program, ...extraArgs, HIDDEN_OPTION];
 }
 
-function changeEntry(logger: Logger, change: (file: string) => void): void {
+function changeAutostartFile(logger: Logger, change: (file: string) => void): void {
   const settings = process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config');
   try {
     change(join(settings, 'autostart', 'lockstep.desktop'));

@@ -47,14 +47,14 @@ export class TrayIcon {
       return false;
     }
     if (!(await this.isSupported())) return false;
-    this.#tray ??= this.#make();
+    this.#tray ??= this.#createTray();
     // The language may have changed.
     this.#tray.setContextMenu(this.#menu());
     return true;
   }
 
   /** Retries `applySettings`, for a start at login, when the desktop's tray may not be up yet. */
-  async untilShown(): Promise<boolean> {
+  async showWhenAvailable(): Promise<boolean> {
     for (let tries = 0; tries < RETRIES && this.#options.isWanted(); tries += 1) {
       if (await this.applySettings()) return true;
       await sleep(RETRY_MS);
@@ -62,7 +62,7 @@ export class TrayIcon {
     return false;
   }
 
-  #make(): Tray {
+  #createTray(): Tray {
     const { open, pictures } = this.#options;
     const isMac = this.#platform === 'darwin';
     // The name `Template` makes macOS tint the icon for the menu bar. Electron finds the high-resolution file beside
@@ -85,23 +85,23 @@ export class TrayIcon {
   }
 }
 
-const watcher = 'org.kde.StatusNotifierWatcher';
+const WATCHER_SERVICE = 'org.kde.StatusNotifierWatcher';
 
 /** Whether the Linux desktop has a tray. */
 async function hasStatusNotifierHost(): Promise<boolean> {
   // Without a session bus there is no desktop to ask, and `dbus-send` would start a bus.
   if (process.env['DBUS_SESSION_BUS_ADDRESS'] === undefined) return false;
-  const question = [
+  const args = [
     '--session',
     '--print-reply=literal',
-    `--dest=${watcher}`,
+    `--dest=${WATCHER_SERVICE}`,
     '/StatusNotifierWatcher',
     'org.freedesktop.DBus.Properties.Get',
-    `string:${watcher}`,
+    `string:${WATCHER_SERVICE}`,
     'string:IsStatusNotifierHostRegistered',
   ];
   try {
-    const answer = await promisify(execFile)('dbus-send', question, { timeout: DBUS_TIMEOUT_MS });
+    const answer = await promisify(execFile)('dbus-send', args, { timeout: DBUS_TIMEOUT_MS });
     return answer.stdout.includes('boolean true');
   } catch {
     return false;

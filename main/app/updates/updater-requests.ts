@@ -26,25 +26,25 @@ export class UpdaterRequests extends ElectronHttpExecutor {
     const { 'x-user-staging-id': _, ...otherHeaders } = headers;
     // Tests serve their releases on loopback.
     const isLocal = options.protocol === 'http:' && options.hostname === '127.0.0.1';
-    const asked: ClientRequest = (isLocal ? requestLocal : request)(
+    const outgoing: ClientRequest = (isLocal ? requestLocal : request)(
       { ...options, headers: otherHeaders },
       (response) => {
         const target = redirectOf(response, options);
         if (target === null) callback(response);
-        else asked.emit('redirect', response.statusCode, asked.method, target);
+        else outgoing.emit('redirect', response.statusCode, outgoing.method, target);
       },
     );
-    return asked as never;
+    return outgoing as never;
   }
 }
 
 /** The absolute address to which a response redirects; null for any other response. */
 function redirectOf(
   response: IncomingMessage,
-  asked: Omit<UpdaterRequestOptions, 'headers'>,
+  options: Omit<UpdaterRequestOptions, 'headers'>,
 ): string | null {
   const { headers, statusCode = 0 } = response;
-  const { hostname, path, port, protocol } = asked;
+  const { hostname, path, port, protocol } = options;
   const base = `${protocol ?? 'https:'}//${hostname ?? ''}:${port ?? ''}${path ?? '/'}`;
   const { location } = headers;
   const isRedirect = REDIRECT_CODES.has(statusCode) && location !== undefined;

@@ -5,18 +5,21 @@ import { UpdaterRequests } from './updater-requests.ts';
 import type { Updater } from './updates.ts';
 
 /** Replaces the staging user id that the library would generate and persist. */
-const NOBODY = { value: Promise.resolve('') };
+const EMPTY_STAGING_ID = { value: Promise.resolve('') };
 
 /** `fetches`: download a new version at once, because this build can install it. */
-export function createUpdater(logger: Logger, fetches: boolean): Updater {
+export function createUpdater(logger: Logger, autoDownload: boolean): Updater {
   const updater = updates.autoUpdater;
-  Object.assign(updater, { httpExecutor: new UpdaterRequests(), stagingUserIdPromise: NOBODY });
-  updater.autoDownload = fetches;
+  Object.assign(updater, {
+    httpExecutor: new UpdaterRequests(),
+    stagingUserIdPromise: EMPTY_STAGING_ID,
+  });
+  updater.autoDownload = autoDownload;
   // Otherwise the library does not even check for updates where it cannot install them.
-  updater.forceDevUpdateConfig = !fetches;
+  updater.forceDevUpdateConfig = !autoDownload;
   // Installing a .deb asks for a password, which users do not expect on quit.
   updater.autoInstallOnAppQuit = false;
-  const note = (message: unknown): void => logger.info('update', { message: String(message) });
-  updater.logger = { info: note, warn: note, error: note };
+  const log = (message: unknown): void => logger.info('update', { message: String(message) });
+  updater.logger = { info: log, warn: log, error: log };
   return updater;
 }

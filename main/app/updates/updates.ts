@@ -30,6 +30,7 @@ export interface UpdatesOptions {
   readonly logger: Logger;
 }
 
+/** Checks for a new version daily, and installs it on quit once the user has accepted it. */
 export class Updates {
   readonly #options: UpdatesOptions;
   #available: AvailableUpdate | null = null;
@@ -56,13 +57,13 @@ export class Updates {
     const { canInstall, onAvailable, load, logger } = this.#options;
     try {
       this.#updater ??= (await load?.()) ?? null;
-      const answer = await this.#updater?.checkForUpdates();
-      if (answer?.isUpdateAvailable !== true) return;
-      const { releaseNotes, version } = answer.updateInfo;
+      const result = await this.#updater?.checkForUpdates();
+      if (result?.isUpdateAvailable !== true) return;
+      const { releaseNotes, version } = result.updateInfo;
       const news = typeof releaseNotes === 'string' ? releaseHighlights(releaseNotes) : [];
       let isReady = canInstall;
       try {
-        if (canInstall) await answer.downloadPromise;
+        if (canInstall) await result.downloadPromise;
       } catch (error) {
         // The user is sent to the release page instead.
         isReady = false;

@@ -14,9 +14,9 @@ export function dictionaryFileNames(language: SpellCheckLanguage): readonly stri
 }
 
 /** The spell-check languages for these preferred languages: one variant of English, and German if it is listed. */
-export function spellCheckLanguages(spoken: readonly string[]): readonly SpellCheckLanguage[] {
-  const english = spoken.find((one) => /^en\b/.test(one)) ?? 'en-US';
-  const speaksGerman = spoken.some((one) => /^de\b/.test(one));
+export function spellCheckLanguages(preferred: readonly string[]): readonly SpellCheckLanguage[] {
+  const english = preferred.find((tag) => /^en\b/.test(tag)) ?? 'en-US';
+  const speaksGerman = preferred.some((tag) => /^de\b/.test(tag));
   return [
     /^en(?:-US)?$/.test(english) ? 'en-US' : 'en-GB',
     ...(speaksGerman ? ['de-DE' as const] : []),

@@ -25,7 +25,7 @@ export interface MenuOptions {
 
 type Item = MenuItemConstructorOptions;
 
-const line: Item = { type: 'separator' };
+const SEPARATOR: Item = { type: 'separator' };
 const isMac = process.platform === 'darwin';
 
 export function setMenu(options: MenuOptions): void {
@@ -34,26 +34,26 @@ export function setMenu(options: MenuOptions): void {
 
 function menuTemplate({ data, developer, licences, logs, run, inspectors }: MenuOptions): Item[] {
   const items = (...commands: readonly UiCommand[]): Item[] =>
-    commands.map((command) => itemFor(command, () => run(command)));
+    commands.map((command) => commandItem(command, () => run(command)));
   const openData = item(t.menu.showData, () => shell.openPath(data));
   const report = item(t.menu.reportFault, () => showBugReportDialog(logs));
   const openLicences = item(t.menu.licences, () => shell.openPath(licences));
   const about = item(t.menu.about, () => app.showAboutPanel());
   const recording = item(t.menu.openRecording, () => inspectors.openRecording());
-  const ending: Item[] = isMac
+  const closingItems: Item[] = isMac
     ? [roleMenuItem('close')]
-    : [...items('settings'), line, roleMenuItem('quit')];
+    : [...items('settings'), SEPARATOR, roleMenuItem('quit')];
   return [
     ...(isMac ? [macMenu(items('settings'))] : []),
     {
       label: t.menu.file,
       submenu: [
         ...items('new-group', 'invite'),
-        line,
+        SEPARATOR,
         ...items('import', 'export'),
         openData,
-        line,
-        ...ending,
+        SEPARATOR,
+        ...closingItems,
       ],
     },
     {
@@ -65,16 +65,16 @@ function menuTemplate({ data, developer, licences, logs, run, inspectors }: Menu
       label: t.menu.view,
       submenu: [
         ...items('normal-text', 'larger-text', 'smaller-text'),
-        line,
+        SEPARATOR,
         roleMenuItem('togglefullscreen'),
-        ...(developer ? developerItems : []),
+        ...(developer ? DEVELOPER_ITEMS : []),
       ],
     },
     {
       label: t.menu.go,
       submenu: [
         ...items('palette', 'search', 'search-all', 'bookmarks', 'gallery'),
-        line,
+        SEPARATOR,
         ...items('next-unread', 'next-group', 'previous-group'),
       ],
     },
@@ -91,13 +91,13 @@ function editItems(): Item[] {
   return [
     roleMenuItem('undo'),
     roleMenuItem('redo'),
-    line,
+    SEPARATOR,
     roleMenuItem('cut'),
     roleMenuItem('copy'),
     roleMenuItem('paste'),
     ...(isMac ? [roleMenuItem('pasteAndMatchStyle')] : []),
     roleMenuItem('delete'),
-    ...(isMac ? [] : [line]),
+    ...(isMac ? [] : [SEPARATOR]),
     roleMenuItem('selectAll'),
   ];
 }
@@ -106,7 +106,7 @@ function windowItems(): Item[] {
   return [
     roleMenuItem('minimize'),
     roleMenuItem('zoom'),
-    ...(isMac ? [line, roleMenuItem('front')] : [roleMenuItem('close')]),
+    ...(isMac ? [SEPARATOR, roleMenuItem('front')] : [roleMenuItem('close')]),
   ];
 }
 
@@ -116,7 +116,7 @@ function macMenu(settings: readonly Item[]): Item {
   const about: Item = { role: 'about', label: t.menu.about };
   return {
     label: 'Lockstep',
-    submenu: [about, line, ...settings, line, ...roles.map(roleMenuItem)],
+    submenu: [about, SEPARATOR, ...settings, SEPARATOR, ...roles.map(roleMenuItem)],
   };
 }
 
@@ -124,7 +124,7 @@ function item(label: string, action: () => unknown): Item {
   return { label, click: () => void action() };
 }
 
-function itemFor(command: UiCommand, click: () => void): Item {
+function commandItem(command: UiCommand, click: () => void): Item {
   const [accelerator] = shortcutsOf(command);
   return {
     label: t.menu.command(t.commands[command]),
@@ -133,4 +133,8 @@ function itemFor(command: UiCommand, click: () => void): Item {
   };
 }
 
-const developerItems: readonly Item[] = [line, { role: 'reload' }, { role: 'toggleDevTools' }];
+const DEVELOPER_ITEMS: readonly Item[] = [
+  SEPARATOR,
+  { role: 'reload' },
+  { role: 'toggleDevTools' },
+];

@@ -10,25 +10,25 @@ export interface ScreenRect {
 }
 
 /** The minimum window size at which the whole UI fits. */
-export const minWindowSize = { width: 400, height: 480 } as const;
+export const MIN_WINDOW_SIZE = { width: 400, height: 480 } as const;
 /** This much of the title bar must be on a screen, so that a person can move the window, pixels. */
-const gripSize = { width: 160, height: 40 } as const;
+const GRIP_SIZE = { width: 160, height: 40 } as const;
 
 /** The stored bounds, if enough of the title bar is on a current display; otherwise null. */
 export function restorableBounds(
-  place: WindowBounds | null,
+  bounds: WindowBounds | null,
   areas: readonly ScreenRect[],
 ): ScreenRect | null {
-  if (place === null) return null;
-  const { x, y } = place;
+  if (bounds === null) return null;
+  const { x, y } = bounds;
   // A window may span displays, but the system never paints one that is larger than all of them together.
-  const room = (side: 'width' | 'height'): number =>
+  const total = (side: 'width' | 'height'): number =>
     areas.reduce((sum, area) => sum + area[side], 0);
-  const width = Math.max(Math.min(place.width, room('width')), minWindowSize.width);
-  const height = Math.max(Math.min(place.height, room('height')), minWindowSize.height);
+  const width = Math.max(Math.min(bounds.width, total('width')), MIN_WINDOW_SIZE.width);
+  const height = Math.max(Math.min(bounds.height, total('height')), MIN_WINDOW_SIZE.height);
   const visible = areas.some((area) => {
     const shown = Math.min(x + width, area.x + area.width) - Math.max(x, area.x);
-    return shown >= gripSize.width && y >= area.y && y + gripSize.height <= area.y + area.height;
+    return shown >= GRIP_SIZE.width && y >= area.y && y + GRIP_SIZE.height <= area.y + area.height;
   });
   return visible ? { x, y, width, height } : null;
 }

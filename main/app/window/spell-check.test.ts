@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { checkSpelling } from './spell-check.ts';
+import { configureSpellCheck } from './spell-check.ts';
 
 const steps = vi.hoisted(() => []);
 
@@ -24,7 +24,7 @@ vi.mock('electron', () => ({
 test.skipIf(process.platform === 'darwin')(
   'dictionaries are written before the session looks for them',
   () => {
-    checkSpelling(true, createLogger({ level: 'silent' }));
+    configureSpellCheck(true, createLogger({ level: 'silent' }));
     expect(steps).toEqual(['dictionary', 'dictionary', 'session']);
   },
 );

@@ -20,7 +20,7 @@ import {
  * system language's dictionary on another thread, and deletes a half-written one. It also cancels that dictionary's
  * download before it starts.
  */
-export function checkSpelling(isWanted: boolean, logger: Logger): void {
+export function configureSpellCheck(isWanted: boolean, logger: Logger): void {
   if (process.platform === 'darwin') {
     session.defaultSession.setSpellCheckerEnabled(isWanted);
     return;
@@ -28,27 +28,24 @@ export function checkSpelling(isWanted: boolean, logger: Logger): void {
   const languages = isWanted
     ? spellCheckLanguages([...app.getPreferredSystemLanguages(), language])
     : [];
-  const known = languages.filter((one) =>
-    dictionaryFileNames(one).every((name) => ensureDictionary(one, name, logger)),
+  const installed = languages.filter((tag) =>
+    dictionaryFileNames(tag).every((name) => ensureDictionary(tag, name, logger)),
   );
   const { defaultSession } = session;
   // Chromium looks for a dictionary only when its language is added, and starts with the system language. So the list
   // is cleared first.
   defaultSession.setSpellCheckerLanguages([]);
-  if (isWanted) defaultSession.setSpellCheckerLanguages(known);
+  if (isWanted) defaultSession.setSpellCheckerLanguages(installed);
 }
 
 /** Copies a dictionary to where Chromium looks for it, unless it is there. False if that fails. */
-function ensureDictionary(written: SpellCheckLanguage, name: string, logger: Logger): boolean {
+function ensureDictionary(tag: SpellCheckLanguage, name: string, logger: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);
   if (existsSync(file)) return true;
   try {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(
-      file,
-      readFileSync(fileURLToPath(new URL(DICTIONARIES[written], import.meta.url))),
-    );
+    writeFileSync(file, readFileSync(fileURLToPath(new URL(DICTIONARIES[tag], import.meta.url))));
     return true;
   } catch (error) {
     logger.warn('no-dictionary', { name, reason: (error as Error).message });

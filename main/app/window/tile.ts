@@ -1,5 +1,5 @@
 /** Tiles several windows on one screen, as `npm run cluster` does. Pure. */
-import { type ScreenRect, minWindowSize } from './placement.ts';
+import { type ScreenRect, MIN_WINDOW_SIZE } from './placement.ts';
 
 /** One of `count` windows; the first has number 1. */
 export interface Tile {
@@ -15,10 +15,10 @@ export function parseTile(text: string): Tile | null {
 
 /** As many columns as fit, and then rows. Windows overlap only where the screen is too small for them all. */
 export function tileBounds({ count, number }: Tile, screen: ScreenRect): ScreenRect {
-  const rows = Math.ceil(count / Math.max(1, Math.floor(screen.width / minWindowSize.width)));
+  const rows = Math.ceil(count / Math.max(1, Math.floor(screen.width / MIN_WINDOW_SIZE.width)));
   const columns = Math.ceil(count / rows);
-  const width = Math.max(minWindowSize.width, Math.floor(screen.width / columns));
-  const height = Math.max(minWindowSize.height, Math.floor(screen.height / rows));
+  const width = Math.max(MIN_WINDOW_SIZE.width, Math.floor(screen.width / columns));
+  const height = Math.max(MIN_WINDOW_SIZE.height, Math.floor(screen.height / rows));
   const rowStep = rows === 1 ? 0 : Math.floor(Math.max(0, screen.height - height) / (rows - 1));
   const [column, row] = [(number - 1) % columns, Math.floor((number - 1) / columns)];
   return { x: screen.x + column * width, y: screen.y + row * rowStep, width, height };

@@ -9,19 +9,19 @@ import type { Logger } from '../../util/logger.ts';
 import { contextMenu } from './context-menu.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
-import { minWindowSize, restorableBounds } from './placement.ts';
+import { MIN_WINDOW_SIZE, restorableBounds } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';
 import { whenReadyToShow } from './ready-to-show.ts';
 import { confineRenderer, PAGE_URL, pagePreferences } from '../security/hardening.ts';
 import { tileBounds, type Tile } from './tile.ts';
 
 /** Fits the start screen with its errors, and the group list, conversation and details side by side. */
-const firstSize = { width: 1280, height: 820 } as const;
+const DEFAULT_SIZE = { width: 1280, height: 820 } as const;
 /** The window's background until the first paint; the same colours as the page's. */
 export const background = { light: '#f6f6f4', dark: '#141514' } as const;
 
 /** The colour of the taskbar's unread dot, BGRA. */
-const unreadColour = [0x3b, 0x3b, 0xd9, 0xff];
+const UNREAD_COLOUR = [0x3b, 0x3b, 0xd9, 0xff];
 
 export interface WindowOptions {
   readonly store: SettingsStore;
@@ -39,14 +39,14 @@ export interface WindowOptions {
 export function openWindow(options: WindowOptions): BrowserWindow {
   const { store, hidden, icon, logger, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
-  const place =
+  const bounds =
     tile === null
       ? restorableBounds(store.windowBounds(), areas)
       : tileBounds(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
-    ...(place ?? firstSize),
-    minWidth: minWindowSize.width,
-    minHeight: minWindowSize.height,
+    ...(bounds ?? DEFAULT_SIZE),
+    minWidth: MIN_WINDOW_SIZE.width,
+    minHeight: MIN_WINDOW_SIZE.height,
     show: false,
     title: 'Lockstep',
     backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
@@ -55,7 +55,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   });
   confineRenderer(window.webContents, PAGE_URL, logger);
   offerContextMenu(window);
-  if (tile === null) rememberPlace(window, store);
+  if (tile === null) saveBoundsOnChange(window, store);
   reloadAfterCrash(window, logger);
   window.webContents.on('dom-ready', () => applyTextSize(window, store.settings()));
   // Zooming with the mouse wheel, on platforms that have it.
@@ -107,7 +107,7 @@ function showUnread(window: BrowserWindow, count: number): void {
   const isInside = (at: number): boolean =>
     Math.hypot((at % side) - 7.5, Math.floor(at / side) - 7.5) < 7;
   const pixels = Array.from({ length: side * side }, (_, at) =>
-    isInside(at) ? unreadColour : [0, 0, 0, 0],
+    isInside(at) ? UNREAD_COLOUR : [0, 0, 0, 0],
   );
   const dot = nativeImage.createFromBitmap(Buffer.from(pixels.flat()), {
     width: side,
@@ -121,7 +121,7 @@ function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
 }
 
-function rememberPlace(window: BrowserWindow, store: SettingsStore): void {
+function saveBoundsOnChange(window: BrowserWindow, store: SettingsStore): void {
   const remember = (): void => {
     if (window.isMinimized() || window.isFullScreen()) return;
     store.saveWindowBounds({ ...window.getNormalBounds(), maximized: window.isMaximized() });

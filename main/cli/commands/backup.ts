@@ -69,7 +69,7 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
     const warnings = await (isApp
       ? copyApp(data, staging)
       : copyGroup(data, staging, () => pinRunningDatabase(data)));
-    await moveUp(staging);
+    await moveOutOfStaging(staging);
     return warnings;
   } catch (error) {
     await rm(staging, { recursive: true, force: true });
@@ -81,19 +81,19 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
 async function copyApp(root: string, to: string): Promise<readonly string[]> {
   const warnings: string[] = [];
   // Copy the group list first: the app creates a group's folder before it lists the group.
-  for (const name of APP_FILES) await copyIfThere(join(root, name), join(to, name));
+  for (const name of APP_FILES) await copyIfExists(join(root, name), join(to, name));
   for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
     // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
     const path = join(GROUPS_FOLDER, entry.name);
     const pin = (): Promise<Pin | null> => pinRunningDatabase(root, entry.name);
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
-    await sync(join(to, GROUPS_FOLDER));
+    await fsyncPath(join(to, GROUPS_FOLDER));
   }
   // The JSON files beside the groups' folders: the state of the user's other devices, direct chats and recovery file.
   for (const { name } of await entriesIn(join(root, GROUPS_FOLDER))) {
     const path = join(GROUPS_FOLDER, name);
-    if (name.endsWith('.json')) await copyIfThere(join(root, path), join(to, path));
+    if (name.endsWith('.json')) await copyIfExists(join(root, path), join(to, path));
   }
   return warnings;
 }
@@ -108,7 +108,7 @@ async function copyGroup(
   const warnings: string[] = [];
   if (existsSync(join(folder, DATABASE_FILE))) {
     await copyDatabase(folder, to, await pin());
-    await sync(join(to, DATABASE_FILE));
+    await fsyncPath(join(to, DATABASE_FILE));
     const marked = markAsBackup(to);
     if (!marked.ok) {
       const { code, message } = marked.error;
@@ -124,7 +124,7 @@ async function copyDatabase(folder: string, to: string, pin: Pin | null): Promis
   if (pin === null) {
     const refusal = copyClosedDatabase(folder, to);
     if (refusal === null) return;
-    throw new Error(refusal.code === 'DATA_IN_USE' ? inUse(folder) : refusal.message);
+    throw new Error(refusal.code === 'DATA_IN_USE' ? inUseMessage(folder) : refusal.message);
   }
   try {
     await copyFile(join(folder, DATABASE_FILE), join(to, DATABASE_FILE));
@@ -135,7 +135,7 @@ async function copyDatabase(folder: string, to: string, pin: Pin | null): Promis
   if (!(await pin.release())) throw new Error(`The peer on ${folder} ended meanwhile. Try again.`);
 }
 
-function inUse(folder: string): string {
+function inUseMessage(folder: string): string {
   return (
     `A program uses ${folder} and does not answer. If it is starting, try again; if it is an older Lockstep, stop it ` +
     'first. For a group of the app, give --data the folder of the whole app.'
@@ -151,41 +151,41 @@ async function copyTree(
   for (const { name } of await entriesIn(from)) {
     if (!isWanted(name)) continue;
     // Follows symlinks: the blob store may be on another drive.
-    const found = await stat(join(from, name)).catch(unlessGone);
+    const found = await stat(join(from, name)).catch(ignoreMissing);
     if (found?.isDirectory() === true) await copyTree(join(from, name), join(to, name));
-    else if (found?.isFile() === true) await copyIfThere(join(from, name), join(to, name));
+    else if (found?.isFile() === true) await copyIfExists(join(from, name), join(to, name));
   }
-  await sync(to);
+  await fsyncPath(to);
 }
 
 /** A running peer may delete a file at any moment. */
-async function copyIfThere(from: string, to: string): Promise<void> {
-  const copied = await copyFile(from, to, constants.COPYFILE_FICLONE).catch(unlessGone);
-  if (copied !== null) await sync(to);
+async function copyIfExists(from: string, to: string): Promise<void> {
+  const copied = await copyFile(from, to, constants.COPYFILE_FICLONE).catch(ignoreMissing);
+  if (copied !== null) await fsyncPath(to);
 }
 
 async function entriesIn(folder: string): Promise<readonly Dirent[]> {
-  return (await readdir(folder, { withFileTypes: true }).catch(unlessGone)) ?? [];
+  return (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];
 }
 
-function unlessGone(error: unknown): null {
+function ignoreMissing(error: unknown): null {
   if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
   throw error;
 }
 
 /** Moves the backup out of the staging folder. The file that identifies a data folder moves last. */
-async function moveUp(staging: string): Promise<void> {
+async function moveOutOfStaging(staging: string): Promise<void> {
   const target = dirname(staging);
   const isLast = (name: string): number => Number(name === DATABASE_FILE || name === APP_FILES[0]);
   for (const name of (await readdir(staging)).sort((a, b) => isLast(a) - isLast(b))) {
     await retryWhileBusy(() => rename(join(staging, name), join(target, name)));
   }
   await rmdir(staging);
-  await sync(target);
+  await fsyncPath(target);
 }
 
 /** Calls fsync on a file or a directory. */
-async function sync(path: string): Promise<void> {
+async function fsyncPath(path: string): Promise<void> {
   const isFolder = (await stat(path)).isDirectory();
   if (isFolder && process.platform === 'win32') return;
   const file = await open(path, process.platform === 'win32' ? 'r+' : 'r');
@@ -200,8 +200,8 @@ async function sync(path: string): Promise<void> {
 }
 
 function isInside(path: string, folder: string): boolean {
-  const way = relative(realpathSync(folder), realPathOf(path));
-  return !isAbsolute(way) && way.split(sep)[0] !== '..';
+  const relativePath = relative(realpathSync(folder), realPathOf(path));
+  return !isAbsolute(relativePath) && relativePath.split(sep)[0] !== '..';
 }
 
 /** Resolves the symlinks in a path whose last components may not exist yet. */

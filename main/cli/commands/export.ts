@@ -22,7 +22,7 @@ import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
-import { pendingIn } from '../log-batch.ts';
+import { decodePendingMessages } from '../log-batch.ts';
 import { parseDataFolder, splitPositional, type SubcommandResult } from './subcommand.ts';
 
 /** Bytes of entries in one read. */
@@ -39,8 +39,10 @@ interface OpenLog extends ExportableLog {
 export async function exportAs(argv: readonly string[]): Promise<SubcommandResult> {
   const { others, positional: file } = splitPositional(argv);
   const extension = extname(file).slice(1).toLowerCase();
-  const form = Object.values(EXPORT_FORMATS).find((one) => one.extension === extension);
-  if (form === undefined) {
+  const format = Object.values(EXPORT_FORMATS).find(
+    (candidate) => candidate.extension === extension,
+  );
+  if (format === undefined) {
     return { code: 2, output: 'export needs a FILE that ends with .html, .txt or .json.' };
   }
   const folder = parseDataFolder(others, 'export FILE --data DIR');
@@ -53,7 +55,7 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
   try {
     const { close, source } = await sourceOfLog({ ...log.value, folder: folder.value });
     try {
-      await writeFileAtomically(file, form.write(source));
+      await writeFileAtomically(file, format.write(source));
     } finally {
       close();
     }
@@ -73,17 +75,17 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
 
 /** Opens a data folder's log, through its running peer or from disk. The error is a message for the user. */
 async function openLog(folder: string): Promise<Result<OpenLog, string>> {
-  const running = await logOfRunning(folder);
+  const running = await logOfRunningPeer(folder);
   // A running peer locks its database, so the database is opened only if no peer has supplied the log.
   return running.ok || !existsSync(join(folder, DATABASE_FILE)) ? running : logOnDisk(folder);
 }
 
-async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
+async function logOfRunningPeer(folder: string): Promise<Result<OpenLog, string>> {
   const first = await queryControlSocket(folder, 'log');
   if (!first.ok) return first;
   const roots = first.value && decodeRoots(Buffer.from(first.value.roots, 'base64'));
   if (first.value === null || roots === null) return err('This peer has not found its group yet.');
-  const pending = pendingIn(first.value);
+  const pending = decodePendingMessages(first.value);
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
@@ -105,7 +107,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   });
   if (!opened.ok) return err(opened.error.message);
   const store = opened.value;
-  const { durable, metadata: facts, group } = store.stored;
+  const { durable, metadata, group } = store.stored;
   const roots = group && decodeRoots(group.roots);
   if (durable === null || roots === null) {
     await store.close();
@@ -125,7 +127,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
         (!needsAdmin(message.body) || admins.has(message.author));
       return messages.map((message) => pendingMessageOf(message, null, hasEffect));
     },
-    ...(facts?.stale && { stale: facts.stale }),
+    ...(metadata?.stale && { stale: metadata.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),
   });

@@ -9,6 +9,7 @@ import { type CorrelationId, refField } from './correlation-id.ts';
 
 type Output = Pick<BufferedStdout, 'line' | 'longLine'>;
 
+/** Wraps the output, and holds lines back until the `ref` of an `accepted` event is known. */
 export class AcceptedRefs implements Output {
   readonly #output: Output;
   readonly #refs = new Map<MessageId, string>();

@@ -24,6 +24,7 @@ const HISTORY_CHUNK = 256;
 
 export type CommandOutcome = Result<MessageId | null, PeerError>;
 
+/** Writes the peer's events, and the replies to commands, as lines of JSON. */
 export class JsonEventWriter {
   protected readonly headless: HeadlessActions;
   readonly #verifies: boolean;
@@ -119,9 +120,9 @@ function finalFields(entry: Entry, verdicts: Verdicts, topicAssignments: TopicAs
 /** Streams a `history` event in chunks, because the whole line may not fit in memory. */
 async function* historyLine(
   peer: Peer,
-  asked: { readonly from: Seq; readonly limit: number; readonly correlationId: CorrelationId },
+  request: { readonly from: Seq; readonly limit: number; readonly correlationId: CorrelationId },
 ): AsyncGenerator<string> {
-  const { from, limit, correlationId } = asked;
+  const { from, limit, correlationId } = request;
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield '{"event":"history","entries":[';
   const topicAssignments: TopicAssignments = {};

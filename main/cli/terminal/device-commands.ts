@@ -18,8 +18,8 @@ export const DEVICE_COMMANDS: SlashCommandTable = {
 
 function listDevices(peer: Peer): Lines {
   const status = peer.status();
-  const lines = devicesOf(personKeyOf(status), status.members).map((one) =>
-    describe(one, status.key),
+  const lines = devicesOf(personKeyOf(status), status.members).map((member) =>
+    describe(member, status.key),
   );
   return [printable(lines.join('\n'))];
 }
@@ -33,19 +33,19 @@ async function link(peer: Peer): Promise<Lines> {
 
 function describe(device: MemberDevice, self: string): string {
   const { address, id, key, linkedAt, retired } = device;
-  const facts = [
+  const details = [
     key === self ? 'this one' : address || 'a browser',
     linkedAt === undefined ? 'the first' : `linked ${new Date(linkedAt).toISOString()}`,
     ...(isFormerMember(device) ? [retired === true ? 'retired' : 'has left'] : []),
   ];
-  return `-- ${id}: ${facts.join(', ')}`;
+  return `-- ${id}: ${details.join(', ')}`;
 }
 
 async function retire(peer: Peer, argument: string): Promise<Lines> {
   const [, id, lost] = /^(\d+)(\s+lost)?$/.exec(argument) ?? [];
   const found = peer
     .status()
-    .members.filter((one) => String(one.id) === id && one.removed !== true);
+    .members.filter((member) => String(member.id) === id && member.removed !== true);
   const [device] = found;
   if (device === undefined || found.length > 1)
     return usageError('/retire takes the id of one device; /devices lists yours');
@@ -55,7 +55,7 @@ async function retire(peer: Peer, argument: string): Promise<Lines> {
   const lines = [
     `-- device ${device.id} is retired`,
     ...devices.map(
-      (one) => `-- it has linked device ${one.id}, which stays until you retire it too`,
+      (linked) => `-- it has linked device ${linked.id}, which stays until you retire it too`,
     ),
     ...invites.map(
       ({ key }) => `-- the recovery invite ${key} stays valid until you /revoke it by that key`,

@@ -18,13 +18,13 @@ import { printable } from './status-lines.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 
 /** Size of the cache of sequence numbers. */
-const NUMBERS_KEPT = 10_000;
+const SEQ_CACHE_SIZE = 10_000;
 
 export class EntryFormatter {
   readonly #names: TerminalNames;
   readonly #peer: () => Peer | null;
   /** Sequence numbers of recently printed messages, for the edits, replies and reactions that refer to them. */
-  readonly #numbers = new Map<MessageId, Seq>();
+  readonly #seqs = new Map<MessageId, Seq>();
 
   constructor(names: TerminalNames, peer: () => Peer | null) {
     this.#names = names;
@@ -38,7 +38,7 @@ export class EntryFormatter {
     const assignedTopic = assignedTopicIn(body);
     const topic = topicOf(topicAssignments, entry, assignedTopic);
     if (assignedTopic !== null) return null;
-    this.#trackNumber(id, seq);
+    this.#trackSeq(id, seq);
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
     return `#${seq} ${label}${this.#lineOfFinal(entry, peer)}`;
   }
@@ -71,14 +71,14 @@ export class EntryFormatter {
     return this.messageLine({ author, payload: isVoid ? { kind: 'opaque' } : payload });
   }
 
-  #trackNumber(message: MessageId, seq: Seq): void {
-    this.#numbers.set(message, seq);
-    const [oldest] = this.#numbers.size > NUMBERS_KEPT ? this.#numbers.keys() : [];
-    if (oldest !== undefined) this.#numbers.delete(oldest);
+  #trackSeq(message: MessageId, seq: Seq): void {
+    this.#seqs.set(message, seq);
+    const [oldest] = this.#seqs.size > SEQ_CACHE_SIZE ? this.#seqs.keys() : [];
+    if (oldest !== undefined) this.#seqs.delete(oldest);
   }
 
-  #numberOf(message: MessageId): string {
-    const seq = this.#numbers.get(message);
+  #referenceTo(message: MessageId): string {
+    const seq = this.#seqs.get(message);
     return seq === undefined ? 'an earlier message' : `#${seq}`;
   }
 
@@ -94,43 +94,43 @@ export class EntryFormatter {
   #payloadText(payload: Payload): string {
     switch (payload.kind) {
       case 'text': {
-        const answers = payload.re === undefined ? '' : ` (to ${this.#numberOf(payload.re)})`;
-        const head = `${answers}${payload.isUnsigned ? ' (not signed)' : ''}:`;
+        const replyLabel = payload.re === undefined ? '' : ` (to ${this.#referenceTo(payload.re)})`;
+        const head = `${replyLabel}${payload.isUnsigned ? ' (not signed)' : ''}:`;
         if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
         return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
       }
       case 'edit':
-        return ` edited ${this.#numberOf(payload.message)}: ${printable(payload.text)}`;
+        return ` edited ${this.#referenceTo(payload.message)}: ${printable(payload.text)}`;
       case 'reaction': {
-        const about = this.#numberOf(payload.message);
+        const about = this.#referenceTo(payload.message);
         return payload.isOn
           ? ` ${payload.emoji} to ${about}`
           : ` took back ${payload.emoji} from ${about}`;
       }
       case 'link-preview': {
         const { message, preview } = payload;
-        return ` added a preview to ${this.#numberOf(message)}: ${printable(preview.title)}`;
+        return ` added a preview to ${this.#referenceTo(message)}: ${printable(preview.title)}`;
       }
       case 'reduced-picture':
-        return ` added a smaller copy of the picture in ${this.#numberOf(payload.message)}`;
+        return ` added a smaller copy of the picture in ${this.#referenceTo(payload.message)}`;
       case 'deletion':
-        return ` deleted ${this.#numberOf(payload.message)}`;
+        return ` deleted ${this.#referenceTo(payload.message)}`;
       case 'group-info':
-        return describeInfoRecord(payload.change, (id) => this.#numberOf(id));
+        return describeInfoRecord(payload.change, (id) => this.#referenceTo(id));
       case 'hiding':
-        return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(payload.message)}`;
+        return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#referenceTo(payload.message)}`;
       case 'pick':
-        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${this.#numberOf(payload.message)}`;
+        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${this.#referenceTo(payload.message)}`;
       case 'option':
-        return ` added option ${payload.option} to ${this.#numberOf(payload.message)}: ${printable(payload.label)}`;
+        return ` added option ${payload.option} to ${this.#referenceTo(payload.message)}: ${printable(payload.label)}`;
       case 'closing':
-        return ` closed ${this.#numberOf(payload.message)}`;
+        return ` closed ${this.#referenceTo(payload.message)}`;
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':
-        return ` moved ${this.#numberOf(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${this.#topicName(payload.topic)}`}`;
+        return ` moved ${this.#referenceTo(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${this.#topicName(payload.topic)}`}`;
       case 'topic':
         if ('name' in payload)
           return ` ${payload.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(payload.name)}`;

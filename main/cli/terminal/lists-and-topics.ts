@@ -20,9 +20,10 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /rename-topic NAME, /close-topic, /reopen-topic   for the topic that you write in
 `;
 
-const ABOUT_MESSAGE = ['/pick', '/unpick', '/result', '/option', '/close', '/move'];
-const ABOUT_TOPIC = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reopen-topic'];
+const MESSAGE_COMMANDS = ['/pick', '/unpick', '/result', '/option', '/close', '/move'];
+const TOPIC_COMMANDS = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reopen-topic'];
 
+/** Runs the commands for lists and topics, and remembers the topic that the user writes in. */
 export class TerminalListsAndTopics {
   /** Returns a person's display name. */
   readonly #nameOf: (who: PersonKey) => string;
@@ -42,8 +43,8 @@ export class TerminalListsAndTopics {
     const style = name.slice(1);
     if (Object.hasOwn(PRESETS, style))
       return report(this.#sendList(peer, style as ListStyle, argument));
-    if (ABOUT_MESSAGE.includes(name)) return this.#aboutMessage(peer, name, argument);
-    return ABOUT_TOPIC.includes(name) ? this.#aboutTopic(peer, name, argument) : null;
+    if (MESSAGE_COMMANDS.includes(name)) return this.#runMessageCommand(peer, name, argument);
+    return TOPIC_COMMANDS.includes(name) ? this.#runTopicCommand(peer, name, argument) : null;
   }
 
   /** The lines printed below a list's question: each option with the people who picked it. */
@@ -58,33 +59,33 @@ export class TerminalListsAndTopics {
       : [argument, ''];
     if (labels.length === 0)
       return badCommand(`/${style} takes a question and options, with a | before each`);
-    const options = labels.map((typed) => optionIn(typed, seats));
+    const options = labels.map((typed) => parseOption(typed, seats));
     return messages.sendList({ text, style, isSingle, options, topic: this.#topic });
   }
 
-  async #aboutMessage(peer: Peer, name: string, argument: string): Promise<Lines> {
+  async #runMessageCommand(peer: Peer, name: string, argument: string): Promise<Lines> {
     const { lists, topics } = peer;
-    const [entry, words] = await parseTarget(peer, argument);
+    const [entry, rest] = await parseTarget(peer, argument);
     if (entry === null) return usageError(`${name} takes the number of a message`);
     const message = entry.id;
     if (name === '/close') return report(lists.closeList({ message }));
     if (name === '/move')
-      return report(topics.moveMessage({ message, topic: words === '' ? null : { name: words } }));
+      return report(topics.moveMessage({ message, topic: rest === '' ? null : { name: rest } }));
     if (name === '/pick' || name === '/unpick') {
-      if (!/^\d*$/.test(words)) return usageError(`${name} takes the number of an option`);
-      const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
+      if (!/^\d*$/.test(rest)) return usageError(`${name} takes the number of an option`);
+      const pick = { message, option: rest === '' ? 1 : Number(rest), isOn: name === '/pick' };
       return report(lists.checkedPick(pick));
     }
     const result = await lists.resultOf(message);
     if (result === null) return usageError(NO_LIST);
     if (name === '/result') return [`-- ${printable(result.text)}`, ...this.linesOf(result.list)];
-    if (words === '') return usageError('/option takes the words of the option');
+    if (rest === '') return usageError('/option takes the words of the option');
     return report(
-      lists.addOption({ message, ...optionIn(words, result.list.options.at(-1)?.seats ?? 0) }),
+      lists.addOption({ message, ...parseOption(rest, result.list.options.at(-1)?.seats ?? 0) }),
     );
   }
 
-  async #aboutTopic(peer: Peer, name: string, argument: string): Promise<Lines> {
+  async #runTopicCommand(peer: Peer, name: string, argument: string): Promise<Lines> {
     const { topics = [] } = peer.status();
     if (name === '/topics')
       return topics.length === 0 ? ['-- no topics; /topic NAME begins one'] : topics.map(topicLine);
@@ -105,8 +106,8 @@ export class TerminalListsAndTopics {
 }
 
 /** Parses an option such as `Ann’s car =4`. */
-function optionIn(typed: string, usualSeats: number): NewOption {
-  const [, label = typed, seats = usualSeats] = /^(.*\S)\s+=(\d{1,9})$/.exec(typed) ?? [];
+function parseOption(typed: string, defaultSeats: number): NewOption {
+  const [, label = typed, seats = defaultSeats] = /^(.*\S)\s+=(\d{1,9})$/.exec(typed) ?? [];
   return { label, seats: Number(seats) };
 }
 

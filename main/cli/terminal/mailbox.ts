@@ -29,6 +29,7 @@ export async function runMailboxCommand(peer: Peer, argument: string): Promise<L
   return report(peer.mailbox.servers.chooseRelays({ relays }));
 }
 
+/** Prints a line when the mailbox's state changes, or the delivery state of the user's last message. */
 export class MailboxNotices {
   readonly #print: (line: string) => void;
   #status: PeerStatus | null = null;

@@ -10,7 +10,7 @@ export class TerminalNames {
   /** Takes the current names from the peer's status. */
   update(members: readonly MemberDevice[]): void {
     const names = namesAtTerminal(members);
-    this.#set(members.map((one) => ({ ...one, name: names.get(one.key) ?? one.name })));
+    this.#set(members.map((member) => ({ ...member, name: names.get(member.key) ?? member.name })));
   }
 
   /** Adds unknown members only: the names in a voter set entry may be outdated. */

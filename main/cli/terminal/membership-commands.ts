@@ -21,7 +21,7 @@ export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which 
 `;
 
 export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
-  '/invite': invite,
+  '/invite': makeInvite,
   '/code': async (peer) => {
     const made = await peer.membership.makeJoinCode();
     if (!made.ok) return [errorLine(made.error)];
@@ -47,14 +47,14 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
   '/unadmin': changeMember,
 };
 
-async function invite(peer: Peer, argument: string): Promise<Lines> {
+async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
   const [uses = INVITE_DEFAULTS.uses, hours = INVITE_DEFAULTS.hours, more] = argument
     .split(/\s+/)
     .filter(Boolean)
     .map(Number);
-  const isRight =
+  const isValid =
     Number.isInteger(uses) && uses >= 1 && uses <= 1_000 && hours > 0 && hours <= 8_760;
-  if (!isRight || more !== undefined) {
+  if (!isValid || more !== undefined) {
     return usageError('/invite takes how many people (up to 1000) and how many hours (up to 8760)');
   }
   const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
@@ -67,16 +67,17 @@ async function invite(peer: Peer, argument: string): Promise<Lines> {
 /** A warning if the invite link has only local addresses; null if other computers can use it. */
 export function localLinkWarning(link: string): string | null {
   const invitation = parseInvite(link);
-  const isForHere =
+  const isLoopbackOnly =
     invitation.ok && invitation.value.seeds.flatMap(parseAddressList).every(isLoopbackHost);
-  return isForHere
+  return isLoopbackOnly
     ? 'This link works on this computer only. For others, start this peer with --host 0.0.0.0.'
     : null;
 }
 
 function listInvites(peer: Peer): Lines {
   const { members } = peer.status();
-  const lines = peer.membership.invites().map((one, i) => `-- ${i + 1}. ${describe(one, members)}`);
+  const invites = peer.membership.invites();
+  const lines = invites.map((invite, i) => `-- ${i + 1}. ${describe(invite, members)}`);
   return [lines.length === 0 ? '-- nobody has made an invite yet' : printable(lines.join('\n'))];
 }
 
@@ -93,21 +94,23 @@ function validityOf({ isRevoked, until }: InviteView): string {
 }
 
 /** Members with the same name are distinguished by their display name, such as “Ben (2)”, or by their peer id. */
-async function changeMember(peer: Peer, asked: string, command: string): Promise<Lines> {
+async function changeMember(peer: Peer, nameOrId: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
-  const shown = ({ key, name }: MemberDevice): string => names.get(key) ?? name;
-  const found = personsOf(members).filter((one) => {
-    const ids = devicesOf(one.key, members).map(({ id }) => String(id));
-    return one.removed !== true && [one.name, shown(one), ...ids].includes(asked);
+  const displayNameOf = ({ key, name }: MemberDevice): string => names.get(key) ?? name;
+  const found = personsOf(members).filter((person) => {
+    const ids = devicesOf(person.key, members).map(({ id }) => String(id));
+    return (
+      person.removed !== true && [person.name, displayNameOf(person), ...ids].includes(nameOrId)
+    );
   });
   const [member, second] = found;
-  if (member === undefined) return usageError(`nobody here is called ${asked}`);
+  if (member === undefined) return usageError(`nobody here is called ${nameOrId}`);
   if (second !== undefined) {
-    const who = found.map((one) => `${one.id} for ${shown(one)}`).join(', ');
-    return usageError(`${found.length} people are called ${asked}: say the number, ${who}`);
+    const who = found.map((person) => `${person.id} for ${displayNameOf(person)}`).join(', ');
+    return usageError(`${found.length} people are called ${nameOrId}: say the number, ${who}`);
   }
-  const [who, name] = [member.key, shown(member)];
+  const [who, name] = [member.key, displayNameOf(member)];
   if (command === '/remove') {
     return report(
       peer.membership.removeMember({ who, revokesInvites: true }),
@@ -115,6 +118,6 @@ async function changeMember(peer: Peer, asked: string, command: string): Promise
     );
   }
   const isAdmin = command === '/admin';
-  const words = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
-  return report(peer.membership.setAdmin({ who, isAdmin }), words);
+  const success = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
+  return report(peer.membership.setAdmin({ who, isAdmin }), success);
 }

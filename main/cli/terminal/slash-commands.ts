@@ -69,19 +69,23 @@ export class SlashCommands {
     '/history': (_, argument) => this.#history(argument),
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
-    '/reply': onMessage((messages, replyTo, text) =>
+    '/reply': messageCommand((messages, replyTo, text) =>
       messages.sendText({ text, replyTo, topic: this.#lists.topic }),
     ),
-    '/react': onMessage((messages, message, emoji) =>
+    '/react': messageCommand((messages, message, emoji) =>
       messages.react({ message, emoji, isOn: true }),
     ),
-    '/unreact': onMessage((messages, message, emoji) =>
+    '/unreact': messageCommand((messages, message, emoji) =>
       messages.react({ message, emoji, isOn: false }),
     ),
-    '/edit': onMessage((messages, message, text) => messages.editMessage({ message, text })),
-    '/delete': onMessage((messages, message) => messages.deleteMessage({ message })),
-    '/hide': onMessage((messages, message) => messages.hideMessage({ message, isHidden: true })),
-    '/unhide': onMessage((messages, message) => messages.hideMessage({ message, isHidden: false })),
+    '/edit': messageCommand((messages, message, text) => messages.editMessage({ message, text })),
+    '/delete': messageCommand((messages, message) => messages.deleteMessage({ message })),
+    '/hide': messageCommand((messages, message) =>
+      messages.hideMessage({ message, isHidden: true }),
+    ),
+    '/unhide': messageCommand((messages, message) =>
+      messages.hideMessage({ message, isHidden: false }),
+    ),
     '/name': (peer, name) => report(peer.info.renameSelf({ name })),
     '/group': (peer, name) => report(peer.info.renameGroup({ name })),
     '/check': (peer) => this.#check(peer),
@@ -119,7 +123,7 @@ export class SlashCommands {
       this.#commands[name]?.(peer, argument, name) ??
       this.#lists.runCommand(peer, name, argument) ??
       usageError(`${name} is no command; /help lists them`);
-    const print = (lines: Lines): void => lines.forEach((each) => this.#print(each));
+    const print = (lines: Lines): void => lines.forEach((text) => this.#print(text));
     if (result instanceof Promise) void result.then(print);
     else print(result);
   }
@@ -192,7 +196,7 @@ const WITHOUT_TEXT = ['/delete', '/hide', '/unhide'];
 const AUTHOR_ONLY = ['/edit', '/delete'];
 
 /** A command whose first argument is the sequence number of a text message. */
-function onMessage(
+function messageCommand(
   send: (messages: Peer['messages'], target: MessageId, text: string) => Promise<SendOutcome>,
 ): SlashCommand {
   return async (peer, argument, name) => {

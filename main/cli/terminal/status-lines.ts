@@ -7,35 +7,35 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 /** The lines of `/status`: the leader, the quorum and the voters. */
 export function statusLines(status: PeerStatus): readonly string[] {
   const { id, role, leader, epoch, voters, commit, pending } = status;
-  const named = namedIn(status);
-  const lead = leader === null ? 'nobody leads' : `peer ${named(leader)} leads`;
+  const labelOf = peerLabeller(status);
+  const lead = leader === null ? 'nobody leads' : `peer ${labelOf(leader)} leads`;
   return [
     `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
-    `final up to ${commit}, ${pending} waiting; voters: ${voters.map(named).join(', ') || 'none yet'}`,
-    ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, named)]),
+    `final up to ${commit}, ${pending} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
+    ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, labelOf)]),
     ...(status.diverged ? ['this peer has stopped: its history differs'] : []),
   ];
 }
 
-function takeoverLine({ at, id }: Takeover, named: (id: PeerId) => string): string {
+function takeoverLine({ at, id }: Takeover, labelOf: (id: PeerId) => string): string {
   const when =
     at === null
       ? 'once it has been a voter for long enough'
       : `at ${new Date(at).toLocaleTimeString('en-GB', { timeStyle: 'short' })}`;
-  return `peer ${named(id)} has a higher id but is new: it takes over ${when}`;
+  return `peer ${labelOf(id)} has a higher id but is new: it takes over ${when}`;
 }
 
 /** The lines of `/peers`: connection state, round-trip time, phi and commit index of each other peer. */
 export function peerLines(status: PeerStatus): readonly string[] {
   if (status.peers.length === 0) return ['no other peer was met yet'];
-  const named = namedIn(status);
+  const labelOf = peerLabeller(status);
   return status.peers.map(({ id, key, connected, suspected, phi, rttMs, commit }) => {
-    const name = named(id);
-    const member = status.members.find((one) => one.key === key);
+    const name = labelOf(id);
+    const member = status.members.find((device) => device.key === key);
     if (member?.departed === true && !connected) return `${name}: has left for good`;
     const link = connected ? 'connected' : suspected ? 'silent' : 'connecting';
-    const trip = rttMs === null ? '' : `, ${rttMs.toFixed(1)} ms`;
-    return `${name}: ${link}${trip}, phi ${phi}, has ${commit}`;
+    const roundTrip = rttMs === null ? '' : `, ${rttMs.toFixed(1)} ms`;
+    return `${name}: ${link}${roundTrip}, phi ${phi}, has ${commit}`;
   });
 }
 
@@ -54,10 +54,10 @@ export function namesAtTerminal(members: readonly MemberDevice[]): ReadonlyMap<P
 }
 
 /** Formats a peer as id and name, “2 (Ben)”, or as the id alone if it has the default name. */
-function namedIn({ members }: PeerStatus): (id: PeerId) => string {
+function peerLabeller({ members }: PeerStatus): (id: PeerId) => string {
   const names = namesAtTerminal(members);
   return (id) => {
-    const member = members.find((one) => one.id === id);
+    const member = members.find((device) => device.id === id);
     const name = member && names.get(member.key);
     return name === undefined || name === defaultNameOf(id)
       ? String(id)

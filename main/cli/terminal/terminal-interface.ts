@@ -87,10 +87,10 @@ export class TerminalInterface implements HeadlessInterface {
   #onStatus(status: PeerStatus): void {
     this.#names.update(status.members);
     this.#mailbox.onStatus(status);
-    const now = this.#leaderLine(status);
-    if (now === this.#lastLeaderLine || now === null) return;
-    this.#lastLeaderLine = now;
-    this.#print(`-- ${now}`);
+    const line = this.#leaderLine(status);
+    if (line === this.#lastLeaderLine || line === null) return;
+    this.#lastLeaderLine = line;
+    this.#print(`-- ${line}`);
   }
 
   /** Null while the peer is still joining. */

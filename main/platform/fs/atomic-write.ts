@@ -4,10 +4,10 @@ import { open, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { retryWhileBusy } from './retry-busy.ts';
 
-/** Throws file system errors, and errors from `pieces`. */
+/** Throws file system errors, and errors from `chunks`. */
 export async function writeFileAtomically(
   path: string,
-  pieces: AsyncIterable<string | Uint8Array> | Iterable<string>,
+  chunks: AsyncIterable<string | Uint8Array> | Iterable<string>,
 ): Promise<void> {
   // Other users may be able to write to the folder. So the temporary name is unguessable, and `wx` refuses an existing
   // file or symbolic link, which would keep its owner and permissions.
@@ -15,7 +15,7 @@ export async function writeFileAtomically(
   // Other users of this computer must not read the conversation.
   const file = await open(temporary, 'wx', 0o600);
   try {
-    for await (const piece of pieces) await file.appendFile(piece);
+    for await (const chunk of chunks) await file.appendFile(chunk);
     await file.sync();
     await file.close();
     await retryWhileBusy(() => rename(temporary, path));

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 /** The errors that Windows reports for a file that another program has open. */
-const HELD: ReadonlySet<unknown> = new Set(['EPERM', 'EBUSY', 'EACCES']);
+const BUSY_CODES: ReadonlySet<unknown> = new Set(['EPERM', 'EBUSY', 'EACCES']);
 /** Backoff between attempts. */
 const PAUSES_MS = [10, 20, 50, 100, 200];
 
@@ -18,7 +18,7 @@ export async function retryWhileBusy<Value>(
     try {
       return await act();
     } catch (error) {
-      if (!isHeld(error)) throw error;
+      if (!isBusy(error)) throw error;
     }
     await pause(ms);
   }
@@ -30,14 +30,14 @@ export function retryWhileBusySync<Value>(
   act: () => Value,
   platform: NodeJS.Platform = process.platform,
 ): Value {
-  const nobodyWakes = new Int32Array(new SharedArrayBuffer(4));
+  const neverNotified = new Int32Array(new SharedArrayBuffer(4));
   for (const ms of pausesOn(platform)) {
     try {
       return act();
     } catch (error) {
-      if (!isHeld(error)) throw error;
+      if (!isBusy(error)) throw error;
     }
-    Atomics.wait(nobodyWakes, 0, 0, ms);
+    Atomics.wait(neverNotified, 0, 0, ms);
   }
   return act();
 }
@@ -46,6 +46,6 @@ function pausesOn(platform: NodeJS.Platform): readonly number[] {
   return platform === 'win32' ? PAUSES_MS : [];
 }
 
-function isHeld(error: unknown): boolean {
-  return HELD.has((error as NodeJS.ErrnoException).code);
+function isBusy(error: unknown): boolean {
+  return BUSY_CODES.has((error as NodeJS.ErrnoException).code);
 }

@@ -11,7 +11,7 @@ import { retryWhileBusy } from './retry-busy.ts';
 import { quarantine } from './quarantine.ts';
 
 /** A copy's folder is named by this many digits of the digest: some programs cannot handle long paths. */
-const SHORT = 16;
+const FOLDER_NAME_DIGITS = 16;
 
 export class TemporaryCopyFolder implements TemporaryCopies {
   readonly #folder: string;
@@ -38,19 +38,19 @@ export class TemporaryCopyFolder implements TemporaryCopies {
   }
 
   async remove(digest: string): Promise<void> {
-    await removed(this.#folderOf(digest));
+    await tryRemove(this.#folderOf(digest));
   }
 
   async removeAll(): Promise<void> {
-    await removed(this.#folder);
+    await tryRemove(this.#folder);
   }
 
   #folderOf(digest: string): string {
-    return join(this.#folder, digest.slice(0, SHORT));
+    return join(this.#folder, digest.slice(0, FOLDER_NAME_DIGITS));
   }
 }
 
 /** Files that another program has open stay until the next attempt. */
-async function removed(folder: string): Promise<void> {
+async function tryRemove(folder: string): Promise<void> {
   await retryWhileBusy(() => rm(folder, { recursive: true, force: true })).catch(() => undefined);
 }

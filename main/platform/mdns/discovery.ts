@@ -35,11 +35,11 @@ const [GROUPS_MAX_FROM_ONE, GROUPS_MAX] = [10, 100];
  */
 const VISIBLE_MS_MAX = 16 * 60_000;
 /** Queries that are answered a second. One query makes every app in the network respond. */
-const QUESTIONS_A_SECOND = { fromOne: 10, fromAll: 40 };
+const QUERIES_PER_SECOND = { fromOne: 10, fromAll: 40 };
 /**
  * Debounce of the first query, milliseconds: an app opens its groups one after the other, and one query serves several.
  */
-const FIRST_MS = 100;
+const FIRST_QUERY_DELAY_MS = 100;
 /**
  * Datagrams get lost, so queries and announcements are repeated with exponential backoff: the delay starts at `REPEAT_MS`,
  * and triples up to `REPEAT_MS_MAX`.
@@ -58,9 +58,9 @@ export class MdnsDiscovery implements LocalDiscovery {
   readonly #options: MdnsDiscoveryOptions;
   readonly #socket: MulticastSocket;
   readonly #members = new MemberBeacons();
-  readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
+  readonly #queryLimiter = new SourceRateLimiter(QUERIES_PER_SECOND);
   /** The groups that this machine announces, by id. */
-  readonly #shown = new Map<string, GroupAnnouncement>();
+  readonly #announced = new Map<string, GroupAnnouncement>();
   /** Closes the invite-request listener of each announced group. */
   readonly #listeners = new Map<string, () => Promise<void>>();
   /** The groups that other hosts announce. */
@@ -82,10 +82,10 @@ export class MdnsDiscovery implements LocalDiscovery {
     });
   }
 
-  seek(seeker: DiscoveringPeer): () => void {
-    this.#members.add(seeker);
+  seek(peer: DiscoveringPeer): () => void {
+    this.#members.add(peer);
     this.#scheduleQuery();
-    return () => this.#members.remove(seeker);
+    return () => this.#members.remove(peer);
   }
 
   groups(): readonly VisibleGroup[] {
@@ -118,7 +118,12 @@ export class MdnsDiscovery implements LocalDiscovery {
     if (!listening.ok) throw listening.error;
     const id = hexOf(secureRandomBytes(8));
     const { port } = listening.value;
-    this.#shown.set(id, { kind: 'group', id, name: truncateToBytes(name, NAME_BYTES_MAX), port });
+    this.#announced.set(id, {
+      kind: 'group',
+      id,
+      name: truncateToBytes(name, NAME_BYTES_MAX),
+      port,
+    });
     this.#listeners.set(id, () => transport.close());
     this.#scheduleQuery();
     return () => this.#hide(id);
@@ -126,7 +131,7 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   close(): void {
     this.#isClosed = true;
-    for (const id of this.#shown.keys()) this.#hide(id);
+    for (const id of this.#announced.keys()) this.#hide(id);
     clearTimeout(this.#timer);
     this.#socket.close();
   }
@@ -134,7 +139,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   #hide(id: string): void {
     void this.#listeners.get(id)?.();
     this.#listeners.delete(id);
-    if (this.#shown.delete(id))
+    if (this.#announced.delete(id))
       this.#socket.send(() => encodeDiscoveryMessage({ kind: 'goodbye', id }));
   }
 
@@ -147,14 +152,14 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   /** Schedules a query and the announcements of visible groups, and repeats them with exponential backoff. */
-  #scheduleQuery(waitMs = FIRST_MS): void {
+  #scheduleQuery(waitMs = FIRST_QUERY_DELAY_MS): void {
     clearTimeout(this.#timer);
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
       this.#socket.send(() =>
         encodeDiscoveryMessage({ kind: 'question', number: this.#members.ask() }),
       );
-      for (const group of this.#shown.values())
+      for (const group of this.#announced.values())
         this.#socket.send(() => encodeDiscoveryMessage(group));
       this.#scheduleQuery(Math.min(Math.max(3 * waitMs, REPEAT_MS), REPEAT_MS_MAX));
     }, waitMs);
@@ -179,8 +184,8 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   #onQuery(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasAsked(number);
-    if (isOwn || !this.#questions.tryTake(from)) return;
-    for (const group of this.#shown.values())
+    if (isOwn || !this.#queryLimiter.tryTake(from)) return;
+    for (const group of this.#announced.values())
       this.#socket.send(() => encodeDiscoveryMessage(group), from);
     if (number !== null) this.#answer(number, from);
   }
@@ -190,14 +195,14 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   #onAnnouncement({ id, name, port }: GroupAnnouncement, host: string): void {
-    if (this.#shown.has(id)) return;
+    if (this.#announced.has(id)) return;
     const now = performance.now();
-    for (const [each, { at }] of this.#discovered) {
-      if (now - at > VISIBLE_MS_MAX) this.#discovered.delete(each);
+    for (const [knownId, { at }] of this.#discovered) {
+      if (now - at > VISIBLE_MS_MAX) this.#discovered.delete(knownId);
     }
     const others = [...this.#discovered.values()].filter((group) => group.id !== id);
-    const fromThere = others.filter(({ place }) => place.host === host);
-    if (others.length >= GROUPS_MAX || fromThere.length >= GROUPS_MAX_FROM_ONE) return;
+    const fromHost = others.filter(({ place }) => place.host === host);
+    if (others.length >= GROUPS_MAX || fromHost.length >= GROUPS_MAX_FROM_ONE) return;
     this.#discovered.set(id, { id, name, place: { host, port }, at: now });
     this.#options.changed();
   }

@@ -21,7 +21,7 @@ const LABEL_BYTES_MAX = 63;
 const [QUESTION_BYTES_MIN, RECORD_BYTES_MIN] = [5, 11];
 /** The header flags of an authoritative response. */
 const RESPONSE = 0x8400;
-const INTERNET = 1;
+const CLASS_IN = 1;
 
 export interface DnsQuestion {
   readonly name: string;
@@ -102,7 +102,7 @@ export function encodeDnsMessage({ questions, records }: DnsMessage): Uint8Array
 function writeQuestion(writer: ByteWriter, { name, type }: DnsQuestion): void {
   writeName(writer, name);
   writer.u16(type);
-  writer.u16(INTERNET);
+  writer.u16(CLASS_IN);
 }
 
 export function writeName(writer: ByteWriter, name: string): void {

@@ -39,15 +39,19 @@ export async function askToJoin(
   signal.addEventListener('abort', () => stream.destroy(), { once: true });
   if (signal.aborted) stream.destroy();
   const lines = new JsonLines(stream);
-  const fixed = bytesIn((await lines.next())['fixed'], HASH_BYTES);
-  const own = secureRandomBytes(NONCE_BYTES);
-  lines.send({ part: hexOf(own), name });
-  const theirs = bytesIn((await lines.next())['part'], NONCE_BYTES);
-  if (fixed === null || theirs === null || !secretsEqual(sha256(theirs), fixed)) {
+  const commitment = bytesIn((await lines.next())['fixed'], HASH_BYTES);
+  const ownNonce = secureRandomBytes(NONCE_BYTES);
+  lines.send({ part: hexOf(ownNonce), name });
+  const remoteNonce = bytesIn((await lines.next())['part'], NONCE_BYTES);
+  if (
+    commitment === null ||
+    remoteNonce === null ||
+    !secretsEqual(sha256(remoteNonce), commitment)
+  ) {
     stream.destroy();
     return err('no-answer');
   }
-  shown(shortAuthStringOf(binding, own, theirs));
+  shown(shortAuthStringOf(binding, ownNonce, remoteNonce));
   const { link } = await lines.next();
   stream.destroy();
   return typeof link === 'string' ? ok(link) : err('refused');
@@ -60,16 +64,24 @@ export async function answerInviteRequest(
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
   const lines = new JsonLines(stream);
-  const own = secureRandomBytes(NONCE_BYTES);
-  lines.send({ fixed: hexOf(sha256(own)) });
+  const ownNonce = secureRandomBytes(NONCE_BYTES);
+  lines.send({ fixed: hexOf(sha256(ownNonce)) });
   const { part, name } = await lines.next();
-  const theirs = bytesIn(part, NONCE_BYTES);
-  if (theirs === null || typeof name !== 'string' || Buffer.byteLength(name) > NAME_BYTES_MAX) {
+  const remoteNonce = bytesIn(part, NONCE_BYTES);
+  if (
+    remoteNonce === null ||
+    typeof name !== 'string' ||
+    Buffer.byteLength(name) > NAME_BYTES_MAX
+  ) {
     stream.destroy();
     return;
   }
-  const decision = decide({ name, number: shortAuthStringOf(binding, theirs, own), gone });
-  lines.send({ part: hexOf(own) });
+  const decision = decide({
+    name,
+    number: shortAuthStringOf(binding, remoteNonce, ownNonce),
+    gone,
+  });
+  lines.send({ part: hexOf(ownNonce) });
   const link = await decision;
   lines.send(link === null ? {} : { link });
   stream.end();
@@ -115,8 +127,8 @@ class JsonLines {
 async function* linesOf(stream: Duplex): AsyncGenerator<string> {
   let text = '';
   stream.setEncoding('utf8');
-  for await (const piece of stream) {
-    text += piece;
+  for await (const chunk of stream) {
+    text += chunk;
     for (let end = text.indexOf('\n'); end !== -1; end = text.indexOf('\n')) {
       yield text.slice(0, end);
       text = text.slice(end + 1);

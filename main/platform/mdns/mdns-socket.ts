@@ -9,18 +9,18 @@ import type { Logger } from '../../util/logger.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 
 const PORT = 5353;
-const EVERYBODY = '224.0.0.251';
+const MULTICAST_GROUP = '224.0.0.251';
 /** The IP TTL that RFC 6762 prescribes. Routers do not forward this multicast group anyway. */
-const HOPS = 255;
+const MULTICAST_TTL = 255;
 /** The longest message of mDNS, bytes (RFC 6762). */
 const DATAGRAM_BYTES_MAX = 9_000;
 /** A cheap filter: datagrams without this string, such as those of printers and televisions, are ignored. */
-const FOR_LOCKSTEP = '_lockstep';
+const SERVICE_LABEL = '_lockstep';
 /**
  * Datagrams a second, from one host and in total. An app that starts among fifty others receives all their answers at
  * once, and replies to each. In a larger network, what is dropped is repeated a second later.
  */
-const DATAGRAMS_A_SECOND = { fromOne: 50, fromAll: 200 };
+const DATAGRAMS_PER_SECOND = { fromOne: 50, fromAll: 200 };
 /** How often binding is retried: another program may hold the port exclusively. */
 const RETRY_MS = 5_000;
 
@@ -56,7 +56,7 @@ interface LocalSubnet {
 export class MdnsSocket implements MulticastSocket {
   readonly #options: MdnsSocketOptions;
   readonly #listener: MulticastListener;
-  readonly #limiter = new SourceRateLimiter(DATAGRAMS_A_SECOND);
+  readonly #limiter = new SourceRateLimiter(DATAGRAMS_PER_SECOND);
   readonly #unwatch: () => void;
   #networks: readonly LocalSubnet[] = [];
   /** Null while the port can't be bound. */
@@ -81,10 +81,10 @@ export class MdnsSocket implements MulticastSocket {
       if (error !== null) logger.debug('nearby-not-said', { why: error.message });
     };
     for (const network of this.#networks) {
-      if (to !== undefined && !isIn(network, to)) continue;
+      if (to !== undefined && !isInSubnet(network, to)) continue;
       try {
         if (broadcast === null) socket.setMulticastInterface(network.address);
-        socket.send(write(network.address), PORT, broadcast ?? EVERYBODY, failed);
+        socket.send(write(network.address), PORT, broadcast ?? MULTICAST_GROUP, failed);
       } catch (error) {
         // The interface has disappeared since it was listed.
         failed(error as Error);
@@ -108,18 +108,18 @@ export class MdnsSocket implements MulticastSocket {
       lookup: (address, _options, done) => done(null, address, 4),
     });
     this.#socket = socket;
-    socket.on('error', (error) => this.#failed(socket, error.message));
+    socket.on('error', (error) => this.#onError(socket, error.message));
     socket.on('message', (datagram, { address }) => this.#handleDatagram(datagram, address));
     socket.bind(PORT, () => {
       this.#failure = '';
       socket.setBroadcast(true);
-      socket.setMulticastTTL(HOPS);
+      socket.setMulticastTTL(MULTICAST_TTL);
       this.#join(socket);
       this.#listener.ready();
     });
   }
 
-  #failed(socket: Socket, why: string): void {
+  #onError(socket: Socket, why: string): void {
     if (this.#socket !== socket) return;
     this.#socket = null;
     socket.close();
@@ -134,11 +134,11 @@ export class MdnsSocket implements MulticastSocket {
     this.#networks = Object.values(networkInterfaces())
       .flatMap((addresses) => addresses ?? [])
       .filter(({ family }) => family === 'IPv4')
-      .filter((each) => (broadcast === null ? !each.internal : isIn(each, broadcast)));
+      .filter((subnet) => (broadcast === null ? !subnet.internal : isInSubnet(subnet, broadcast)));
     if (broadcast !== null) return;
     for (const { address } of this.#networks) {
       try {
-        socket.addMembership(EVERYBODY, address);
+        socket.addMembership(MULTICAST_GROUP, address);
       } catch {
         // Already joined, or the interface has no multicast, like some VPNs.
       }
@@ -146,18 +146,21 @@ export class MdnsSocket implements MulticastSocket {
   }
 
   #handleDatagram(datagram: Buffer, from: string): void {
-    if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(FOR_LOCKSTEP)) return;
-    if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.tryTake(from))
+    if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(SERVICE_LABEL)) return;
+    if (
+      !this.#networks.some((network) => isInSubnet(network, from)) ||
+      !this.#limiter.tryTake(from)
+    )
       return;
     this.#listener.received(datagram, from);
   }
 }
 
 /** Whether `host` is in the subnet. */
-function isIn({ address, netmask }: LocalSubnet, host: string): boolean {
-  return ((numberOf(address) ^ numberOf(host)) & numberOf(netmask)) === 0;
+function isInSubnet({ address, netmask }: LocalSubnet, host: string): boolean {
+  return ((ipv4ToNumber(address) ^ ipv4ToNumber(host)) & ipv4ToNumber(netmask)) === 0;
 }
 
-function numberOf(ipv4: string): number {
+function ipv4ToNumber(ipv4: string): number {
   return ipv4.split('.').reduce((number, part) => number * 256 + Number(part), 0);
 }

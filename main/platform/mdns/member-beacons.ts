@@ -18,32 +18,33 @@ import { type BeaconAnswer, BEACON_ENTRY_BYTES, BEACON_NONCE_BYTES } from './ser
 /** How long a nonce can be answered. A host in the same network takes a fraction of a second. */
 const ANSWER_MS = 5_000;
 /** Entries are padded with random ones to a multiple of this, which hides how many groups a user has. */
-const PACK = 8;
+const PADDING_MULTIPLE = 8;
 /** The most entries that fit into one datagram. Groups beyond this limit are not announced. */
 const ENTRIES_MAX = 64;
 /** Addresses reported to one peer in one network: a hostile member could announce all of its ports. */
-const PLACES_MAX = 64;
+const ADDRESSES_MAX = 64;
 /** An entry is a tag, the masked port, and a MAC of the port; these are the first two lengths, bytes. */
 const [TAG_BYTES, PORT_BYTES] = [8, 2];
 
-interface Asked {
+interface SentNonce {
   readonly at: number;
   /** The nonce was sent in a query, so answers to it are answered in turn. */
   readonly isQuestion: boolean;
 }
 
+/** Creates this host's nonces and answers, and finds the members of its groups in other hosts' answers. */
 export class MemberBeacons {
   /** The discovering peers, each with the addresses already reported to it in this network. */
-  readonly #seekers = new Map<DiscoveringPeer, Set<string>>();
+  readonly #peers = new Map<DiscoveringPeer, Set<string>>();
   /** The nonces that this host has sent, oldest first. */
-  readonly #asked = new Map<string, Asked>();
+  readonly #sentNonces = new Map<string, SentNonce>();
 
-  add(seeker: DiscoveringPeer): void {
-    this.#seekers.set(seeker, new Set());
+  add(peer: DiscoveringPeer): void {
+    this.#peers.set(peer, new Set());
   }
 
-  remove(seeker: DiscoveringPeer): void {
-    this.#seekers.delete(seeker);
+  remove(peer: DiscoveringPeer): void {
+    this.#peers.delete(peer);
   }
 
   /**
@@ -51,7 +52,7 @@ export class MemberBeacons {
    * another member or for itself.
    */
   moved(): void {
-    for (const places of this.#seekers.values()) places.clear();
+    for (const reported of this.#peers.values()) reported.clear();
   }
 
   /** A fresh nonce for a query. */
@@ -63,7 +64,7 @@ export class MemberBeacons {
   answer(to: Uint8Array, host: string): BeaconAnswer {
     const number = this.#newNonce(false);
     const ports = new Map(
-      [...this.#seekers.keys()].flatMap(({ groupId, port }) =>
+      [...this.#peers.keys()].flatMap(({ groupId, port }) =>
         port === null ? [] : [[hexOf(groupId), port]],
       ),
     );
@@ -72,43 +73,43 @@ export class MemberBeacons {
       .map(([groupId, port]) =>
         entryOf(port, secretOf(Buffer.from(groupId, 'hex'), { to, number }, host)),
       );
-    while (entries.length === 0 || entries.length % PACK > 0)
+    while (entries.length === 0 || entries.length % PADDING_MULTIPLE > 0)
       entries.push(secureRandomBytes(BEACON_ENTRY_BYTES));
     return { kind: 'answer', to, number, entries };
   }
 
   /** Whether this host has sent the nonce. */
   hasAsked(number: Uint8Array): boolean {
-    return this.#asked.has(hexOf(number));
+    return this.#sentNonces.has(hexOf(number));
   }
 
   /** Reports the members at `host` to the peers that look for them. Returns whether to answer in turn. */
   receive(answer: BeaconAnswer, host: string): boolean {
-    this.#forget();
-    const asked = this.#asked.get(hexOf(answer.to));
-    if (asked === undefined) return false;
-    for (const [{ found, groupId }, places] of this.#seekers) {
+    this.#dropExpiredNonces();
+    const sent = this.#sentNonces.get(hexOf(answer.to));
+    if (sent === undefined) return false;
+    for (const [{ found, groupId }, reported] of this.#peers) {
       const port = portIn(answer.entries, secretOf(groupId, answer, host));
       if (port === null) continue;
-      const place = formatAddress({ host, port });
-      if (places.has(place) || places.size >= PLACES_MAX) continue;
-      places.add(place);
-      found(place);
+      const address = formatAddress({ host, port });
+      if (reported.has(address) || reported.size >= ADDRESSES_MAX) continue;
+      reported.add(address);
+      found(address);
     }
-    return asked.isQuestion;
+    return sent.isQuestion;
   }
 
   #newNonce(isQuestion: boolean): Uint8Array {
-    this.#forget();
+    this.#dropExpiredNonces();
     const number = secureRandomBytes(BEACON_NONCE_BYTES);
-    this.#asked.set(hexOf(number), { at: performance.now(), isQuestion });
+    this.#sentNonces.set(hexOf(number), { at: performance.now(), isQuestion });
     return number;
   }
 
-  #forget(): void {
-    for (const [number, { at }] of this.#asked) {
+  #dropExpiredNonces(): void {
+    for (const [number, { at }] of this.#sentNonces) {
       if (performance.now() - at <= ANSWER_MS) return;
-      this.#asked.delete(number);
+      this.#sentNonces.delete(number);
     }
   }
 }
@@ -119,23 +120,23 @@ function secretOf(
   { number, to }: Pick<BeaconAnswer, 'number' | 'to'>,
   host: string,
 ): Uint8Array {
-  const words = [Buffer.from('lockstep nearby\0'), to, number, Buffer.from(host)];
-  return hmac(groupId, Buffer.concat(words));
+  const parts = [Buffer.from('lockstep nearby\0'), to, number, Buffer.from(host)];
+  return hmac(groupId, Buffer.concat(parts));
 }
 
 /** An answer's entry for one group: it gives the port to those who know the secret. */
 function entryOf(port: number, secret: Uint8Array): Uint8Array {
   const tag = secret.subarray(0, TAG_BYTES);
-  const hidden = Buffer.alloc(PORT_BYTES);
-  hidden.writeUInt16BE(port ^ maskOf(secret));
-  const mac = sha256(Buffer.concat([secret, hidden]));
-  return Buffer.concat([tag, hidden, mac]).subarray(0, BEACON_ENTRY_BYTES);
+  const maskedPort = Buffer.alloc(PORT_BYTES);
+  maskedPort.writeUInt16BE(port ^ maskOf(secret));
+  const mac = sha256(Buffer.concat([secret, maskedPort]));
+  return Buffer.concat([tag, maskedPort, mac]).subarray(0, BEACON_ENTRY_BYTES);
 }
 
 /** The member's port; null if no entry is valid for this secret. */
 function portIn(entries: readonly Uint8Array[], secret: Uint8Array): number | null {
   const tag = secret.subarray(0, TAG_BYTES);
-  const entry = entries.find((each) => bytesEqual(each.subarray(0, TAG_BYTES), tag));
+  const entry = entries.find((candidate) => bytesEqual(candidate.subarray(0, TAG_BYTES), tag));
   if (entry === undefined) return null;
   const port = Buffer.from(entry).readUInt16BE(TAG_BYTES) ^ maskOf(secret);
   return secretsEqual(entry, entryOf(port, secret)) ? port : null;

@@ -25,8 +25,8 @@ const ECDSA_SHA256 = der(SEQUENCE, der(OBJECT_ID, Buffer.from('2a8648ce3d040302'
 /** A new P-256 key with an anonymous X.509 v3 certificate (RFC 5280). */
 export function createCertificate(): Certificate {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const nobody = der(SEQUENCE);
-  const always = der(
+  const emptyName = der(SEQUENCE);
+  const validity = der(
     SEQUENCE,
     der(UTC_TIME, Buffer.from('700101000000Z')),
     der(GENERALIZED_TIME, Buffer.from('99991231235959Z')),
@@ -36,9 +36,9 @@ export function createCertificate(): Certificate {
     der(EXPLICIT_0, der(INTEGER, Buffer.of(2))),
     der(INTEGER, Buffer.of(1)),
     ECDSA_SHA256,
-    nobody,
-    always,
-    nobody,
+    emptyName,
+    validity,
+    emptyName,
     publicKey.export({ type: 'spki', format: 'der' }),
   );
   const signature = sign('sha256', content, privateKey);

@@ -41,7 +41,7 @@ export class DhtTransport implements Transport {
   readonly #relays = new Map<Stream, Uint8Array>();
   #node: Promise<Node> | null = null;
   #server: Server | null = null;
-  #watching: NodeJS.Timeout | undefined;
+  #pollTimer: NodeJS.Timeout | undefined;
   #isClosing = false;
 
   constructor(options: DhtOptions) {
@@ -53,7 +53,7 @@ export class DhtTransport implements Transport {
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
   listen(_at: Address, owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
-    void this.#join().then(
+    void this.#loadOnce().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
       (error: Error) => owner.onDhtReachability(false, error.message),
     );
@@ -86,7 +86,7 @@ export class DhtTransport implements Transport {
       if (isFound !== wasFound) owner.onDhtReachability(isFound);
       wasFound = isFound;
       if (!isFound) server.refresh();
-      this.#watching = setTimeout(poll, DHT_POLL_MS);
+      this.#pollTimer = setTimeout(poll, DHT_POLL_MS);
     };
     poll();
   }
@@ -114,7 +114,7 @@ export class DhtTransport implements Transport {
       return relay === null || relay === key ? [] : [Buffer.from(relay, 'hex')];
     });
     // `listen` has reported a load error.
-    const node = await this.#join().catch(() => null);
+    const node = await this.#loadOnce().catch(() => null);
     if (node === null) return err({ kind: 'silent', why: 'a part of Lockstep is missing' });
     if (this.#isClosing) return err({ kind: 'silent', why: 'this peer closes' });
     const { dht } = node;
@@ -152,10 +152,10 @@ export class DhtTransport implements Transport {
   /** A stream is relayed if its packets go to a relay's address, unless that relay is the remote peer itself. */
   #routeOf({ rawStream, remotePublicKey }: Stream): Route {
     for (const [relay, key] of this.#relays) {
-      const isThere =
+      const isSameEndpoint =
         relay.rawStream?.remoteHost === rawStream?.remoteHost &&
         relay.rawStream?.remotePort === rawStream?.remotePort;
-      if (isThere && !bytesEqual(key, remotePublicKey)) {
+      if (isSameEndpoint && !bytesEqual(key, remotePublicKey)) {
         return { kind: 'relayed', key: Buffer.from(key).toString('hex') };
       }
     }
@@ -164,7 +164,7 @@ export class DhtTransport implements Transport {
 
   async close(): Promise<void> {
     this.#isClosing = true;
-    clearTimeout(this.#watching);
+    clearTimeout(this.#pollTimer);
     const node = await this.#node?.catch(() => undefined);
     if (node === undefined) return;
     const { dht } = node;
@@ -178,7 +178,7 @@ export class DhtTransport implements Transport {
   }
 
   /** Rejects if the library's native addons are missing or blocked. */
-  #join(): Promise<Node> {
+  #loadOnce(): Promise<Node> {
     this.#node ??= this.#load();
     return this.#node;
   }

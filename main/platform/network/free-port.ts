@@ -11,22 +11,23 @@ const ATTEMPTS_MAX = 200;
 
 /** The first free port at or above `from` on this host that is not in `except`. */
 export async function nextFreePort(
-  asked: string,
+  wantedHost: string,
   from: number,
   except: ReadonlySet<number> = new Set(),
   platform: NodeJS.Platform = process.platform,
 ): Promise<number> {
   // Listening on all interfaces would trigger a firewall prompt on some systems.
-  const host = isEveryInterface(asked) && hasFirewallPrompt(platform) ? '127.0.0.1' : asked;
+  const host =
+    isEveryInterface(wantedHost) && hasFirewallPrompt(platform) ? '127.0.0.1' : wantedHost;
   for (let port = from; port < Math.min(from + ATTEMPTS_MAX, 65_536); port += 1) {
-    if (!except.has(port) && (await canListen(host, port)) !== null) return port;
+    if (!except.has(port) && (await tryListen(host, port)) !== null) return port;
   }
   // For an unusable host any port will do: the peer reports the host with a better error when it starts.
-  return (await canListen(host, 0)) ?? from;
+  return (await tryListen(host, 0)) ?? from;
 }
 
 /** Listens on a port for a moment. Returns the port, or null if that fails. */
-function canListen(host: string, port: number): Promise<number | null> {
+function tryListen(host: string, port: number): Promise<number | null> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', () => resolve(null));

@@ -37,7 +37,7 @@ export function advertisedHosts(
     const v6 = ofFamily(usable, 'IPv6');
     const advertised = [
       ...ofFamily(usable, 'IPv4'),
-      ...firstInEach(isNewestFirst ? v6.toReversed() : v6),
+      ...firstPerSubnet(isNewestFirst ? v6.toReversed() : v6),
     ];
     return advertised.map(({ address }, round) => {
       const isLast = HOST_ONLY.test(name) || UNROUTABLE.test(address);
@@ -62,14 +62,16 @@ function ofFamily(
   addresses: readonly NetworkInterfaceInfo[],
   family: 'IPv4' | 'IPv6',
 ): readonly NetworkInterfaceInfo[] {
-  return addresses.filter((each) => each.family === family);
+  return addresses.filter((address) => address.family === family);
 }
 
 /**
  * The first address of each /64. With privacy extensions a machine takes a new IPv6 address every day and keeps it for
  * a week; only the oldest one is stable. Linux lists that last, other systems first.
  */
-function firstInEach(addresses: readonly NetworkInterfaceInfo[]): readonly NetworkInterfaceInfo[] {
+function firstPerSubnet(
+  addresses: readonly NetworkInterfaceInfo[],
+): readonly NetworkInterfaceInfo[] {
   const networks = new BlockList();
   return addresses.filter(({ address }) => {
     if (networks.check(address, 'ipv6')) return false;

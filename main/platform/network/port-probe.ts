@@ -26,12 +26,12 @@ export async function probePort(
 ): Promise<AddressProbeResult> {
   const { host } = address;
   const transport = new TlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
-  const tried = await transport.dial(address);
-  if (tried.ok) {
-    tried.value.stream.destroy();
+  const dialled = await transport.dial(address);
+  if (dialled.ok) {
+    dialled.value.stream.destroy();
     return 'answers';
   }
-  const { kind, why } = tried.error;
+  const { kind, why } = dialled.error;
   if (kind === 'refused') return 'not-running';
   if (kind === 'cut' || kind === 'foreign') return 'other-program';
   if (why === 'ENOTFOUND' || why === 'EAI_AGAIN') return 'no-name';
@@ -43,7 +43,7 @@ export async function probePort(
 }
 
 function ownNetworks(): BlockList {
-  const addresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  const addresses = Object.values(networkInterfaces()).flatMap((infos) => infos ?? []);
   return subnets(addresses.flatMap(({ cidr }) => (cidr === null ? [] : [cidr])));
 }
 

@@ -34,7 +34,7 @@ export const TLS = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3' } as const;
 const BINDING_LABEL = 'EXPORTER-lockstep';
 
 /** A DHT pseudo-address is never looked up in the DNS. */
-const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
+const DHT_ONLY: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
 
 /** Opens nothing before `listen` or `dial`. */
 export class TlsTransport implements Transport<Duplex> {
@@ -54,28 +54,28 @@ export class TlsTransport implements Transport<Duplex> {
     at: Address,
     owner: TransportOwner<Duplex>,
   ): Promise<Result<Listening, NodeJS.ErrnoException>> {
-    const listener = new TcpListener(this.#receiver(owner), owner);
+    const listener = new TcpListener(this.#createAcceptHandler(owner), owner);
     this.#listener = listener;
     const listening = await listener.listen(at);
     if (!listening.ok) return listening;
-    const place = { host: at.host, port: listening.value };
+    const bound = { host: at.host, port: listening.value };
     const currentAddress = (): string =>
       advertisedAddress(
-        place,
-        advertisedHosts().filter((each) => listener.accepts(each)),
+        bound,
+        advertisedHosts().filter((host) => listener.accepts(host)),
       );
     this.#unwatch = watchNetwork((hosts) => {
       owner.onAddressChanged(currentAddress());
-      this.#moved(hosts);
+      this.#closeStaleSockets(hosts);
     });
-    return ok({ ...place, address: currentAddress() });
+    return ok({ ...bound, address: currentAddress() });
   }
 
   /**
    * The handler of inbound sockets. Only those that the limiter admits are handed to TLS, so a refused one costs no key
    * exchange.
    */
-  #receiver(owner: TransportOwner<Duplex>): (socket: Socket) => void {
+  #createAcceptHandler(owner: TransportOwner<Duplex>): (socket: Socket) => void {
     const secure = createTlsServer(createCertificate());
     /** The limiter slots by remote `host:port`. */
     const slots = new Map<string, LimiterSlot>();
@@ -93,7 +93,7 @@ export class TlsTransport implements Transport<Duplex> {
         socket.destroy();
         return;
       }
-      this.#keep(socket);
+      this.#trackOpen(socket);
       const from = remoteAddressOf(socket);
       slots.set(from, slot);
       socket.once('close', () => {
@@ -108,19 +108,19 @@ export class TlsTransport implements Transport<Duplex> {
    * After a network change, closes the sockets whose local address is gone, so that the peers redial; the system would
    * keep them for minutes.
    */
-  #moved(now: readonly string[]): void {
+  #closeStaleSockets(hosts: readonly string[]): void {
     for (const socket of this.#open) {
-      if (!isLocalAddress(socket.localAddress ?? '', now)) socket.destroy();
+      if (!isLocalAddress(socket.localAddress ?? '', hosts)) socket.destroy();
     }
   }
 
-  #keep(socket: Socket): void {
+  #trackOpen(socket: Socket): void {
     this.#open.add(socket);
     socket.once('close', () => this.#open.delete(socket));
   }
 
   dial(to: Address): Promise<Result<Channel<Duplex>, DialFailure>> {
-    if (dhtKeyOf(to) !== null) return Promise.resolve(err(NO_MACHINE));
+    if (dhtKeyOf(to) !== null) return Promise.resolve(err(DHT_ONLY));
     return new Promise((resolve) => {
       const socket = connectTcp({ ...to, noDelay: true });
       this.#dialling.add(socket);
@@ -143,7 +143,7 @@ export class TlsTransport implements Transport<Duplex> {
         const secure = beginTls(socket);
         secure.on('error', failed);
         secure.once('secureConnect', () => {
-          this.#keep(secure);
+          this.#trackOpen(secure);
           settle(ok(tlsChannel(secure, formatAddress(to))));
         });
       });

@@ -93,9 +93,9 @@ export class PageServer {
   }
 
   #delayOfRead(): number {
-    const lacking = 1 - this.#reads.left(performance.now());
+    const missingTokens = 1 - this.#reads.left(performance.now());
     this.#reads.take(1);
-    return (lacking / PAGE_READS_A_SECOND) * 1_000;
+    return (missingTokens / PAGE_READS_A_SECOND) * 1_000;
   }
 
   #releaseSlot(socket: Socket): void {

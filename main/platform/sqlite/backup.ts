@@ -13,7 +13,7 @@ import { LogDatabase } from '../../peer/storage/database.ts';
 import { corrupt } from '../../peer/storage/storage-errors.ts';
 import {
   configure,
-  lastingWalDamage,
+  confirmedWalDamage,
   LOCK_WAIT_MS,
   openingError,
   openLogDatabaseFile,
@@ -35,7 +35,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
   const wal = walStateOf(file);
   let db: SqliteDatabase.Database | null = null;
   try {
-    const damage = lastingWalDamage(file);
+    const damage = confirmedWalDamage(file);
     if (damage !== null) return corrupt(folder, damage);
     db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS, fileMustExist: true });
     configure(db);

@@ -18,7 +18,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import type { WriteOp } from '../../../shared/protocol/ready.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
-import { writesIn } from './legacy-journal.ts';
+import { parseJournal } from './legacy-journal.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 import { wideTail } from '../../peer/storage/store.acceptance.ts';
 import { unpackStored } from '../../peer/storage/stored-state.ts';
@@ -48,22 +48,22 @@ describe('records', () => {
       { kind: 'last-own', id },
       { kind: 'known-peer', peer: { member, bound: true, promised: epoch, nonce: 9 } },
     ];
-    expect(writesIn(record, key)).toEqual(ok([packOps(ops)]));
+    expect(parseJournal(record, key)).toEqual(ok([packOps(ops)]));
   });
 
   test('a crash at any byte of the last record leaves the earlier ones', () => {
     for (let end = record.length; end < two.length; end++) {
-      expect(writesIn(Buffer.from(two).fill(0xee, end), key)).toEqual(ok([packed]));
+      expect(parseJournal(Buffer.from(two).fill(0xee, end), key)).toEqual(ok([packed]));
     }
-    expect(writesIn(two, key)).toEqual(ok([packed, packed]));
-    expect(writesIn(two, key + 1)).toEqual(ok([]));
+    expect(parseJournal(two, key)).toEqual(ok([packed, packed]));
+    expect(parseJournal(two, key + 1)).toEqual(ok([]));
   });
 
   test('any flipped bit before the last record is corruption', () => {
     const unnoticed = Array.from({ length: 8 * record.length }, (_, bit) => bit).filter((bit) => {
       const changed = Buffer.from(two);
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      return writesIn(changed, key).ok;
+      return parseJournal(changed, key).ok;
     });
     expect(unnoticed).toEqual([]);
   });

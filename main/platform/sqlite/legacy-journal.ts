@@ -33,24 +33,28 @@ export function removeJournal(folder: string): void {
  * The packed writes in a journal, or a description of its corruption. Each record was synced before the next one began,
  * so a crash can tear only the last; a bad record followed by another is corruption.
  */
-export function writesIn(journal: Buffer, key: number): Result<readonly Uint8Array[], string> {
-  const mark = Buffer.alloc(KEY_BYTES);
-  mark.writeDoubleBE(key);
+export function parseJournal(journal: Buffer, key: number): Result<readonly Uint8Array[], string> {
+  const keyBytes = Buffer.alloc(KEY_BYTES);
+  keyBytes.writeDoubleBE(key);
   const writes: Uint8Array[] = [];
   let at = 0;
-  for (let next = packedAt(journal, at, mark); next !== null; next = packedAt(journal, at, mark)) {
+  for (
+    let next = packedAt(journal, at, keyBytes);
+    next !== null;
+    next = packedAt(journal, at, keyBytes)
+  ) {
     writes.push(new Uint8Array(next));
     at += RECORD_HEAD_BYTES + next.length;
   }
-  const goesOn = journal.includes(mark, at + 1);
-  return goesOn ? err(`record ${writes.length + 1} of the journal is corrupt`) : ok(writes);
+  const hasLaterRecord = journal.includes(keyBytes, at + 1);
+  return hasLaterRecord ? err(`record ${writes.length + 1} of the journal is corrupt`) : ok(writes);
 }
 
 /** The packed operations of the record at this offset; null unless a valid record with this key starts there. */
-function packedAt(journal: Buffer, at: number, mark: Buffer): Buffer | null {
+function packedAt(journal: Buffer, at: number, keyBytes: Buffer): Buffer | null {
   const from = at + RECORD_HEAD_BYTES;
-  if (from > journal.length || !mark.equals(journal.subarray(at, at + KEY_BYTES))) return null;
+  if (from > journal.length || !keyBytes.equals(journal.subarray(at, at + KEY_BYTES))) return null;
   const packed = journal.subarray(from, from + journal.readUInt32BE(at + KEY_BYTES));
-  const holds = packed.length > 0 && crc32(packed) === journal.readUInt32BE(at + KEY_BYTES + 4);
-  return holds ? packed : null;
+  const isValid = packed.length > 0 && crc32(packed) === journal.readUInt32BE(at + KEY_BYTES + 4);
+  return isValid ? packed : null;
 }

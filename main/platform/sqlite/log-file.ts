@@ -14,7 +14,7 @@ import { addonError } from './addon-error.ts';
 import { watchDataFiles } from './data-files.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { supportsFileLocks, noFileLocksError } from './file-locks.ts';
-import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
+import { JOURNAL_BYTES, readJournal, removeJournal, parseJournal } from './legacy-journal.ts';
 import { walStateOf, walDamage } from './wal-check.ts';
 
 /** Page cache, KiB: writes touch only the ends of three B-trees. */
@@ -41,7 +41,7 @@ export function openLogDatabaseFile(
   try {
     makePrivateFolder(folder);
     const file = join(folder, DATABASE_FILE);
-    const damage = lastingWalDamage(file);
+    const damage = confirmedWalDamage(file);
     if (damage !== null) return err(corrupt(folder, damage));
     const wal = walBefore ?? walStateOf(file);
     keepPrivate(file);
@@ -61,7 +61,7 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
     watch: () => watchDataFiles(folder),
     readLegacyJournal(key) {
       const journal = readJournal(folder);
-      const writes = writesIn(journal, key);
+      const writes = parseJournal(journal, key);
       return writes.ok
         ? ok({ writes: writes.value, isTruncated: journal.length < JOURNAL_BYTES })
         : writes;
@@ -75,7 +75,7 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
  * Reports WAL corruption only if several scans agree. If another process is writing to the folder, each scan finds a
  * different bad frame.
  */
-export function lastingWalDamage(file: string): string | null {
+export function confirmedWalDamage(file: string): string | null {
   const damage = walDamage(file);
   for (let scan = 1; damage !== null && scan < WAL_SCANS; scan++) {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_SCAN_PAUSE_MS);
@@ -108,17 +108,17 @@ export function configure(db: SqlDatabase): void {
 }
 
 /** Error codes that mean an unusable path or missing permissions, rather than a failing disk. */
-const WRONG_PLACE =
+const UNUSABLE_PATH =
   /^(ENOENT|ENOTDIR|EACCES|EPERM|EROFS|ELOOP|ENAMETOOLONG|EISDIR|SQLITE_(CANTOPEN|READONLY)\w*)$/;
 
 /** SQLite's codes for a lock that it could not acquire. */
-const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
+const LOCK_FAILED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
 
 /** Like {@link readingError}, but BAD_OPTION if the folder itself is unusable. */
 export function openingError(error: unknown, folder: string): PeerError {
   const code = errorCodeOf(error) ?? '';
-  if (NOT_LOCKED.test(code) && !supportsFileLocks(folder)) return noFileLocksError(folder);
-  if (!WRONG_PLACE.test(code)) return readingError(error, folder);
+  if (LOCK_FAILED.test(code) && !supportsFileLocks(folder)) return noFileLocksError(folder);
+  if (!UNUSABLE_PATH.test(code)) return readingError(error, folder);
   return {
     code: 'BAD_OPTION',
     message:

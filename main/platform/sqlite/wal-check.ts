@@ -24,7 +24,7 @@ interface Chain {
 
 /** Describes the corruption in this database's WAL; null if none is found. */
 export function walDamage(databaseFile: string): string | null {
-  const fd = openIfThere(`${databaseFile}-wal`);
+  const fd = openIfExists(`${databaseFile}-wal`);
   if (fd === null) return null;
   try {
     return damageIn(fd, fstatSync(fd).size);
@@ -39,7 +39,7 @@ export function walStateOf(databaseFile: string): WalState {
   return size < HEADER_BYTES ? 'empty' : 'written';
 }
 
-function openIfThere(file: string): number | null {
+function openIfExists(file: string): number | null {
   try {
     return openSync(file, 'r');
   } catch (error) {
@@ -70,7 +70,7 @@ function damageIn(fd: number, size: number): string | null {
       const at = i * frameBytes;
       const current =
         bytes.getUint32(at + 8) === chain.salts[0] && bytes.getUint32(at + 12) === chain.salts[1];
-      if (bad === null && current && follows(chain, bytes, at, pageBytes)) continue;
+      if (bad === null && current && verifyFrame(chain, bytes, at, pageBytes)) continue;
       bad ??= first + i;
       if (!current) continue;
       if (committed) return `frame ${bad + 1} of the write-ahead log is corrupt`;
@@ -99,20 +99,20 @@ function chainOf(header: DataView): Chain | null {
     salts: [header.getUint32(16), header.getUint32(20)],
     sums: [0, 0],
   };
-  add(chain, header, 0, 24);
-  const holds = chain.sums[0] === header.getUint32(24) && chain.sums[1] === header.getUint32(28);
-  return holds ? chain : null;
+  addToChecksum(chain, header, 0, 24);
+  const isValid = chain.sums[0] === header.getUint32(24) && chain.sums[1] === header.getUint32(28);
+  return isValid ? chain : null;
 }
 
 /** Adds the frame to the running checksum; false if the frame's stored checksum differs. */
-function follows(chain: Chain, bytes: DataView, at: number, pageBytes: number): boolean {
-  add(chain, bytes, at, 8);
-  add(chain, bytes, at + FRAME_HEADER_BYTES, pageBytes);
+function verifyFrame(chain: Chain, bytes: DataView, at: number, pageBytes: number): boolean {
+  addToChecksum(chain, bytes, at, 8);
+  addToChecksum(chain, bytes, at + FRAME_HEADER_BYTES, pageBytes);
   const [a, b] = chain.sums;
   return a === bytes.getUint32(at + 16) && b === bytes.getUint32(at + 20);
 }
 
-function add(chain: Chain, bytes: DataView, from: number, length: number): void {
+function addToChecksum(chain: Chain, bytes: DataView, from: number, length: number): void {
   let [a, b] = chain.sums;
   for (let at = from; at < from + length; at += 8) {
     a = (a + bytes.getUint32(at, chain.littleEndian) + b) >>> 0;

@@ -10,7 +10,7 @@ const TRANSACTION_ID_BYTES = 12;
 const RESEND_MS = 250;
 
 /** Returns the first server (`host:port`) to answer, or all servers if none answers in time, as on a network without IPv4. */
-export function preferAnswering(
+export function pickRespondingStunServer(
   servers: readonly string[],
   timeoutMs: number,
 ): Promise<readonly string[]> {

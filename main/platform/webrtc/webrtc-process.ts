@@ -11,7 +11,7 @@ import {
   type HostEvent,
   UNSENT_BYTES_MAX,
 } from '../../peer/network/webrtc/peer-connections.ts';
-import { preferAnswering } from './stun-choice.ts';
+import { pickRespondingStunServer } from './stun-choice.ts';
 
 /** What Electron gives a utility process in place of Node's IPC channel. */
 interface ParentPort {
@@ -43,7 +43,7 @@ async function create(id: number, offer: string | null): Promise<void> {
   const deadline = performance.now() + GATHERING_MS;
   open.set(id, {});
   // The STUN server is chosen for each connection, since servers fail and computers change networks.
-  const chosen = await preferAnswering(stunServers, GATHERING_MS / 2);
+  const chosen = await pickRespondingStunServer(stunServers, GATHERING_MS / 2);
   if (!open.has(id)) return;
   const iceServers = chosen.map((server) => `stun:${server}`);
   // With automatic negotiation, creating the channel would turn the answer into an offer.

@@ -9,7 +9,7 @@ import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';
 import { SILENT } from '../../peer/testing/peers.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
-import { preferAnswering } from './stun-choice.ts';
+import { pickRespondingStunServer } from './stun-choice.ts';
 import { stunResponseTo } from './testing/stun-response.ts';
 import { answerWebRtc, forkHostProcess, type HostProcess } from './webrtc-host.ts';
 
@@ -117,8 +117,8 @@ test('a lost STUN response is asked for again, and a wrong one is no answer', as
   ]);
   let requests = 0;
   const lossy = await stunServer((right) => (++requests > 1 ? right : null));
-  expect(await preferAnswering([...useless, lossy], 20_000)).toEqual([lossy]);
-  expect(await preferAnswering(useless, 50)).toEqual(useless);
+  expect(await pickRespondingStunServer([...useless, lossy], 20_000)).toEqual([lossy]);
+  expect(await pickRespondingStunServer(useless, 50)).toEqual(useless);
 });
 
 test('a process that cannot start costs only the connection', async () => {

@@ -30,8 +30,8 @@ export function openStoragePort(folder: string, tail: TailLimits, disk: number):
   const thread = threadFor(disk);
   thread.folders += 1;
   const { port1: port, port2 } = new MessageChannel();
-  const order: StorageThreadCommand = { kind: 'open', folder, tail, port: port2 };
-  thread.worker.postMessage(order, [port2]);
+  const command: StorageThreadCommand = { kind: 'open', folder, tail, port: port2 };
+  thread.worker.postMessage(command, [port2]);
   const closed = new Promise<void>((resolve) => {
     port.once('close', () => resolve(release(thread)));
   });
@@ -79,7 +79,7 @@ async function release(thread: Thread): Promise<void> {
   thread.folders -= 1;
   if (thread.folders > 0) return;
   threads.delete(thread);
-  const order: StorageThreadCommand = { kind: 'end' };
-  thread.worker.postMessage(order, []);
+  const command: StorageThreadCommand = { kind: 'end' };
+  thread.worker.postMessage(command, []);
   await thread.exited;
 }

@@ -22,7 +22,7 @@ export function jsonDeviceCommands(): JsonCommandTable {
     devices: fieldlessCommand(({ events, peer, correlationId }) => {
       const status = peer.status();
       const person = personKeyOf(status);
-      const devices = devicesOf(person, status.members).map((one) => ({ ...one, person }));
+      const devices = devicesOf(person, status.members).map((device) => ({ ...device, person }));
       events.reply('devices', { person, devices, invites: peer.devices.invites() }, correlationId);
     }),
     retire: recordCommand(

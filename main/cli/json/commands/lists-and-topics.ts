@@ -16,10 +16,10 @@ const text = v.pipe(
   v.string('is a text'),
   v.regex(/^\P{Surrogate}*$/u, 'is not well-formed Unicode'),
 );
-const whole = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
+const integer = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
 const flag = v.boolean('is true or false');
 const newOption = v.union(
-  [text, v.object({ label: text, seats: v.optional(whole) })],
+  [text, v.object({ label: text, seats: v.optional(integer) })],
   'has texts, or objects with a "label" and "seats"',
 );
 
@@ -38,11 +38,11 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
     pick: blockingCommand(
-      v.object({ message, option: v.optional(whole, 1), on }, MISSING),
+      v.object({ message, option: v.optional(integer, 1), on }, MISSING),
       ({ message, on, option }, { peer }) => peer.lists.checkedPick({ message, option, isOn: on }),
     ),
     'add-option': blockingCommand(
-      v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
+      v.object({ message, label: text, seats: v.optional(integer, 0) }, MISSING),
       (fields, { peer }) => peer.lists.addOption(fields),
     ),
     'close-list': blockingCommand(v.object({ message }, MISSING), (fields, { peer }) =>
