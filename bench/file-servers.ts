@@ -90,7 +90,7 @@ async function bareSeconds(body: Buffer<ArrayBuffer>): Promise<number> {
 }
 
 async function measureFile(group: Cluster, mbits: number): Promise<void> {
-  for (const { habits } of servers) habits.bytesPerSecond = mbits * 125_000;
+  for (const { faults } of servers) faults.bytesPerSecond = mbits * 125_000;
   for (const id of [2, 1]) await group.startPeer(id);
   await untilBothHaveMailKeys(group);
   await group.settled();

@@ -15,7 +15,7 @@ import { encodeLetter } from '../shared/mailbox/letter.ts';
 import { ackRangesOf, type Planned, selectMail } from '../shared/mailbox/select-records.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { TEXT } from '../shared/record/record-types.ts';
-import { recipientOf } from '../shared/recipient.ts';
+import { shortKeyOf } from '../shared/short-key.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];
@@ -53,7 +53,7 @@ function post(member: (typeof members)[number], now: number): void {
     groupId: GROUP,
     sender: member.sender,
     sentAt: now,
-    recipients: members.map(({ sender }) => recipientOf(sender.key)),
+    recipients: members.map(({ sender }) => shortKeyOf(sender.key)),
     receipt: { commit: 0, promised, seen: 0, heads, wantsRefill: false, readTo: 0 },
     segment: null,
     checkpoints: [],

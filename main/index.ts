@@ -69,7 +69,7 @@ import { setMenu } from './app/window/menu.ts';
 import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
-import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
+import { createWebRtcAnswerer } from './platform/webrtc/webrtc-host.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { RelayProvider } from './groups/mailbox/relay-provider.ts';
 import type { PeerOptions } from './peer/peer-options.ts';
@@ -407,9 +407,9 @@ function relayProviderFor(line: AppCommandLine, folder: string): RelayProvider |
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */
-function openWebRtc(): ReturnType<typeof answerWebRtc> {
+function openWebRtc(): ReturnType<typeof createWebRtcAnswerer> {
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
-  return answerWebRtc(stunServers, startWebRtcUtility, logger);
+  return createWebRtcAnswerer(stunServers, startWebRtcUtility, logger);
 }
 
 /** Starts checking for updates, if this build has a release URL. */

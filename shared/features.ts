@@ -37,10 +37,10 @@ export const FEATURE = {
   /** Shows pins, the group's description, and pictures of members and groups. Older apps ignore them. */
   groupInfo: 12,
   /**
-   * Sends Web Push messages to the subscriptions that arrive by mail (shared/push/ringer.ts). A browser peer without a forwarder
+   * Sends Web Push messages to the subscriptions that arrive by mail (shared/push/push-scheduler.ts). A browser peer without a forwarder
    * lacks this feature.
    */
-  ringing: 17,
+  mailPush: 17,
 } as const;
 
 /** The features of this build. */

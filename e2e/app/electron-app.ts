@@ -322,7 +322,7 @@ export class AppDriver {
     return rows.evaluateAll((elements) =>
       elements.map((element) => {
         const { seq, state = '', kind = 'message' } = (element as HTMLElement).dataset;
-        const words = element.querySelector<HTMLElement>('.text, .row-note-text');
+        const words = element.querySelector<HTMLElement>('.text, .row-system-text');
         const text = (words?.innerText ?? '').trim();
         return { seq: seq === undefined ? null : Number(seq), state, kind, text };
       }),
@@ -331,7 +331,7 @@ export class AppDriver {
 
   /** Texts of the messages in this state, from top to bottom. */
   async messages(
-    state: 'final' | 'doubtful' | 'handed-on' | 'pending' | 'written-alone',
+    state: 'final' | 'doubtful' | 'replicated' | 'pending' | 'written-alone',
   ): Promise<readonly string[]> {
     const rows = await this.rows();
     return rows.filter((row) => row.kind === 'message' && row.state === state).map((r) => r.text);

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { linkOf, SILENT } from '../../main/peer/testing/peers.ts';
-import { answerWebRtc, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
+import { createWebRtcAnswerer, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
@@ -178,7 +178,7 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
 });
 
 test.runIf(hasInterface)('a private tab finds its group again after a reload', async () => {
-  const webRtc = answerWebRtc([], forkForTest, SILENT);
+  const webRtc = createWebRtcAnswerer([], forkForTest, SILENT);
   const { ada, url } = await groupOnSite(launcher, { stunServers: [], webRtc });
   const phone = await Phone.open(launcher, url, WEBRTC_ARGS);
   const { page } = phone.app;

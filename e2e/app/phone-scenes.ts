@@ -100,7 +100,9 @@ export class PhoneScenes {
         .filter((control) => control.closest('[aria-hidden=true], .text') === null)
         .flatMap((control) => {
           // In selection mode the whole row toggles its checkbox.
-          const row = control.matches('.choice-box') ? [control.parentElement ?? control] : [];
+          const row = control.matches('.selection-checkbox')
+            ? [control.parentElement ?? control]
+            : [];
           const sizes = [control, ...(control.labels ?? []), ...row].map(sizeOf);
           const { left, right } = control.getBoundingClientRect();
           const isOutside = (left < -1 || right > innerWidth + 1) && !control.matches('.topic');

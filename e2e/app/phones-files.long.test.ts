@@ -27,7 +27,7 @@ async function groupWithFileServers() {
   const group = await groupOnSite(launcher, { fileServers });
   await expect.poll(() => group.ada.status().mailbox.fileServers).toEqual(fileServers);
   const throttle = (bytesPerSecond) => {
-    for (const { habits } of servers) habits.bytesPerSecond = bytesPerSecond;
+    for (const { faults } of servers) faults.bytesPerSecond = bytesPerSecond;
   };
   return { ...group, throttle };
 }

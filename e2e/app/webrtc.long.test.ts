@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sendFileAt } from '../../main/cli/files.ts';
 import { SILENT } from '../../main/peer/testing/peers.ts';
-import { answerWebRtc, type StartHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
+import {
+  createWebRtcAnswerer,
+  type StartHostProcess,
+} from '../../main/platform/webrtc/webrtc-host.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
@@ -98,7 +101,7 @@ describe.runIf(internet !== null)('across routers', () => {
 
   async function openGroup() {
     const stunServers = [internet?.stun ?? ''];
-    const webRtc = answerWebRtc(stunServers, startAtHome, SILENT);
+    const webRtc = createWebRtcAnswerer(stunServers, startAtHome, SILENT);
     const { ada, url } = await groupOnSite(launcher, { stunServers, webRtc });
     const welcome = async (): Promise<void> => {
       await expect.poll(() => finalTexts(ada)).toEqual(['I am in']);

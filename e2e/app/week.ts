@@ -16,7 +16,7 @@ import { Phone } from './phone.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 const BANNERS = '.notice, .composer-hint, .page-note';
-const STATES = `${BANNERS}, .header-words, .row-delivery, .row-mail, .divider-history-gap, .transfer-nobody`;
+const STATES = `${BANNERS}, .header-words, .row-delivery, .row-mail, .divider-history-gap, .transfer-no-source`;
 
 /** Without the numbers, times and days that vary. */
 function wordingOf(text: string): string {

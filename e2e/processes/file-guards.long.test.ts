@@ -88,7 +88,7 @@ async function claimEverything(link: RawPeer): Promise<void> {
     const asked = decodeFileFrame(frame.subarray(2));
     if (asked?.kind !== 'find') continue;
     const { digest } = asked;
-    const have = encodeFileFrame({ kind: 'have', digest, pieces: new Uint8Array(2).fill(255) });
+    const have = encodeFileFrame({ kind: 'have', digest, bitmap: new Uint8Array(2).fill(255) });
     link.write(featureFrame(FEATURE.files, have));
   }
 }

@@ -68,14 +68,14 @@ test('an upload that quit interrupts goes on, and an absent member saves, frees 
   for (const id of [2, 1]) await group.startPeer(id, args);
   await part(group);
   const { bytes, path } = makeFile('form.pdf', 2_500_000);
-  for (const { habits } of servers) habits.stalls = true;
+  for (const { faults } of servers) faults.stalls = true;
   const ada = await group.startPeer(1, args);
   const message = await sendFile(ada, path);
   await ada.event('file', ({ mail }) => mail?.kind === 'uploading');
   await ada.statusWhere('the upload shows', (status) => mailboxOf(status)?.isTransferring === true);
   await ada.quit();
   expect(ada.exit).toMatchObject({ code: 0 });
-  for (const { habits } of servers) habits.stalls = false;
+  for (const { faults } of servers) faults.stalls = false;
   await quitOnceStored(await group.startPeer(1, args));
 
   const ben = await group.startPeer(2, args);
@@ -155,7 +155,7 @@ test('check tells a file server that keeps files from one that drops them, also 
     const mailbox = mailboxOf(status);
     return mailbox?.state === 'on' && mailbox.fileServers?.length === 2;
   });
-  bad.habits.drops = true;
+  bad.faults.drops = true;
   const check = (...urls) => promisify(execFile)(process.execPath, [cliPath, 'check', ...urls]);
   expect((await check(`${good.url}/`)).stdout).toBe(`${good.url}: keeps what it is given\n`);
   const lines = `${good.url}: keeps what it is given\n${bad.url}: accepts files, but does not keep them`;

@@ -111,7 +111,7 @@ function showFirst(...words: readonly string[]): Promise<void> {
 
 /** Starts an app with these stored groups. */
 function know(...records: readonly Partial<GroupSettings>[]): void {
-  for (const one of records) store.rememberGroup({ ...record, ...one });
+  for (const one of records) store.saveGroup({ ...record, ...one });
   begin();
 }
 

@@ -51,7 +51,7 @@ export class PhonePages implements GroupListener {
     const { damage, folder } = deps.store;
     const none: Stored = { port: FIRST_PORT, groups: [] };
     const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger };
-    this.#stored = new JsonDocument({ ...file, empty: none, cautious: () => none, damage });
+    this.#stored = new JsonDocument({ ...file, empty: none, failSafe: () => none, damage });
   }
 
   /** `PeerOptions.pages` for the peer with this data folder. */

@@ -7,7 +7,7 @@ import type { MessageId, PeerError, Seq } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../util/logger.ts';
-import { forkDecisionOf } from '../peer/data-folder/fork.ts';
+import { forkRequestOf } from '../peer/data-folder/fork.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
@@ -120,7 +120,7 @@ export class HeadlessPeer {
    */
   fork(kind: ForkRequest['kind']): boolean {
     if (this.#isQuitting || this.#pendingFork !== null || this.#peer === null) return true;
-    this.#pendingFork = forkDecisionOf(kind, this.#announcedFork);
+    this.#pendingFork = forkRequestOf(kind, this.#announcedFork);
     // Use `stop` rather than `close`, so that submitted messages are persisted first.
     if (this.#pendingFork !== null) void this.#peer.stop();
     return this.#pendingFork !== null;

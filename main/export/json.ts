@@ -4,7 +4,7 @@
  */
 import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { isOfFirstRelease } from '../../shared/record/record.ts';
+import { isReadableByEveryVersion } from '../../shared/record/record.ts';
 import { parseJson } from '../../shared/util/parse-json.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
@@ -49,7 +49,7 @@ export function exportEntryLine(entry: Entry, person: PersonKey | null = null): 
  * decodes.
  */
 export function undecodedEntryLine(entry: Entry, person: PersonKey | null = null): string | null {
-  if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
+  if (entry.kind !== 'message' || isReadableByEveryVersion(entry.body)) return null;
   return lineOf(entry, entryFields({ ...entry, body: new Uint8Array(0) }, person));
 }
 

@@ -211,7 +211,7 @@ export class AppDiscovery {
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
-    const answer = await network.askToJoin(target.place, name, { shown, signal });
+    const answer = await network.requestInvite(target.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
       this.#cancelRequest();

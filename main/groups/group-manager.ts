@@ -165,7 +165,7 @@ export class GroupManager {
     if (session?.phase.kind !== 'joining') return null;
     return session.opener.stopPeer().then(() => {
       if (this.#isShutDown || this.get(join.ref) === null) return ok(null);
-      this.#deps.store.rememberJoin(join);
+      this.#deps.store.saveJoin(join);
       return session.opener.open(resumeJoinParams(join));
     });
   }

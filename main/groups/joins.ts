@@ -72,7 +72,7 @@ export async function beginJoin(
   // A join request in the mailbox names the id, so a resumed join must keep it.
   const picked = isByMail(route) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
-    store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
+    store.saveJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
   return opened;
 }
 
@@ -85,6 +85,6 @@ export function storeJoin(
   { ref, requested, route }: NewJoin,
 ): () => Outcome {
   const opening = joinParams(requested, route);
-  store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
+  store.saveJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
   return () => manager.addAndOpen(ref, opening, true);
 }

@@ -107,7 +107,8 @@ export class UserServices implements GroupListener, DraftListener {
     // While the user has no direct chat, that service is loaded only once a note arrives.
     if (this.#direct.loaded !== null || event.payload.direct !== undefined)
       void this.#reconcile(this.#direct);
-    else if (before === undefined) void this.#reconcile(this.#direct, () => peer.notes.untilAny());
+    else if (before === undefined)
+      void this.#reconcile(this.#direct, () => peer.notes.whenAnyStored());
   }
 
   async #reconcile(

@@ -23,7 +23,7 @@ function open(): JsonDocument<{ isOpen: boolean }> {
     name: 'door.json',
     schema: v.object({ isOpen: v.boolean() }),
     empty: { isOpen: true },
-    cautious: () => ({ isOpen: false }),
+    failSafe: () => ({ isOpen: false }),
     damage: { report: ({ about }) => void reported.push(about) },
     logger: createLogger({ level: 'silent' }),
   });
@@ -34,7 +34,7 @@ test('a missing file is an empty document, and no damage', () => {
 });
 
 test.each(['', '{"isOpen":tr', 'null', '{"isOpen":1}'])(
-  'a file containing “%s” is set aside and reported once, and the cautious state stays',
+  'a file containing “%s” is set aside and reported once, and the fail-safe state stays',
   (text) => {
     writeFileSync(path, text);
     expect([open().data, open().data]).toEqual([{ isOpen: false }, { isOpen: false }]);

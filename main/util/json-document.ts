@@ -7,7 +7,7 @@ export interface JsonDocumentDeps<Data> extends StateFileOptions<Data> {
   /** Used if the file is missing. */
   readonly empty: Data;
   /** The fail-safe content that replaces a damaged file, and is saved at once. It must permit nothing that the file may have forbidden. */
-  readonly cautious: () => Data;
+  readonly failSafe: () => Data;
   readonly damage: { readonly report: (warning: PeerError) => void };
   /** Makes `save` write even unchanged `empty` data, for a file whose mere existence carries information. */
   readonly savesEmpty?: boolean;
@@ -20,12 +20,12 @@ export class JsonDocument<Data> {
   #saved: string | null = null;
 
   constructor(deps: JsonDocumentDeps<Data>) {
-    const { cautious, damage, empty, savesEmpty = false } = deps;
+    const { failSafe, damage, empty, savesEmpty = false } = deps;
     const file = readStateFile(deps);
     this.#deps = deps;
     this.#isWritable = file.kind !== 'damaged' || file.isSetAside;
     if (file.kind === 'damaged') {
-      this.data = cautious();
+      this.data = failSafe();
       this.save();
       damage.report(file.warning);
     } else {

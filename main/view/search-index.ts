@@ -1,7 +1,7 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, TopicView } from '../../shared/model.ts';
-import { hasAddress } from '../../shared/record/link-preview.ts';
+import { containsUrl } from '../../shared/record/link-preview.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { FoldChange } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
@@ -157,7 +157,7 @@ function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] 
   const attachments = attachmentsInBody(body);
   const linkPreview = linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody);
   const text = textOf(edit ?? body);
-  const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
+  const isShown = linkPreview !== undefined && containsUrl(text, linkPreview.address);
   const words = searchableTextOf({ ...attachments, text, ...(isShown && { linkPreview }) });
   const all = labels === null ? words : `${words}\n${labels}`;
   return [

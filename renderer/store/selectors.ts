@@ -353,7 +353,7 @@ function leaderOf(status: PeerStatus): PeerKey | null {
 }
 
 /** Whether this is a browser without a connection to any member. */
-export function isPageCutOff({ app, status }: ChatState): boolean {
+export function isDisconnectedBrowser({ app, status }: ChatState): boolean {
   return app.capabilities.host === 'browser' && !status?.peers.some(({ connected }) => connected);
 }
 

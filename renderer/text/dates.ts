@@ -133,7 +133,7 @@ export function formatTime(at: number): string {
 }
 
 /** “26 December 2026 at 19:58”. */
-export function formatDated(at: number): string {
+export function formatDateTime(at: number): string {
   return formatLocalTime(at, { dateStyle: 'long', timeStyle: 'short' });
 }
 

@@ -25,8 +25,8 @@ export function fileChunkCount(size: number): number {
 }
 
 /** The length of a chunk; only the last one can be short. */
-export function fileChunkLength(size: number, piece: number): number {
-  return Math.min(FILE_CHUNK_BYTES, size - piece * FILE_CHUNK_BYTES);
+export function fileChunkLength(size: number, chunkIndex: number): number {
+  return Math.min(FILE_CHUNK_BYTES, size - chunkIndex * FILE_CHUNK_BYTES);
 }
 
 /** The digest that identifies a file. `digests` is the concatenation of its chunk digests. */

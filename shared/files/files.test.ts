@@ -26,7 +26,7 @@ test('documents can be opened, and programs can only be saved', () => {
 
 test('the last chunk is shorter, and an empty file has none', () => {
   expect([0, 1, FILE_CHUNK_BYTES, FILE_CHUNK_BYTES + 1].map(fileChunkCount)).toEqual([0, 1, 1, 2]);
-  expect([0, 1].map((piece) => fileChunkLength(FILE_CHUNK_BYTES + 1, piece))).toEqual([
+  expect([0, 1].map((chunkIndex) => fileChunkLength(FILE_CHUNK_BYTES + 1, chunkIndex))).toEqual([
     FILE_CHUNK_BYTES,
     1,
   ]);
@@ -68,11 +68,11 @@ test.each([
 });
 
 test.each<[string, FileFrame]>([
-  ['a question for nothing', { kind: 'want', digest: keyOf(1), piece: 0, from: 0, length: 0 }],
-  ['more pieces than a file has', { kind: 'have', digest: keyOf(1), pieces: new Uint8Array(513) }],
+  ['a question for nothing', { kind: 'want', digest: keyOf(1), chunkIndex: 0, from: 0, length: 0 }],
+  ['more chunks than a file has', { kind: 'have', digest: keyOf(1), bitmap: new Uint8Array(513) }],
   [
     'more bytes than anybody asks for',
-    { kind: 'part', digest: keyOf(1), piece: 0, from: 0, bytes: new Uint8Array(65_537) },
+    { kind: 'part', digest: keyOf(1), chunkIndex: 0, from: 0, bytes: new Uint8Array(65_537) },
   ],
 ])('refuses %s', (_, frame) => {
   expect(decodeFileFrame(encodeFileFrame(frame).slice())).toBe(null);

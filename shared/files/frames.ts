@@ -19,18 +19,18 @@ const BITMAP_BYTES_MAX = fileChunkCount(FILE_BYTES_MAX) / 8;
 
 export type FileFrame =
   | { readonly kind: 'find'; readonly digest: string }
-  | { readonly kind: 'have'; readonly digest: string; readonly pieces: Uint8Array }
+  | { readonly kind: 'have'; readonly digest: string; readonly bitmap: Uint8Array }
   | {
       readonly kind: 'want';
       readonly digest: string;
-      readonly piece: number;
+      readonly chunkIndex: number;
       readonly from: number;
       readonly length: number;
     }
   | {
       readonly kind: 'part';
       readonly digest: string;
-      readonly piece: number;
+      readonly chunkIndex: number;
       readonly from: number;
       readonly bytes: Uint8Array;
     };
@@ -45,9 +45,9 @@ export function encodeFileFrame(frame: FileFrame): Uint8Array {
   w.reset();
   w.u8(KINDS.indexOf(frame.kind));
   w.key(frame.digest);
-  if (frame.kind === 'have') w.bytes(frame.pieces);
+  if (frame.kind === 'have') w.bytes(frame.bitmap);
   if (frame.kind === 'want' || frame.kind === 'part') {
-    w.u32(frame.piece);
+    w.u32(frame.chunkIndex);
     w.u32(frame.from);
   }
   if (frame.kind === 'want') w.u32(frame.length);
@@ -71,50 +71,55 @@ function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
     case 'find':
       return { kind, digest };
     case 'have':
-      if (r.remaining > BITMAP_BYTES_MAX) r.fail('too many pieces');
-      return { kind, digest, pieces: r.bytes(r.remaining) };
+      if (r.remaining > BITMAP_BYTES_MAX) r.fail('too many chunks');
+      return { kind, digest, bitmap: r.bytes(r.remaining) };
     case 'want': {
-      const [piece, from, length] = [r.u32(), r.u32(), r.u32()];
+      const [chunkIndex, from, length] = [r.u32(), r.u32(), r.u32()];
       if (from + length > FILE_CHUNK_BYTES || length > PART_BYTES_MAX)
         r.fail('the part is too large');
       if (length === 0) r.fail('the requested range is empty');
-      return { kind, digest, piece, from, length };
+      return { kind, digest, chunkIndex, from, length };
     }
     case 'part': {
-      const [piece, from] = [r.u32(), r.u32()];
+      const [chunkIndex, from] = [r.u32(), r.u32()];
       if (r.remaining > PART_BYTES_MAX) r.fail('the part is too large');
-      return { kind, digest, piece, from, bytes: bytes.subarray(bytes.length - r.remaining) };
+      return { kind, digest, chunkIndex, from, bytes: bytes.subarray(bytes.length - r.remaining) };
     }
   }
 }
 
 /** The bitmap of the chunks that are present. */
-export function chunkBitmapOf(count: number, isPresent: (piece: number) => boolean): Uint8Array {
+export function chunkBitmapOf(
+  count: number,
+  isPresent: (chunkIndex: number) => boolean,
+): Uint8Array {
   const bits = new Uint8Array(Math.ceil(count / 8));
-  for (let piece = 0; piece < count; piece++) {
-    if (isPresent(piece)) bits[piece >> 3] = (bits[piece >> 3] as number) | (1 << (piece & 7));
+  for (let chunkIndex = 0; chunkIndex < count; chunkIndex++) {
+    if (isPresent(chunkIndex))
+      bits[chunkIndex >> 3] = (bits[chunkIndex >> 3] as number) | (1 << (chunkIndex & 7));
   }
   return bits;
 }
 
-export function bitmapHas(bits: Uint8Array, piece: number): boolean {
-  return (((bits[piece >> 3] ?? 0) >> (piece & 7)) & 1) === 1;
+export function bitmapHas(bits: Uint8Array, chunkIndex: number): boolean {
+  return (((bits[chunkIndex >> 3] ?? 0) >> (chunkIndex & 7)) & 1) === 1;
 }
 
 /** Whether the bitmap has a chunk that satisfies the predicate. */
 export function bitmapHasAny(
   bits: Uint8Array,
   count: number,
-  isWanted: (piece: number) => boolean,
+  isWanted: (chunkIndex: number) => boolean,
 ): boolean {
-  for (let piece = 0; piece < count; piece++)
-    if (bitmapHas(bits, piece) && isWanted(piece)) return true;
+  for (let chunkIndex = 0; chunkIndex < count; chunkIndex++)
+    if (bitmapHas(bits, chunkIndex) && isWanted(chunkIndex)) return true;
   return false;
 }
 
 /** How many of the first `count` chunks the bitmap has. */
 export function bitmapCount(bits: Uint8Array, count: number): number {
   let found = 0;
-  for (let piece = 0; piece < count; piece++) if (bitmapHas(bits, piece)) found += 1;
+  for (let chunkIndex = 0; chunkIndex < count; chunkIndex++)
+    if (bitmapHas(bits, chunkIndex)) found += 1;
   return found;
 }

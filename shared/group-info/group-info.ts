@@ -10,7 +10,7 @@ import type { Attribution, MessageId, PeerKey, PersonKey, Seq } from '../model.t
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
 import { PINS_MAX } from '../record/group-info-limits.ts';
-import { type InfoChange, type PictureFile, isPermitted } from '../record/group-info.ts';
+import { type InfoChange, type PictureFile, isInfoChangePermitted } from '../record/group-info.ts';
 import {
   type Payload,
   payloadOf,
@@ -80,7 +80,7 @@ class InfoState {
       if (payload.picture === null) this.memberPictures.delete(by);
       else this.memberPictures.set(by, pictureRecordOf(payload.picture, record));
     } else if (payload.kind === 'group-info' && (isAdmin || !payload.asAdmin)) {
-      if (isPermitted(payload.change, payload.asAdmin, this.isRestricted))
+      if (isInfoChangePermitted(payload.change, payload.asAdmin, this.isRestricted))
         this.#change(payload.change, record);
     }
   }

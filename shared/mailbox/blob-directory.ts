@@ -31,14 +31,14 @@ export class BlobDirectory {
   /** Call it in log order. */
   applyFinal(
     entry: Message & { readonly seq: Seq },
-    roster: Pick<Roster, 'mayChooseRelaysAt'>,
+    roster: Pick<Roster, 'mayChooseServersAt'>,
   ): boolean {
     const isChanged = this.applyPending(entry);
     const choice =
       recordTypeOf(entry.body) === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
     if (choice === undefined) return isChanged;
     this.#pending.delete(entry.id);
-    if (roster.mayChooseRelaysAt(entry.author, entry.seq)) this.#committed = choice;
+    if (roster.mayChooseServersAt(entry.author, entry.seq)) this.#committed = choice;
     return true;
   }
 
@@ -57,9 +57,9 @@ export class BlobDirectory {
   }
 
   /** The newest pending choice of an admin, or else the last committed one. Null until an admin has decided. */
-  choice(roster: Pick<Roster, 'mayChooseRelays'>): Signed<FileServerChoice> | null {
+  choice(roster: Pick<Roster, 'mayChooseServers'>): Signed<FileServerChoice> | null {
     const pending = [...this.#pending.values()]
-      .filter(({ record }) => roster.mayChooseRelays(record.author))
+      .filter(({ record }) => roster.mayChooseServers(record.author))
       .sort((a, b) => a.record.sentAt - b.record.sentAt);
     return pending.at(-1) ?? this.#committed;
   }

@@ -25,7 +25,7 @@ export interface StoredCheckpoint {
 
 /** Points to a sealed blob with consecutive entries, the last of which is that of the checkpoint. */
 export interface HistoryOffer {
-  /** The devices that it was made for, by `recipientOf`. */
+  /** The devices that it was made for, by `shortKeyOf`. */
   readonly to: readonly number[];
   /** The blob's random key, hex. */
   readonly key: string;

@@ -1,7 +1,7 @@
 /** Tracks which devices have stored the user's recent records. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import { recipientOf } from '../recipient.ts';
+import { shortKeyOf } from '../short-key.ts';
 import { hasTrait } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
@@ -71,7 +71,7 @@ export class Deliveries {
   }
 
   #deliver(member: PeerKey, isHeld: (record: OwnRecord, index: number) => boolean): void {
-    const recipient = recipientOf(member);
+    const recipient = shortKeyOf(member);
     for (const [index, record] of this.#records.entries()) {
       if (isHeld(record, index) && !record.deliveredTo.includes(recipient))
         record.deliveredTo = [...record.deliveredTo, recipient];
@@ -80,7 +80,7 @@ export class Deliveries {
 
   /** The records that one of these members may lack. */
   undelivered(members: readonly PeerKey[]): readonly MessageId[] {
-    const recipients = members.map(recipientOf);
+    const recipients = members.map(shortKeyOf);
     return this.#records
       .filter(({ deliveredTo }) => recipients.some((device) => !deliveredTo.includes(device)))
       .map(({ id }) => id);
@@ -93,7 +93,7 @@ export class Deliveries {
   ): readonly MailDelivery[] {
     const count = Math.floor(NAMES_MAX / Math.max(1, members.length));
     return this.#records.slice(-count).map((record) => {
-      const isDelivered = (key: PeerKey): boolean => record.deliveredTo.includes(recipientOf(key));
+      const isDelivered = (key: PeerKey): boolean => record.deliveredTo.includes(shortKeyOf(key));
       return {
         message: record.id,
         leftFor: needs.leftFor(record.id).filter((key) => !isDelivered(key)),

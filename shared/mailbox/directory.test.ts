@@ -8,8 +8,8 @@ import { expect, test } from 'vitest';
 const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
 const admins = new Set([keyOf(1), keyOf(2)]);
 const rights = {
-  mayChooseRelays: (key: string) => admins.has(key),
-  mayChooseRelaysAt: (key: string) => admins.has(key),
+  mayChooseServers: (key: string) => admins.has(key),
+  mayChooseServersAt: (key: string) => admins.has(key),
   isMember: (key: string) => key !== keyOf(9),
 };
 const directory = () =>

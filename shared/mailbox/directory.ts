@@ -49,7 +49,7 @@ interface Chosen extends RelayChoice {
   readonly seq: Seq | null;
 }
 
-type Rights = Pick<Roster, 'isMember' | 'mayChooseRelays' | 'mayChooseRelaysAt'>;
+type Rights = Pick<Roster, 'isMember' | 'mayChooseServers' | 'mayChooseServersAt'>;
 
 export class MailDirectory {
   readonly #checks: RosterChecks;
@@ -83,7 +83,7 @@ export class MailDirectory {
     }
     if (payload?.kind !== 'mailbox') return false;
     this.#pending.delete(entry.id);
-    if (rights.mayChooseRelaysAt(entry.author, entry.seq))
+    if (rights.mayChooseServersAt(entry.author, entry.seq))
       this.#committed.push({
         relays: payload.relays,
         record: retainableCopy(entry),
@@ -134,7 +134,7 @@ export class MailDirectory {
 
   #pendingOfAdmins(rights: Rights): readonly Chosen[] {
     return [...this.#pending.values()].filter(({ record }) =>
-      rights.mayChooseRelays(record.author),
+      rights.mayChooseServers(record.author),
     );
   }
 

@@ -100,7 +100,7 @@ export interface Letter {
   readonly groupId: Uint8Array;
   readonly sender: Member;
   readonly sentAt: number;
-  /** The devices that the letter is sealed for, as {@link recipientOf} numbers. */
+  /** The devices that the letter is sealed for, as {@link shortKeyOf} numbers. */
   readonly recipients: readonly number[];
   readonly receipt: Receipt;
   readonly segment: LogSegment | null;

@@ -1,6 +1,6 @@
 /** Rules of the state machine that the mail simulation does not reach: budgets, windows, pacing, and connected peers. */
 import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
-import { recipientOf } from '../recipient.ts';
+import { shortKeyOf } from '../short-key.ts';
 import { DAY_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
 import { Needs } from './needs.ts';
@@ -36,7 +36,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
       isFlushing: false,
       readTo: 0,
       claimUrgency: 'none',
-      relays: machine.relays.map((url) => ({ url, state: 'read', tokens: 10 })),
+      relays: machine.relays.map((url) => ({ url, state: 'synced', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,
     });
@@ -50,7 +50,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
     segment: null,
     welcome: null,
     ...part,
-    recipients: machine.group.devices.map(({ member }) => recipientOf(member.key)),
+    recipients: machine.group.devices.map(({ member }) => shortKeyOf(member.key)),
     receipt: { commit: 0, seen: 0, heads: [], wantsRefill: false, ...part.receipt },
   });
   const post = (storedAt = ['a', 'b'], readTo = 0) => {
@@ -149,7 +149,9 @@ test('replaced relays that are gone hold nothing up', () => {
   const { report, machine, plan } = afterReplacement();
   expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
   const relays = machine.relays.map((url) =>
-    RELAYS.includes(url) ? { url, state: 'read', tokens: 10 } : { url, state: 'out', tokens: 0 },
+    RELAYS.includes(url)
+      ? { url, state: 'synced', tokens: 10 }
+      : { url, state: 'unavailable', tokens: 0 },
   );
   machine.requireReceipt('due');
   expect(plan({ relays })).toMatchObject({ kind: 'receipt', relays: RELAYS });
@@ -200,7 +202,7 @@ test('a refill is answered once, and not beyond the day’s budget', () => {
 
 test('a text goes before a receipt, which leaves the last tokens alone', () => {
   const { machine, plan, write } = adaWith();
-  const scarce = { relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 1 })) };
+  const scarce = { relays: RELAYS.map((url) => ({ url, state: 'synced', tokens: 1 })) };
   machine.requireReceipt('due');
   expect([plan().kind, plan(scarce).kind]).toEqual(['receipt', 'wait']);
   write();
@@ -243,7 +245,7 @@ test('a welcome counts only on a relay that has served the request, and goes the
   machine.onServed('c', { id: 'r', author: cleo.nostr, createdAt: START, tag: 'invite' }, now);
   const job = plan();
   expect(job).toMatchObject({ kind: 'welcome', relays: ['c'] });
-  const relays = RELAYS.map((url) => ({ url, state: 'read', tokens: url === 'c' ? 0 : 10 }));
+  const relays = RELAYS.map((url) => ({ url, state: 'synced', tokens: url === 'c' ? 0 : 10 }));
   expect(plan({ relays })).toMatchObject({ kind: 'welcome', relays: RELAYS });
   machine.pacing.trackFailed('welcome', 0);
   expect(plan({ isFlushing: true })).toMatchObject({ kind: 'welcome', relays: RELAYS });
@@ -255,7 +257,7 @@ test('a welcome counts only on a relay that has served the request, and goes the
       segment: null,
       welcome: {},
       receipt: { commit: 0 },
-      recipients: [recipientOf(cleo.member.key)],
+      recipients: [shortKeyOf(cleo.member.key)],
       ...machine.begin(job, now),
     };
     machine.finish(job, letter, [{ id: storedAt.join(), createdAt: START, storedAt }], now);
@@ -273,7 +275,7 @@ test('another member’s welcome is believed only as far as the log reaches', ()
     segment: null,
     welcome: {},
   };
-  const recipients = [recipientOf(cleo.member.key)];
+  const recipients = [shortKeyOf(cleo.member.key)];
   machine.onOthersWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
   expect(state.members[cleo.member.key].seen).toBe(5);
 });

@@ -10,7 +10,7 @@ import {
   subscriptionIdOf,
   subscriptionsWithin,
 } from '../push/section.ts';
-import { recipientOf } from '../recipient.ts';
+import { shortKeyOf } from '../short-key.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
 import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
 import { Cursors, type StoredEvent, EVENT_TIME_RESOLUTION_MS } from './cursors.ts';
@@ -178,7 +178,7 @@ export class MailMachine {
       progress.askedOn = [...new Set([...progress.askedOn, relay])];
     if (progress.isIn || createdAt <= progress.askedAt) return;
     Object.assign(progress, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
-    const recipient = recipientOf(device.member.key);
+    const recipient = shortKeyOf(device.member.key);
     for (const deposit of this.#state.deposits) {
       if (
         deposit.isWelcome &&
@@ -212,7 +212,7 @@ export class MailMachine {
       if (now.wall - letter.sentAt < RETENTION_MS)
         [this.#state.returnedAt, this.#lastContactAt] = [0, now.wall];
       // The records in this device's own welcome are assumed to be posted for all other devices.
-      const to = this.#group.devices.map(({ member }) => recipientOf(member.key));
+      const to = this.#group.devices.map(({ member }) => shortKeyOf(member.key));
       this.#deposits.assumePosted({
         ...contents,
         to,
@@ -233,14 +233,14 @@ export class MailMachine {
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
     const progress = deviceProgressOf(state, sender.key, seen);
-    const current = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
+    const current = new Set(this.#group.devices.map(({ member }) => shortKeyOf(member.key)));
     const { knows, letterAt } = progress;
     progress.knows = [...new Set([...knows.filter((known) => current.has(known)), ...recipients])];
     if (sentAt <= letterAt && letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     const update = { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true };
     Object.assign(progress, update);
     progress.push =
-      push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
+      push === undefined ? null : { canPush: push.canPush, held: push.held.slice(0, DEVICES_MAX) };
     // A newer letter ends this device's wait for expired mail, unless it requests a refill too: its sender may have the same gap.
     if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) progress.refillAt = now.wall;
@@ -268,7 +268,7 @@ export class MailMachine {
     const last = Math.min(first - 1 + (segment?.entries.length ?? 0), final);
     return {
       sentAt: Math.min(sentAt, this.#state.clock),
-      from: recipientOf(sender.key),
+      from: shortKeyOf(sender.key),
       to: recipients.toSorted((a, b) => a - b),
       isWelcome: welcome !== null,
       ids: [
@@ -285,7 +285,7 @@ export class MailMachine {
     if (letter.welcome === null) return;
     for (const device of this.#group.devices) {
       const progress =
-        contents.to.includes(recipientOf(device.member.key)) && this.#progressOf(device);
+        contents.to.includes(shortKeyOf(device.member.key)) && this.#progressOf(device);
       if (progress && !progress.isIn) progress.seen = letter.receipt.commit;
     }
   }
@@ -304,7 +304,7 @@ export class MailMachine {
    */
   onSealedWelcome(who: PeerKey, event: string): void {
     const sentAt = Math.max(1, this.#state.clock);
-    const to = [recipientOf(who)];
+    const to = [shortKeyOf(who)];
     this.#deposits.trackLetter([event], {
       sentAt,
       from: null,
@@ -343,7 +343,7 @@ export class MailMachine {
     const group = this.#group;
     const { now, relays } = situation;
     this.#prune(situation);
-    if (relays.some((relay) => relay.state === 'read')) this.#trackAbsence(situation);
+    if (relays.some((relay) => relay.state === 'synced')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
     if (this.#lastMailedPendingId !== null) this.#reading.lastMailedSeq = group.commit;

@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
-import { recipientOf } from '../recipient.ts';
+import { shortKeyOf } from '../short-key.ts';
 import { isOnRelay, LIFETIME_MS } from './deposits.ts';
 import { relayListsOf } from './overlap.ts';
 import {
@@ -86,7 +86,7 @@ function knowsSender(reader: MailPeer, progress: DeviceProgress, sender: MailPee
   return (
     sender.member.key === reader.member.key ||
     (hasLog && (sender.seq ?? Infinity) <= progress.seen) ||
-    progress.knows.includes(recipientOf(sender.member.key))
+    progress.knows.includes(shortKeyOf(sender.member.key))
   );
 }
 
@@ -105,7 +105,7 @@ export class Needs {
   readonly #group: MailGroup;
   readonly #self: number;
   readonly #wall: number;
-  /** The group's current devices, by `recipientOf`. Letters of other senders, such as former members, are not read and so don't count. */
+  /** The group's current devices, by `shortKeyOf`. Letters of other senders, such as former members, are not read and so don't count. */
   readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** Each relay's address: see `MailGroup.addressOf`. */
@@ -115,9 +115,9 @@ export class Needs {
   constructor(state: MailState, group: MailGroup, wall: number) {
     this.#state = state;
     this.#group = group;
-    this.#self = recipientOf(group.self);
+    this.#self = shortKeyOf(group.self);
     this.#wall = wall;
-    this.#senders = new Set(group.devices.map(({ member }) => recipientOf(member.key)));
+    this.#senders = new Set(group.devices.map(({ member }) => shortKeyOf(member.key)));
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
     }
@@ -131,7 +131,7 @@ export class Needs {
   #absentOn(device: MailPeer, relays: readonly string[], wall: number): AbsentRecipient {
     const { key } = device.member;
     const progress = progressOfPeer(this.#state, this.#group, device);
-    const recipient = recipientOf(key);
+    const recipient = shortKeyOf(key);
     const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const isJoining = device.publishedBy !== key && !progress.isIn;
     const askedOn = isJoining && progress.askedOn.length > 0 ? progress.askedOn : relays;
@@ -190,7 +190,7 @@ export class Needs {
     );
     for (;;) {
       const unknown = new Set<number | null>(
-        unknownSenders.map(({ member }) => recipientOf(member.key)),
+        unknownSenders.map(({ member }) => shortKeyOf(member.key)),
       );
       const fetched = live.filter(
         ({ from, isWelcome }) =>

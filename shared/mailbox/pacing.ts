@@ -23,7 +23,7 @@ export type MailTask =
   | 'entries'
   | 'messages'
   | 'welcome'
-  | 'ring'
+  | 'claim'
   | 'subscriptions'
   | 'blobs'
   | 'repair'

@@ -1,7 +1,7 @@
 /** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, repairs, second copies, a receipt. */
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import type { ClaimUrgency } from '../push/ringer.ts';
+import type { ClaimUrgency } from '../push/push-scheduler.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import { must } from '../util/assert.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
@@ -17,10 +17,10 @@ const COMMIT_WAIT_MS = 3_000;
 /** Devices that see the same need stagger their posts by this interval, so that the later ones find the need already met. */
 const STAGGER_MS = 1_000;
 const STAGGER_STEPS_MAX = 30;
-/** Welcomes are staggered by no more than this, because a guest's ring brings a member's phone online for seconds only. */
+/** Welcomes are staggered by no more than this, because a guest's join push brings a member's phone online for seconds only. */
 const WELCOME_STAGGER_MS_MAX = 5_000;
 /** The extra delay while a relay has not been read yet: the mail there may already meet the need. */
-const UNREAD_RELAY_DELAY_MS = 20_000;
+const SYNCING_RELAY_DELAY_MS = 20_000;
 /** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
 const ADMITTER_HEAD_START_MS = 600_000;
 /** Repairs take at most this many bytes a day. */
@@ -34,8 +34,7 @@ const LOOKBACK_ENTRIES_MAX = 64;
 
 export interface RelayAvailability {
   readonly url: string;
-  /** `out` means that the relay is unreachable. */
-  readonly state: 'read' | 'unread' | 'out';
+  readonly state: 'synced' | 'syncing' | 'unavailable';
   readonly tokens: number;
 }
 
@@ -163,7 +162,7 @@ export class Planner {
     const own = all.find((welcome) => welcome.device.publishedBy === group.self && isNew(welcome));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_HEAD_START_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
-    const others = this.#isAnyRead ? all.filter((welcome) => !isNew(welcome)) : [];
+    const others = this.#isAnySynced ? all.filter((welcome) => !isNew(welcome)) : [];
     const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
     const excessMs = isPoster ? Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX) : 0;
     const delayMs = own !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;
@@ -176,11 +175,11 @@ export class Planner {
     const { group, subscriptions } = this.#parts;
     const { relays } = group;
     const { claimUrgency } = this.#situation;
-    const ringDelayMs = claimUrgency === 'own' ? 0 : STAGGER_MS + this.#sharedDelayMs;
-    if (this.#isReady('ring', claimUrgency !== 'none' && this.#isAnyRead, ringDelayMs))
-      return { kind: 'receipt', task: 'ring', relays };
+    const claimDelayMs = claimUrgency === 'own' ? 0 : STAGGER_MS + this.#sharedDelayMs;
+    if (this.#isReady('claim', claimUrgency !== 'none' && this.#isAnySynced, claimDelayMs))
+      return { kind: 'receipt', task: 'claim', relays };
     const isFresh = subscriptions.fresh.length > 0;
-    const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnyRead);
+    const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnySynced);
     const isReady = this.#isReady('subscriptions', isDue, isFresh ? 0 : this.#sharedDelayMs);
     return isReady && (isFresh || this.#hasSpareTokens())
       ? { kind: 'receipt', task: 'subscriptions', relays }
@@ -199,7 +198,7 @@ export class Planner {
     const hasBudget =
       day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
     const selection =
-      hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
+      hasBudget && this.#isAnySynced ? yield* this.#select(({ kind }) => kind === 'repair') : null;
     const isReady = this.#isReady(
       'repair',
       selection !== null,
@@ -220,10 +219,10 @@ export class Planner {
       return null;
     }
     this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
-    // Wait longer while a relay is unread, because that relay may already store the missing copy.
-    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_RELAY_DELAY_MS : 0;
+    // Wait longer while a relay is syncing, because that relay may already store the missing copy.
+    const syncingMs = relays.some(({ state }) => state === 'syncing') ? SYNCING_RELAY_DELAY_MS : 0;
     const delayMs = underReplicated.some(({ isResponsible }) => isResponsible)
-      ? unreadMs
+      ? syncingMs
       : this.#sharedDelayMs;
     if (!this.#isReady('copy', true, delayMs)) return null;
     for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
@@ -242,8 +241,8 @@ export class Planner {
     return { kind: 'receipt', task: 'receipt', relays: group.relays };
   }
 
-  get #isAnyRead(): boolean {
-    return this.#situation.relays.some(({ state }) => state === 'read');
+  get #isAnySynced(): boolean {
+    return this.#situation.relays.some(({ state }) => state === 'synced');
   }
 
   /** In a hidden tab the poster skips the shared delay, because the tab may be frozen first. At worst, several devices post the same. */
@@ -254,8 +253,8 @@ export class Planner {
   /** The wait before work that any device could do. */
   get #sharedDelayMs(): number {
     const { isPoster, relays } = this.#situation;
-    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_RELAY_DELAY_MS : 0;
-    return (isPoster ? staggerMsOf(this.#parts.group) : NON_POSTER_DELAY_MS) + unreadMs;
+    const syncingMs = relays.some(({ state }) => state === 'syncing') ? SYNCING_RELAY_DELAY_MS : 0;
+    return (isPoster ? staggerMsOf(this.#parts.group) : NON_POSTER_DELAY_MS) + syncingMs;
   }
 
   #hasSpareTokens(): boolean {

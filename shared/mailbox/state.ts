@@ -69,7 +69,7 @@ export const DEVICE_PROGRESS = v.object({
   seen: count,
   /** For each author, the range of pending records that the device holds. */
   heads: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
-  /** The devices whose letters it fetches, by `recipientOf`. */
+  /** The devices whose letters it fetches, by `shortKeyOf`. */
   knows: v.optional(counts, []),
   /** When the device last reported a gap; 0 if never. */
   refillAt: count,
@@ -87,7 +87,7 @@ export const DEVICE_PROGRESS = v.object({
   /** Whether the device has finished joining: it has connected or posted a letter, so it needs no welcome. */
   isIn: v.boolean(),
   /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
-  push: v.nullish(v.object({ canRing: v.boolean(), held: counts }), null),
+  push: v.nullish(v.object({ canPush: v.optional(v.boolean(), false), held: counts }), null),
 });
 
 /**
@@ -103,9 +103,9 @@ const DEPOSIT = v.object({
   createdAt: count,
   /** The letter time of its oldest letter. */
   sentAt: count,
-  /** The sender, by `recipientOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
+  /** The sender, by `shortKeyOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
   from: v.nullable(count),
-  /** The recipients, by `recipientOf`. */
+  /** The recipients, by `shortKeyOf`. */
   to: counts,
   /** Whether the records were posted in a welcome. */
   isWelcome: v.boolean(),
@@ -135,12 +135,12 @@ const OWN_RECORD = v.object({
   isContent: v.boolean(),
   /** Null while the record is pending. */
   seq: v.nullable(count),
-  /** The devices that have acknowledged the record, as `recipientOf` numbers. */
+  /** The devices that have acknowledged the record, as `shortKeyOf` numbers. */
   deliveredTo: counts,
 });
 
-/** A stored `RingState`. */
-const RING_STATE = v.object({ claimed: counts, since: count });
+/** A stored `ClaimState`. */
+const CLAIM_STATE = v.object({ claimed: counts, since: count });
 
 /** A stored {@link SignedSubscription}. */
 const SUBSCRIPTION = v.object({
@@ -155,7 +155,7 @@ export const MAIL_STATE = v.object({
   /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
   subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
   /** Which messages need no push notification from this peer. */
-  ring: RING_STATE,
+  claims: CLAIM_STATE,
   /** How far each relay has been read, by its URL. */
   cursors: v.record(v.string(), CURSOR),
   /** What this peer knows about each other device. */
@@ -184,7 +184,7 @@ export const MAIL_STATE = v.object({
 export function freshState(wall: number): MailState {
   return {
     subscriptions: {},
-    ring: { claimed: [], since: wall },
+    claims: { claimed: [], since: wall },
     cursors: {},
     members: {},
     deposits: [],

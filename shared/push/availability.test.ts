@@ -1,5 +1,5 @@
 /** When a group can ring a closed page. */
-import { ringAvailabilityOf } from './availability.ts';
+import { pushAvailabilityOf } from './availability.ts';
 import { expect, test } from 'vitest';
 
 test.each([
@@ -13,5 +13,5 @@ test.each([
 ])('mailbox %s, other member %o: %s with a forwarder, else %s', (state, other, ...expected) => {
   const members = [{ key: 'self' }, { key: 'other', ...other }];
   const status = { key: 'self', members, mailbox: state && { state } } as never;
-  expect([ringAvailabilityOf(status, true), ringAvailabilityOf(status, false)]).toEqual(expected);
+  expect([pushAvailabilityOf(status, true), pushAvailabilityOf(status, false)]).toEqual(expected);
 });

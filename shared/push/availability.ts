@@ -2,13 +2,13 @@
 import { isCurrentMember } from '../model.ts';
 import type { PeerStatus } from '../status/peer.ts';
 
-export type RingAvailability = 'always' | 'while-computer-on' | 'never';
+export type PushAvailability = 'always' | 'while-computer-on' | 'never';
 
 /** `status` is the browser peer's own. It is null during a join by mail: the members are unknown then, and may include a computer. */
-export function ringAvailabilityOf(
+export function pushAvailabilityOf(
   status: Pick<PeerStatus, 'mailbox' | 'members' | 'key'> | null,
   hasForwarder: boolean,
-): RingAvailability {
+): PushAvailability {
   const isJoining = status === null || status.mailbox?.state === 'joining';
   if (!isJoining && status.mailbox?.state !== 'on') return 'never';
   if (hasForwarder) return 'always';

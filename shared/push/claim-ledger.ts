@@ -4,10 +4,10 @@
  */
 import type { MessageId } from '../model.ts';
 import { DAY_MS } from '../util/durations.ts';
-import { type RingClaim, shortIdOf } from './section.ts';
+import { type PushClaim, shortIdOf } from './section.ts';
 
-/** What the `Ringer` persists across restarts. */
-export interface RingState {
+/** What the `PushScheduler` persists across restarts. */
+export interface ClaimState {
   /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
   claimed: readonly number[];
   /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
@@ -24,13 +24,13 @@ const SET_BACK_MS = 30_000;
 export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {
   /** The texts whose claim this peer has released, by `shortIdOf`. Each stays here until a stored letter has announced the release. */
   readonly toRelease = new Set<number>();
-  readonly #state: RingState;
+  readonly #state: ClaimState;
   #claimed: Set<number>;
   /** The texts that this peer may claim, now or after a release. */
   #texts: readonly Text[] = [];
 
   /** Changes `state` in place, which the host persists. */
-  constructor(state: RingState) {
+  constructor(state: ClaimState) {
     this.#state = state;
     this.#claimed = new Set(state.claimed);
   }
@@ -52,7 +52,7 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
   }
 
   /** Returns whether a text is newly claimed. */
-  apply({ claimed, released }: Pick<RingClaim, 'claimed' | 'released'>): boolean {
+  apply({ claimed, released }: Pick<PushClaim, 'claimed' | 'released'>): boolean {
     const added = claimed.filter((id) => !this.#claimed.has(id));
     if (added.length === 0 && released.length === 0) return false;
     for (const id of released) this.#claimed.delete(id);

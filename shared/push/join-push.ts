@@ -12,7 +12,7 @@ const CLOCK_ERROR_MS = 3 * HOUR_MS;
 /** The join push of an invite that never expires works for this long. The inviter's app renews it. */
 const LIFETIME_MS = 7 * DAY_MS;
 
-/** A join request rings at most this many people. The first who opens the app admits the guest. */
+/** A join request notifies at most this many people. The first who opens the app admits the guest. */
 export const JOIN_PUSHES_MAX = 3;
 
 export interface JoinPushToken {

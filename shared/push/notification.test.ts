@@ -1,5 +1,5 @@
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { declarativePush, directPush, PAYLOAD_BYTES_MAX, payloadOfRing } from './notification.ts';
+import { declarativePush, directPush, PAYLOAD_BYTES_MAX, payloadOfPush } from './notification.ts';
 import { decodeSubscription, encodeSubscription, type Subscription } from './subscription.ts';
 import { expect, test } from 'vitest';
 
@@ -45,7 +45,7 @@ test.each([
 ])('a push names a message’s file: %s', (preview, text, file) => {
   const alert = { kind: 'text', id: 'm', text, file };
   const ring = { alerts: [alert], shown: alert, subscriber: { subscription: SUBSCRIPTION } };
-  expect(decodeUtf8(payloadOfRing(ring, MESSAGE))).toContain(preview);
+  expect(decodeUtf8(payloadOfPush(ring, MESSAGE))).toContain(preview);
 });
 
 test('the push of a direct chat has its author as the title, and not again in the body', () => {

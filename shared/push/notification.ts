@@ -5,7 +5,7 @@ import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { bidiIsolate, sanitizeLine } from '../util/sanitize-line.ts';
-import type { DirectNews, Ring, TextAlert } from './ringer.ts';
+import type { DirectNews, DuePush, TextAlert } from './push-scheduler.ts';
 import type { Subscription } from './subscription.ts';
 import { t } from '../i18n/texts.ts';
 
@@ -25,8 +25,8 @@ export interface PushedMessage {
   readonly isDirect?: boolean;
 }
 
-export function payloadOfRing(
-  { alerts, shown, subscriber }: Ring,
+export function payloadOfPush(
+  { alerts, shown, subscriber }: DuePush,
   names: Omit<PushedMessage, 'text'>,
 ): Uint8Array {
   const { subscription } = subscriber;

@@ -1,7 +1,7 @@
 /**
  * The part of a letter that is about Web Push. It follows the other fields, where older apps don't look.
  *
- *     can ring 1 · time 8 · claimed · released · rung · held · count 1 · signed subscription …
+ *     can push 1 · time 8 · claimed · released · pushed to · held · count 1 · signed subscription …
  */
 import type { PeerKey } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -25,7 +25,7 @@ export interface SignedSubscription {
   readonly signature: string;
 }
 
-export interface RingClaim {
+export interface PushClaim {
   /** The sender's wall clock. */
   readonly at: number;
   /**
@@ -35,13 +35,13 @@ export interface RingClaim {
   readonly claimed: readonly number[];
   /** The messages that the sender had claimed, but whose push notifications it has failed to send. */
   readonly released: readonly number[];
-  /** The devices to which the sender is sending a push notification now, by `recipientOf`. */
-  readonly rung: readonly number[];
+  /** The devices to which the sender is sending a push notification now, by `shortKeyOf`. */
+  readonly pushedTo: readonly number[];
 }
 
-export interface PushSection extends RingClaim {
+export interface PushSection extends PushClaim {
   /** Whether the sender can send push notifications. False for a browser peer without a push forwarder. */
-  readonly canRing: boolean;
+  readonly canPush: boolean;
   /** The subscriptions that the sender has, by the {@link shortIdOf} their {@link subscriptionIdOf}. */
   readonly held: readonly number[];
   readonly subscriptions: readonly SignedSubscription[];
@@ -116,20 +116,20 @@ export function readSubscriptions(r: ByteReader): readonly SignedSubscription[] 
 }
 
 export function writePushSection(w: ByteWriter, section: PushSection): void {
-  w.u8(Number(section.canRing));
+  w.u8(Number(section.canPush));
   w.u53(section.at);
-  for (const ids of [section.claimed, section.released, section.rung, section.held])
+  for (const ids of [section.claimed, section.released, section.pushedTo, section.held])
     writeShortIds(w, ids);
   writeSubscriptions(w, section.subscriptions);
 }
 
 export function readPushSection(r: ByteReader): PushSection {
   return {
-    canRing: r.flag(),
+    canPush: r.flag(),
     at: r.u53(),
     claimed: readShortIds(r),
     released: readShortIds(r),
-    rung: readShortIds(r),
+    pushedTo: readShortIds(r),
     held: readShortIds(r),
     subscriptions: readSubscriptions(r),
   };

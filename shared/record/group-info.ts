@@ -33,7 +33,7 @@ export type InfoChange =
 const VERBS = ['pin', 'unpin', 'describe', 'picture', 'restrict'] as const;
 
 /** `asAdmin`: the record has the admin-only type, and its author is an admin. */
-export function isPermitted(
+export function isInfoChangePermitted(
   { verb }: InfoChange,
   asAdmin: boolean,
   isRestricted: boolean,

@@ -49,7 +49,7 @@ test('a name dates from the voter set or rename that introduced it; a member fro
   state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ben'));
   state.applyFinal(saying(8, 1, MEMBER_NAME, 'Ben'));
   expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);
-  expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
+  expect([state.joinSeqOf(ada), state.joinSeqOf(ben)]).toEqual([1, 4]);
 });
 
 test('a member has the same join seq whether names or voter sets are read first', () => {
@@ -60,7 +60,7 @@ test('a member has the same join seq whether names or voter sets are read first'
   state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.trackVoters(1, [{ key: ada }]);
   state.trackVoters(4, [{ key: ada }, { key: ben }]);
-  expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
+  expect([state.joinSeqOf(ada), state.joinSeqOf(ben)]).toEqual([1, 4]);
   expect(state.sinceOf(ada)).toBe(7);
 });
 

@@ -35,7 +35,7 @@ export class GroupProfile {
   readonly #departed = new Set<PeerKey>();
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
-  /** See {@link sinceOf} and {@link joinedOf}. */
+  /** See {@link sinceOf} and {@link joinSeqOf}. */
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
@@ -122,13 +122,13 @@ export class GroupProfile {
   }
 
   /** The seq of the member's join, regardless of renames; null until that is final. */
-  joinedOf(key: PeerKey): Seq | null {
+  joinSeqOf(key: PeerKey): Seq | null {
     return this.#joined.get(key) ?? null;
   }
 
   #trackJoined(key: PeerKey, seq: Seq): void {
     // Keep the lowest seq, because the startup replays all name records before any voter set, regardless of log order.
-    this.#joined.set(key, Math.min(seq, this.joinedOf(key) ?? seq));
+    this.#joined.set(key, Math.min(seq, this.joinSeqOf(key) ?? seq));
   }
 
   /** The features beyond the first release that a member's app supports. Only the member's own announcement counts. */

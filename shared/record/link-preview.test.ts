@@ -1,6 +1,6 @@
 /** Validation of link previews, and matching of their URLs in a text. */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { hasAddress, isLinkPreview, linkPreviewLine } from './link-preview.ts';
+import { containsUrl, isLinkPreview, linkPreviewLine } from './link-preview.ts';
 import { expect, test } from 'vitest';
 
 const preview = {
@@ -43,7 +43,7 @@ test.each([
   ['https://a.example/b?c', false],
   ['https://a.example/b-c', false],
 ])('%s has the address: %s', (text, expected) => {
-  expect(hasAddress(text, 'https://a.example/b')).toBe(expected);
+  expect(containsUrl(text, 'https://a.example/b')).toBe(expected);
 });
 
 test('a page title is reduced to one line within the length limit', () => {

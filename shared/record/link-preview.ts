@@ -47,11 +47,11 @@ const END_LENGTH = 8;
 /** Whether this preview is valid in a record. */
 export function isLinkPreview({ address, picture, site, title }: LinkPreview): boolean {
   const isTitled = title !== '' && [title, site].every(isLine);
-  return isTitled && isAddress(address) && isValidThumbnail(picture);
+  return isTitled && isPreviewableUrl(address) && isValidThumbnail(picture);
 }
 
 /** Whether a link can have a preview. */
-export function isAddress(text: string): boolean {
+export function isPreviewableUrl(text: string): boolean {
   return (
     ADDRESS.test(text) &&
     !CONTROL_OR_BIDI.test(text) &&
@@ -76,7 +76,7 @@ export function linkPreviewLine(text: string): string {
 }
 
 /** Whether the text contains this URL. A preview is shown only while it does. */
-export function hasAddress(text: string, address: string): boolean {
+export function containsUrl(text: string, address: string): boolean {
   let at = text.indexOf(address);
   while (at !== -1) {
     const end = at + address.length;

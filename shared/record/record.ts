@@ -167,7 +167,7 @@ export function isControlRecord(bytes: Uint8Array): boolean {
 }
 
 /** True for a record of a type that every version can read. */
-export function isOfFirstRelease(bytes: Uint8Array): boolean {
+export function isReadableByEveryVersion(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
   const contentTypes: readonly number[] = [TEXT, REFERRING_TEXT, EDIT, REACTION];
   return contentTypes.includes(type) || (type >= DELETION && type <= APPOINTMENT);

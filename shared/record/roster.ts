@@ -157,7 +157,7 @@ export class Roster {
   #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAllowed = isServerChoice(body)
-      ? this.mayChooseRelaysAt(author, seq)
+      ? this.mayChooseServersAt(author, seq)
       : this.isFinalAdmin(author, seq);
     if (!isAllowed || !this.#checks.hasValidSignature(message)) return;
     this.#byAdmins.push(seq);
@@ -339,12 +339,12 @@ export class Roster {
   }
 
   /** Admins may choose the mailbox's relays. A direct chat has no admin, so there both members may. */
-  mayChooseRelays(who: PeerKey): boolean {
+  mayChooseServers(who: PeerKey): boolean {
     return this.admins.has(who) || (this.direct !== null && this.isMember(who));
   }
 
-  /** Like {@link mayChooseRelays}, at `seq`, which must be the latest final seq. */
-  mayChooseRelaysAt(who: PeerKey, seq: Seq): boolean {
+  /** Like {@link mayChooseServers}, at `seq`, which must be the latest final seq. */
+  mayChooseServersAt(who: PeerKey, seq: Seq): boolean {
     return this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinalMember(who));
   }
 

@@ -3,7 +3,7 @@
  * changes both go through here, so they look the same. Pure.
  */
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
-import { hasAddress } from '../record/link-preview.ts';
+import { containsUrl } from '../record/link-preview.ts';
 import type { Payload, PayloadOfKind, PendingMessage } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
@@ -66,7 +66,7 @@ export function contentAfterChanges(
   if (current.list)
     current = { ...current, list: listAfter(current.list, author, changes.filter(isListStep)) };
   const { linkPreview, reactions: _, ...text } = current;
-  const isUrlInText = linkPreview !== undefined && hasAddress(text.text, linkPreview.address);
+  const isUrlInText = linkPreview !== undefined && containsUrl(text.text, linkPreview.address);
   const others = isUrlInText ? { ...text, linkPreview } : text;
   if (reactions.size === 0) return others;
   return { ...others, reactions: Array.from(reactions, ([emoji, by]) => ({ emoji, by: [...by] })) };

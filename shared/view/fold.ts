@@ -5,7 +5,7 @@
 import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
-import { isPermitted } from '../record/group-info.ts';
+import { isInfoChangePermitted } from '../record/group-info.ts';
 import {
   assignedTopicIn,
   type SignatureCheck,
@@ -271,7 +271,7 @@ function foldInfo(
 ): Step {
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
-  if (!isMember || !isPermitted(change, asAdmin, state.isInfoRestricted === true))
+  if (!isMember || !isInfoChangePermitted(change, asAdmin, state.isInfoRestricted === true))
     return { state, change: null };
   const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
   return withRow(after, entry, payload);

@@ -70,11 +70,11 @@ const entries = chain(epoch(1, 3), ['leader', messageOf(1, 1), messageOf(2, 1, 1
 const full: Letter = {
   ...receiptOnly,
   push: {
-    canRing: true,
+    canPush: true,
     at: 1,
     claimed: [1],
     released: [2],
-    rung: [3],
+    pushedTo: [3],
     held: [4],
     subscriptions: [
       { owner: ada.identity.publicKey, version: 1, content: '{}', signature: 'ab'.repeat(64) },

@@ -13,10 +13,10 @@ import { mutatedInputs } from '../mutate.ts';
 const digest = 'cd'.repeat(32);
 const frames: readonly FileFrame[] = [
   { kind: 'find', digest },
-  { kind: 'have', digest, pieces: Uint8Array.of(0xff, 3) },
-  { kind: 'want', digest, piece: 7, from: FILE_CHUNK_BYTES - 9, length: 9 },
-  { kind: 'want', digest, piece: MANIFEST_INDEX, from: 0, length: 320 },
-  { kind: 'part', digest, piece: 7, from: 64, bytes: Buffer.from('bytes') },
+  { kind: 'have', digest, bitmap: Uint8Array.of(0xff, 3) },
+  { kind: 'want', digest, chunkIndex: 7, from: FILE_CHUNK_BYTES - 9, length: 9 },
+  { kind: 'want', digest, chunkIndex: MANIFEST_INDEX, from: 0, length: 320 },
+  { kind: 'part', digest, chunkIndex: 7, from: 64, bytes: Buffer.from('bytes') },
 ];
 const valid = frames.map((frame) => [encodeFileFrame(frame).slice()]);
 
@@ -31,7 +31,7 @@ function checkFrame([bytes = new Uint8Array(0)]: FuzzInput): void {
     Buffer.compare(encodeFileFrame(frame), bytes) === 0,
     `a ${frame.kind} has two encodings`,
   );
-  if (frame.kind === 'have') assertInvariant(frame.pieces.length <= 512, 'too many pieces');
+  if (frame.kind === 'have') assertInvariant(frame.bitmap.length <= 512, 'too many chunks');
   if (frame.kind !== 'want') return;
   assertInvariant(
     frame.length > 0 && frame.length <= PART_BYTES_MAX,
@@ -39,6 +39,6 @@ function checkFrame([bytes = new Uint8Array(0)]: FuzzInput): void {
   );
   assertInvariant(
     frame.from + frame.length <= FILE_CHUNK_BYTES,
-    'more is asked for than a piece has',
+    'more is asked for than a chunkIndex has',
   );
 }

@@ -138,7 +138,7 @@ function checkFile(input: FuzzInput): void {
 /** An update must survive a restart, along with all other content. */
 function checkGoesOn(groups: SettingsStore): void {
   const added = settingsFromJson({ ...whole, groups: [record(3, 'three')] });
-  for (const group of added.groups) groups.rememberGroup(group);
+  for (const group of added.groups) groups.saveGroup(group);
   groups.saveDraft('three', 'more');
   groups.flush();
   const again = openSettingsStore(root, logger);

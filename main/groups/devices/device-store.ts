@@ -109,9 +109,9 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   ) {
     const { damage, folder } = settingsStore;
     const empty = freshDeviceState(self);
-    const cautious = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
+    const failSafe = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
     const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger };
-    super({ ...file, empty, savesEmpty: true, cautious, damage });
+    super({ ...file, empty, savesEmpty: true, failSafe, damage });
   }
 
   get state(): DeviceState {

@@ -15,7 +15,7 @@ import { startParams } from '../attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
+import { type JoinedGroup, joinedGroupOf } from '../user/joined-group.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
 
@@ -38,7 +38,7 @@ export async function createDirectChat(
   const anywhere = carrier.status.anywhere !== 'off';
   const opened = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!opened.ok) return notReady(opened.error.message);
-  const chat = activeGroupOf(manager.get(ref));
+  const chat = joinedGroupOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
   if (!(await beginChat(chat, contact))) {
     await manager.leavePermanently(chat.session);
@@ -52,7 +52,7 @@ export async function createDirectChat(
 }
 
 /** Copies the shared group's mailbox servers to the new group, and makes it a direct chat. False if a record was refused. */
-async function beginChat({ peer }: ActiveGroup, { person, carrier }: Contact): Promise<boolean> {
+async function beginChat({ peer }: JoinedGroup, { person, carrier }: Contact): Promise<boolean> {
   const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
@@ -90,7 +90,7 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn({ session, status }: ActiveGroup, settingsStore: SettingsStore): NewIdentity {
+function identityIn({ session, status }: JoinedGroup, settingsStore: SettingsStore): NewIdentity {
   const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(personKeyOf(status), status), host, port: 0 };
 }

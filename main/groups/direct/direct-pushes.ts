@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
+import { type JoinedGroup, joinedGroupOf } from '../user/joined-group.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
@@ -21,13 +21,13 @@ export class DirectPushes {
   }
 
   notifyInvited(
-    chat: ActiveGroup,
-    carrier: ActiveGroup,
+    chat: JoinedGroup,
+    carrier: JoinedGroup,
     devices: readonly PeerKey[],
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = activeGroupOf(chat.session);
+      const now = joinedGroupOf(chat.session);
       return now !== null && chatStateOf(now) === 'inviting';
     };
     for (const device of devices) {

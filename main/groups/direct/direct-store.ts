@@ -70,13 +70,13 @@ export class DirectStore extends JsonDocument<DirectState> {
   constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
     const { damage, folder } = settingsStore;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
-    const cautious = (): DirectState => {
+    const failSafe = (): DirectState => {
       const lost = settingsStore
         .groups()
         .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: 'direct.json', schema, empty, cautious, damage, logger });
+    super({ folder, name: 'direct.json', schema, empty, failSafe, damage, logger });
   }
 
   /** By the chat's origin. The released file format names them `offers`. */

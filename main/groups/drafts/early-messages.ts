@@ -25,7 +25,7 @@ export class EarlyMessages implements EarlyMessageStore {
   }
 
   write(messages: readonly EarlyMessage[]): void {
-    this.#context.store.saveEarly(this.#key, messages);
+    this.#context.store.saveEarlyMessages(this.#key, messages);
     this.#context.onCardChanged();
   }
 

@@ -108,7 +108,7 @@ export class MailboxSetup {
     if (status.mailbox === undefined) return;
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#context.updateSettings({ isMailboxDecided: true });
-    if (status.mailbox.state === 'on' && mayChooseRelays(status))
+    if (status.mailbox.state === 'on' && mayChooseServers(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
 
@@ -157,7 +157,7 @@ export class MailboxSetup {
     const { provider } = this.#deps;
     const status = this.#context.peerHandle?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
-    if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
+    if (!mayChooseServers(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
     if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
     return ok(provider);
@@ -208,6 +208,6 @@ function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] 
 }
 
 /** Admins may choose relays. A direct chat has no admin, so both of its people may. */
-function mayChooseRelays(status: PeerStatus): boolean {
+function mayChooseServers(status: PeerStatus): boolean {
   return status.direct !== undefined || ownMemberOf(status)?.admin === true;
 }

@@ -1,7 +1,7 @@
 /** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
 import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
-import { chooseWorkingRelays } from '../../peer/mailbox/nostr/choose-relays.ts';
+import { chooseWorkingServers } from '../../peer/mailbox/nostr/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
 import type { FileServerOptions, MailboxOptions } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -56,7 +56,7 @@ export class RelayProvider implements MailboxOptions {
   /** Up to five candidates that pass a probe. */
   findWorking(except: readonly string[]): Promise<readonly string[]> {
     const candidates = this.#candidates.filter((url) => !except.includes(url));
-    return chooseWorkingRelays(this, candidates);
+    return chooseWorkingServers(this, candidates);
   }
 
   async probeFileServer(url: string): Promise<ServerProbe> {
@@ -66,6 +66,6 @@ export class RelayProvider implements MailboxOptions {
 
   findFileServers(): Promise<readonly string[]> {
     const probe = (url: string): Promise<ServerProbe> => this.probeFileServer(url);
-    return chooseWorkingRelays({ probe }, this.fileServers.candidates, FILE_SERVERS_KEPT);
+    return chooseWorkingServers({ probe }, this.fileServers.candidates, FILE_SERVERS_KEPT);
   }
 }

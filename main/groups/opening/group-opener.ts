@@ -9,7 +9,7 @@ import type { PeerError, PeerId, PersonKey, Seq } from '../../../shared/model.ts
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
-import { forkDecisionOf } from '../../peer/data-folder/fork.ts';
+import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import type { ForkRequest, ReadPosition } from '../../peer/peer-options.ts';
@@ -122,7 +122,7 @@ export class GroupOpener {
 
   /** Forks the group without members who never return, or follows another member's fork. */
   fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
-    const fork = forkDecisionOf(how, this.#announcedFork);
+    const fork = forkRequestOf(how, this.#announcedFork);
     this.#announcedFork = null;
     return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
   }

@@ -28,6 +28,6 @@ export function rememberGroup(
     joinedAt: now,
     ...(readAsGuestUntil && { readAsGuestUntil }),
   };
-  store.rememberGroup({ ...known, ...profile, ref, origin });
+  store.saveGroup({ ...known, ...profile, ref, origin });
   return profile;
 }

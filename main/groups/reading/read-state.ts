@@ -72,7 +72,7 @@ export class ReadState {
     const { readAsGuestUntil = 0, ref, store } = this.#context;
     const join = store.join(ref);
     if (join !== null && until > readAsGuestUntil)
-      store.rememberJoin({ ...join, readAsGuestUntil: until });
+      store.saveJoin({ ...join, readAsGuestUntil: until });
     return null;
   }
 

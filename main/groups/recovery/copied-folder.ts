@@ -11,7 +11,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 
 export async function rekeyCopy(
   session: GroupSession,
-  settingsStore: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
+  settingsStore: Pick<SettingsStore, 'folderOf' | 'group' | 'saveGroup'>,
 ): Promise<Result<null, PeerError>> {
   const { lastStatus: last, phase, ref } = session;
   const stored = settingsStore.group(ref);
@@ -22,6 +22,6 @@ export async function rekeyCopy(
   await session.opener.stopPeer();
   const id = await rekeyFolder(settingsStore.folderOf(ref), personKeyOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));
-  settingsStore.rememberGroup({ ...stored, id: id.value });
+  settingsStore.saveGroup({ ...stored, id: id.value });
   return ok(null);
 }

@@ -10,7 +10,7 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { allActiveGroups, type ActiveGroup } from '../user/active-group.ts';
+import { allJoinedGroups, type JoinedGroup } from '../user/joined-group.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -87,7 +87,7 @@ export class RecoveryService {
 
   makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
     return this.#reconciler.command(async () => {
-      const made = await (await this.#maker()).make(this.#activeGroups());
+      const made = await (await this.#maker()).make(this.#joinedGroups());
       this.#isMaking = made.ok;
       return made;
     });
@@ -96,7 +96,7 @@ export class RecoveryService {
   async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
     await this.#reconciler.command(async () => {
       const maker = await this.#maker();
-      await (isKept ? maker.keep(this.#activeGroups()) : maker.discard(this.#activeGroups()));
+      await (isKept ? maker.keep(this.#joinedGroups()) : maker.discard(this.#joinedGroups()));
       this.#isMaking = false;
     });
     return null;
@@ -106,7 +106,7 @@ export class RecoveryService {
     await this.#reconciler.command(async () => {
       const { data } = this.#recoveryStore;
       if (!keepsOwn) data.file = null;
-      for (const group of this.#activeGroups()) {
+      for (const group of this.#joinedGroups()) {
         await revokeRecoveryInvites(group, (key) => !holdsInvite(data.file, group.origin, key));
       }
     });
@@ -132,12 +132,12 @@ export class RecoveryService {
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
     return this.#reconciler.command(async () => {
-      const joinedIds = new Set(this.#activeGroups().map(({ origin }) => origin));
+      const joinedIds = new Set(this.#joinedGroups().map(({ origin }) => origin));
       if (content.value.groups.every(({ group }) => joinedIds.has(group)))
         return notReady(t.recovery.restore.isIn);
       const { devices, manager } = this.#deps;
       const restorer = await this.#restorer();
-      const isOwn = restorer.isOwn(content.value, this.#activeGroups());
+      const isOwn = restorer.isOwn(content.value, this.#joinedGroups());
       if (!isOwn && !(await devices.withholdGroups()))
         return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
@@ -164,12 +164,12 @@ export class RecoveryService {
     });
   }
 
-  #activeGroups(): readonly ActiveGroup[] {
-    return allActiveGroups(this.#deps.manager);
+  #joinedGroups(): readonly JoinedGroup[] {
+    return allJoinedGroups(this.#deps.manager);
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #restorableIds(all: readonly ActiveGroup[]): ReadonlySet<string> {
+  #restorableIds(all: readonly JoinedGroup[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
     const { file } = this.#recoveryStore.data;
     if (file === null) return new Set();
@@ -187,10 +187,10 @@ export class RecoveryService {
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
     if (this.needsReconcile && !this.#isMaking)
-      await (await this.#restorer()).advance(this.#activeGroups());
+      await (await this.#restorer()).advance(this.#joinedGroups());
     const { file, restoring } = this.#recoveryStore.data;
     if (file === null) return;
-    const all = this.#activeGroups();
+    const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
     const covered = all.filter(
       (group) => restorable.has(group.origin) && obstacleToRecovery(group)?.why !== 'alone',
@@ -208,9 +208,9 @@ export class RecoveryService {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
     const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
-    const all = this.#activeGroups();
+    const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
-    const namesOf = (groups: readonly ActiveGroup[]): string[] =>
+    const namesOf = (groups: readonly JoinedGroup[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
     const view: RecoveryView = {

@@ -54,7 +54,7 @@ export class RecoveryStore extends JsonDocument<RecoveryState> {
   constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>, logger: Logger) {
     const { damage, folder } = settingsStore;
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
-    const cautious = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
-    super({ folder, name: 'recovery.json', schema, empty, cautious, damage, logger });
+    const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
+    super({ folder, name: 'recovery.json', schema, empty, failSafe, damage, logger });
   }
 }

@@ -30,7 +30,7 @@ export class DirectChatColours {
     const join = store.join(this.#context.ref);
     this.#colours = colours;
     this.#context.updateSettings({ colours });
-    if (isNew && join !== null) store.rememberJoin({ ...join, colours });
+    if (isNew && join !== null) store.saveJoin({ ...join, colours });
     if (isNew) onCardChanged();
   }
 }

@@ -19,7 +19,7 @@ test.each([
   onTestFinished(() => rmSync(root, { recursive: true }));
   const before = openSettingsStore(root, logger);
   before.saveSettings({ ...before.settings(), showReading: false });
-  before.saveEarly('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
+  before.saveEarlyMessages('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
   before.flush();
   const file = join(root, 'lockstep.json');
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));

@@ -56,8 +56,8 @@ function record(ref: string, openedAt: number): GroupSettings {
 
 test('saved state survives a restart, with the most recently opened group first', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('old', 1));
-  groups.rememberGroup(record('new', 2));
+  groups.saveGroup(record('old', 1));
+  groups.saveGroup(record('new', 2));
   const settings = { ...groups.settings(), theme: 'dark', startAtLogin: true } as const;
   groups.saveSettings(settings);
   groups.saveDraft('new', 'unfinished');
@@ -77,14 +77,14 @@ test('saved state survives a restart, with the most recently opened group first'
 
 test('reopening a group does not duplicate it', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('a', 1));
-  groups.rememberGroup({ ...record('a', 3), port: 6005 });
+  groups.saveGroup(record('a', 1));
+  groups.saveGroup({ ...record('a', 3), port: 6005 });
   expect(groups.groups()).toEqual([{ ...record('a', 3), port: 6005 }]);
 });
 
 test('updates to a group survive a restart, and a crash loses only the newest', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('a', 1));
+  groups.saveGroup(record('a', 1));
   groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, logger).group('a')).toEqual(record('a', 1));
   groups.updateGroupNow('a', { diverged: true });
@@ -97,7 +97,7 @@ test('a page that is reloaded a second after a read mark keeps it', () => {
   vi.useFakeTimers();
   const groups = openSettingsStore(root, logger);
   groups.shortenWriteDelay();
-  groups.rememberGroup(record('a', 1));
+  groups.saveGroup(record('a', 1));
   groups.updateGroupLater('a', { readTo: 7 });
   vi.advanceTimersByTime(1_000);
   vi.useRealTimers();
@@ -106,8 +106,8 @@ test('a page that is reloaded a second after a read mark keeps it', () => {
 
 test('forgetting a group removes all its state, and no other group', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('a', 1));
-  groups.rememberGroup(record('b', 2));
+  groups.saveGroup(record('a', 1));
+  groups.saveGroup(record('b', 2));
   groups.saveDraft('a', 'some words');
   groups.forgetGroup('a');
   for (const file of readdirSync(root)) {
@@ -118,7 +118,7 @@ test('forgetting a group removes all its state, and no other group', () => {
 
 test('rejects a ref that escapes the groups folder', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('../../keys', 1));
+  groups.saveGroup(record('../../keys', 1));
   expect(openSettingsStore(root, logger).groups()).toEqual([]);
 });
 
@@ -138,7 +138,7 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
 
   beforeEach(() => {
     const groups = openSettingsStore(root, logger);
-    groups.rememberGroup(record('a', 1));
+    groups.saveGroup(record('a', 1));
     groups.saveDraft('a', 'some words, "place": 1');
     const message = '01890a5d-ac96-774b-bcce-b302099a8057';
     groups.saveDraftTarget('a', {
@@ -151,7 +151,7 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
   });
 
   test('when a group is remembered', () => {
-    openSettingsStore(root, logger).rememberGroup(record('b', 2));
+    openSettingsStore(root, logger).saveGroup(record('b', 2));
     expect(unsentIn()).toEqual(['lockstep.json']);
   });
 
@@ -260,7 +260,7 @@ test('the file’s own keys are read under the code’s names, and written back 
 });
 
 test('accepts a file without the list of joins', () => {
-  openSettingsStore(root, logger).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).saveGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const { joins: _, ...older } = JSON.parse(readFileSync(file, 'utf8')) as { joins: unknown };
   writeFileSync(file, JSON.stringify(older));
@@ -269,7 +269,7 @@ test('accepts a file without the list of joins', () => {
 });
 
 test('reads early messages that were stored as plain texts', () => {
-  openSettingsStore(root, logger).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).saveGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
   writeFileSync(file, JSON.stringify({ ...stored, early: { lake: ['Hello'] } }));
@@ -292,7 +292,7 @@ test('accepts settings of the first release, with defaults for later ones', () =
 });
 
 test('recovers the groups from the backup if the file is missing', () => {
-  openSettingsStore(root, logger).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).saveGroup(record('a', 1));
   rmSync(join(root, 'lockstep.json'));
   expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
 });
@@ -309,9 +309,9 @@ test('closing is explained once', () => {
 
 test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged', () => {
   const groups = openSettingsStore(root, logger);
-  groups.rememberGroup(record('a', 1));
+  groups.saveGroup(record('a', 1));
   symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
-  groups.rememberGroup(record('b', 2));
+  groups.saveGroup(record('b', 2));
 
   expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
@@ -319,7 +319,7 @@ test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged'
 
 test('settings that are lost to damage disclose nothing, also after the next start', () => {
   const before = openSettingsStore(root, logger);
-  before.rememberGroup(record('a', 1));
+  before.saveGroup(record('a', 1));
   before.saveSettings({ ...before.settings(), showReading: false });
   before.flush();
   writeFileSync(join(root, 'lockstep.json'), '{"version": 1, "gro');
@@ -333,7 +333,7 @@ test('settings that are lost to damage disclose nothing, also after the next sta
 });
 
 test('a damaged backup is set aside, and written anew', () => {
-  openSettingsStore(root, logger).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).saveGroup(record('a', 1));
   writeFileSync(join(root, 'lockstep.copy.json'), 'cut');
   openSettingsStore(root, logger);
   expect(readFileSync(join(root, 'lockstep.copy.json.damaged'), 'utf8')).toBe('cut');

@@ -113,7 +113,7 @@ export class SettingsStore {
   }
 
   /** Adds or updates a group, and ends its pending join. Writes synchronously. */
-  rememberGroup(stored: GroupSettings): void {
+  saveGroup(stored: GroupSettings): void {
     const { ref } = stored;
     if (isDeepEqual(this.group(ref), stored)) return;
     this.#changeWithBackup({
@@ -123,14 +123,14 @@ export class SettingsStore {
   }
 
   /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
-  rememberJoin(join: StoredJoin): void {
+  saveJoin(join: StoredJoin): void {
     this.#changeWithBackup({ joins: [...this.#otherJoins(join.ref), join] });
   }
 
   /** Removes a pending join, and the unsent text that no other attempt could send. Writes synchronously. */
   forgetJoin(ref: GroupRef): void {
     if (this.group(ref) === null) this.saveDraft(ref, '');
-    this.saveEarly(ref, []);
+    this.saveEarlyMessages(ref, []);
     const joins = this.#otherJoins(ref);
     if (joins.length < this.#content.joins.length) this.#changeWithBackup({ joins });
   }
@@ -163,7 +163,7 @@ export class SettingsStore {
   /** Updates a known group. Writes synchronously. */
   updateGroupNow(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
-    if (known !== null) this.rememberGroup({ ...known, ...change });
+    if (known !== null) this.saveGroup({ ...known, ...change });
   }
 
   /** The saved messages of all groups, in the order of saving. */
@@ -206,7 +206,7 @@ export class SettingsStore {
   }
 
   /** Writes synchronously. */
-  saveEarly(to: string, messages: readonly EarlyMessage[]): void {
+  saveEarlyMessages(to: string, messages: readonly EarlyMessage[]): void {
     if (isDeepEqual(messages, this.early(to))) return;
     const { [to]: _old, ...others } = this.#content.early;
     this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });

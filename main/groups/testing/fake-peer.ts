@@ -153,7 +153,7 @@ export const NOT_DIRECT: Peer['direct'] = {
 export const NO_NOTES: Peer['notes'] = {
   read: () => Promise.resolve([]),
   subscribe: () => () => undefined,
-  untilAny: () => new Promise(() => {}),
+  whenAnyStored: () => new Promise(() => {}),
   write: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no notes', fatal: false })),
 };
 

@@ -217,7 +217,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const reduced = new ReducedPictures({
     ...services,
     additions,
-    isMailedWhole: (message) => mailbox.carriesFile(message),
+    reachesAllDevices: (message) => mailbox.carriesFile(message),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
   const pushSender = new LazyPushSender({ ...services, transport });
@@ -228,7 +228,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
-    loadPushSender: pushSender.load,
+    loadPusher: pushSender.load,
   });
   status.register(infoIndex);
   status.register(mailbox);

@@ -114,7 +114,7 @@ export class RecordApplier {
   applyDetached(message: Message): void {
     const { history, lifecycle } = this.#deps;
     this.#applyUncommitted(message, 'detached');
-    lifecycle.emit({ kind: 'pending', message: history.describeDetached(message) });
+    lifecycle.emit({ kind: 'pending', message: history.toDetachedMessage(message) });
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */

@@ -10,7 +10,7 @@ import {
   devicePathBetween,
   encodeDeviceDeletion,
 } from '../../../shared/record/device-deletion.ts';
-import { hasAddress } from '../../../shared/record/link-preview.ts';
+import { containsUrl } from '../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
@@ -121,7 +121,7 @@ export class OwnAdditions implements MessageListener {
   /** Deletes the link previews whose URLs are missing from the message's new text. */
   deleteOutdatedLinkPreviews(message: MessageId, text: string): void {
     for (const [id, address] of this.#additions.get(message) ?? []) {
-      if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
+      if (address === null || this.#deleted.has(id) || containsUrl(text, address)) continue;
       void this.#deps.outbox.send(DELETION, encodeDeletion(id));
     }
   }

@@ -26,7 +26,7 @@ export interface ReducedPicturesDeps extends Pick<
 > {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
   /** Resolves with whether every device can get a message's file from the file servers. */
-  readonly isMailedWhole: (message: MessageId) => Promise<boolean>;
+  readonly reachesAllDevices: (message: MessageId) => Promise<boolean>;
 }
 
 export class ReducedPictures {
@@ -43,9 +43,9 @@ export class ReducedPictures {
    * once, and the picture is written later unless they deliver the whole file.
    */
   async offer(reduced: ReducedPicture): Promise<void> {
-    const { isMailedWhole, status } = this.#deps;
+    const { reachesAllDevices, status } = this.#deps;
     if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);
-    void isMailedWhole(reduced.message).then((isWhole) =>
+    void reachesAllDevices(reduced.message).then((isWhole) =>
       isWhole ? undefined : this.#enqueue(reduced),
     );
   }

@@ -29,7 +29,7 @@ import { chainHash } from '../record/verification.ts';
 import { type LogStore, readAllEntries } from '../storage/log-store.ts';
 
 /** The request to create a fork, or to follow the one with `encodedRoots`. Null if there is none to follow. */
-export function forkDecisionOf(
+export function forkRequestOf(
   kind: ForkRequest['kind'],
   encodedRoots: Uint8Array | null,
 ): ForkRequest | null {
@@ -51,7 +51,7 @@ export async function forkGroup(
   const next =
     request.kind === 'create'
       ? createFork(currentGroup, durable, metadata.privateKey)
-      : forkIn(currentGroup, request.roots);
+      : decodeFork(currentGroup, request.roots);
   if (next === null) return err('that is no group with the same history');
   const { fork } = next.roots;
   if (fork === null) return err('that group has not gone on');
@@ -95,7 +95,7 @@ export async function forkGroup(
       peer,
     })),
   ];
-  await store.saveGroupWith({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
+  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (request.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
@@ -118,7 +118,7 @@ function createFork(
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `currentGroup`. */
-export function forkIn(
+export function decodeFork(
   currentGroup: GroupIdentity,
   encodedRoots: Uint8Array,
 ): GroupIdentity | null {

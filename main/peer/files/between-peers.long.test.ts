@@ -354,11 +354,13 @@ test('a small file overtakes a large download in progress', async () => {
   const filmParts = (): number =>
     frames.filter(
       ({ frame }) =>
-        frame.kind === 'part' && frame.digest === film.digest && frame.piece !== MANIFEST_INDEX,
+        frame.kind === 'part' &&
+        frame.digest === film.digest &&
+        frame.chunkIndex !== MANIFEST_INDEX,
     ).length;
   let partsBefore = 0;
   isLost = (_from, frame) => {
-    if (frame.kind === 'part' && frame.piece !== MANIFEST_INDEX) ben.apply(log[1] as Message);
+    if (frame.kind === 'part' && frame.chunkIndex !== MANIFEST_INDEX) ben.apply(log[1] as Message);
     if (frame.kind === 'part' && frame.digest === voice.digest) partsBefore = filmParts();
     return false;
   };

@@ -39,7 +39,10 @@ test('a partial download retains its valid chunks across a restart', async () =>
   // The last chunk arrives first, so the file has its full length with a hole in it.
   expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
-  expect([0, 1].map((piece) => store.holding(digest)?.hasChunk(piece))).toEqual([false, true]);
+  expect([0, 1].map((chunkIndex) => store.holding(digest)?.hasChunk(chunkIndex))).toEqual([
+    false,
+    true,
+  ]);
   expect(await store.put(digest, 0, bytes.subarray(0, FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
   expect(store.holding(digest)?.isWhole).toBe(true);

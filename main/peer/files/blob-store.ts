@@ -49,7 +49,7 @@ export type BlobWriteResult = 'stored' | 'wrong' | 'refused';
 /** Which parts of a blob are stored. */
 export interface BlobPresence {
   readonly size: number;
-  readonly hasChunk: (piece: number) => boolean;
+  readonly hasChunk: (chunkIndex: number) => boolean;
   readonly isWhole: boolean;
   /** Bytes stored so far. */
   readonly bytes: number;
@@ -172,7 +172,12 @@ export class BlobStore {
     const count = fileChunkCount(size);
     const isWhole = missing.size === 0;
     const bytes = isWhole ? size : (count - missing.size) * FILE_CHUNK_BYTES;
-    return { size, hasChunk: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
+    return {
+      size,
+      hasChunk: (chunkIndex) => chunkIndex < count && !missing.has(chunkIndex),
+      isWhole,
+      bytes,
+    };
   }
 
   /** A blob's manifest; null if it is unavailable. */
@@ -219,34 +224,34 @@ export class BlobStore {
   }
 
   /** Verifies and stores one chunk. */
-  async put(digest: string, piece: number, bytes: Uint8Array): Promise<BlobWriteResult> {
+  async put(digest: string, chunkIndex: number, bytes: Uint8Array): Promise<BlobWriteResult> {
     const blob = this.#blobs.get(digest);
     if (blob === undefined || blob.list === null) return 'refused';
-    const isValid = isValidChunk({ size: blob.size, list: blob.list }, piece, bytes);
+    const isValid = isValidChunk({ size: blob.size, list: blob.list }, chunkIndex, bytes);
     return this.#enqueue(digest, async () => {
       if (!(await isValid)) return 'wrong';
       // Meanwhile the blob was removed, or replaced by an import.
       if (this.#blobs.get(digest) !== blob) return 'refused';
-      return this.#tryWrite(digest, () => this.#writeChunk(digest, blob, piece, bytes));
+      return this.#tryWrite(digest, () => this.#writeChunk(digest, blob, chunkIndex, bytes));
     });
   }
 
   async #writeChunk(
     digest: string,
     blob: StoredBlob,
-    piece: number,
+    chunkIndex: number,
     bytes: Uint8Array,
   ): Promise<void> {
     const path = this.#pathOf(digest);
     const file = await files.open(path, 'update');
     try {
-      await file.write(bytes, piece * FILE_CHUNK_BYTES);
+      await file.write(bytes, chunkIndex * FILE_CHUNK_BYTES);
     } finally {
       await file.close();
     }
-    const isLast = blob.missing.size === 1 && blob.missing.has(piece);
+    const isLast = blob.missing.size === 1 && blob.missing.has(chunkIndex);
     if (isLast) await files.rename(path + PARTIAL_SUFFIX, path + COMPLETE_SUFFIX);
-    blob.missing.delete(piece);
+    blob.missing.delete(chunkIndex);
   }
 
   async #tryWrite(digest: string, write: () => Promise<void>): Promise<BlobWriteResult> {
@@ -281,16 +286,20 @@ export class BlobStore {
   }
 
   /** Reads and verifies one chunk, into `buffer` if given. Null if it is missing, damaged, or currently unreadable. */
-  async readChunk(digest: string, piece: number, buffer?: Uint8Array): Promise<Uint8Array | null> {
+  async readChunk(
+    digest: string,
+    chunkIndex: number,
+    buffer?: Uint8Array,
+  ): Promise<Uint8Array | null> {
     const list = await this.manifestOf(digest);
     const blob = this.#blobs.get(digest);
     if (blob === undefined || list === null) return null;
-    if (this.holding(digest)?.hasChunk(piece) !== true) return null;
+    if (this.holding(digest)?.hasChunk(chunkIndex) !== true) return null;
     const manifest = { size: blob.size, list };
     try {
-      const bytes = await readChunkAt(this.#pathOf(digest), blob.size, piece, buffer);
-      if (await isValidChunk(manifest, piece, bytes)) return bytes;
-      if (!blob.missing.has(piece)) this.#trackDamage(digest, blob, manifest, piece);
+      const bytes = await readChunkAt(this.#pathOf(digest), blob.size, chunkIndex, buffer);
+      if (await isValidChunk(manifest, chunkIndex, bytes)) return bytes;
+      if (!blob.missing.has(chunkIndex)) this.#trackDamage(digest, blob, manifest, chunkIndex);
     } catch (error) {
       if (this.#blobs.get(digest) === blob) this.#trackFailure(digest, error);
     }
@@ -298,9 +307,9 @@ export class BlobStore {
   }
 
   /** Damage may span several chunks, so the whole blob is verified before any chunk is stored again. */
-  #trackDamage(digest: string, blob: StoredBlob, manifest: Manifest, piece: number): void {
+  #trackDamage(digest: string, blob: StoredBlob, manifest: Manifest, chunkIndex: number): void {
     if (this.#blobs.get(digest) !== blob) return;
-    blob.missing.add(piece);
+    blob.missing.add(chunkIndex);
     const path = this.#pathOf(digest);
     void this.#enqueue(digest, async () => {
       if (this.#blobs.get(digest) !== blob) return;
@@ -370,8 +379,8 @@ export class BlobStore {
     const size = this.#blobs.get(digest)?.size;
     if (size === undefined) return null;
     const buffer = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
-    for (let piece = 0; piece < fileChunkCount(size); piece++) {
-      if ((await this.readChunk(digest, piece, buffer)) === null) return null;
+    for (let chunkIndex = 0; chunkIndex < fileChunkCount(size); chunkIndex++) {
+      if ((await this.readChunk(digest, chunkIndex, buffer)) === null) return null;
     }
     // No checksum covers trailing bytes, so the copy leaves them out.
     return this.#copies?.create(digest, { path: this.#pathOf(digest), size }, name) ?? null;

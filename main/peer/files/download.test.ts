@@ -43,11 +43,12 @@ async function transfer(sizesToFetch: readonly number[]) {
   /** Ada answers all of her requests; the other peers answer none. */
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
-      const { from, length, piece } = next;
+      const { from, length, chunkIndex } = next;
       const list = (await source.manifestOf(digest)) ?? all;
-      const whole = piece === MANIFEST_INDEX ? list : bytes.subarray(piece * FILE_CHUNK_BYTES);
+      const whole =
+        chunkIndex === MANIFEST_INDEX ? list : bytes.subarray(chunkIndex * FILE_CHUNK_BYTES);
       const part = whole.subarray(from, from + length);
-      await fetching.onPart(ada, { kind: 'part', digest, piece, from, bytes: part });
+      await fetching.onPart(ada, { kind: 'part', digest, chunkIndex, from, bytes: part });
       fetching.fillWindows();
     }
   };

@@ -35,7 +35,7 @@ const PART_BYTES_MIN = 2 * 1024;
 
 /** A chunk, or the manifest, being requested from one peer. */
 interface ChunkRequest {
-  readonly piece: number;
+  readonly chunkIndex: number;
   readonly bytes: Uint8Array;
   readonly begunAt: number;
   /** How many of its bytes have been requested, and how many have arrived. */
@@ -46,7 +46,7 @@ interface ChunkRequest {
 /** A peer that has chunks of the file. */
 interface Source {
   /** The bitmap of its latest HAVE. */
-  pieces: Uint8Array;
+  bitmap: Uint8Array;
   requests: ChunkRequest[];
   lastActivityAt: number;
 }
@@ -100,20 +100,20 @@ export class Download {
   /** How many peers have a chunk that is missing here. */
   get sources(): number {
     const holding = this.#blobs.holding(this.digest);
-    const isMissing = (piece: number): boolean => holding?.hasChunk(piece) !== true;
+    const isMissing = (chunkIndex: number): boolean => holding?.hasChunk(chunkIndex) !== true;
     const count = fileChunkCount(this.size);
-    return [...this.#sources.values()].filter(({ pieces }) =>
-      bitmapHasAny(pieces, count, isMissing),
+    return [...this.#sources.values()].filter(({ bitmap }) =>
+      bitmapHasAny(bitmap, count, isMissing),
     ).length;
   }
 
   /** Handles a peer's chunk bitmap. */
-  onHave(from: PeerId, pieces: Uint8Array): void {
+  onHave(from: PeerId, bitmap: Uint8Array): void {
     if (this.#banned.has(from)) return;
     const source = this.#sources.get(from);
     if (source === undefined)
-      this.#sources.set(from, { pieces, requests: [], lastActivityAt: monotonicNow() });
-    else source.pieces = pieces;
+      this.#sources.set(from, { bitmap, requests: [], lastActivityAt: monotonicNow() });
+    else source.bitmap = bitmap;
     this.fillWindows();
   }
 
@@ -160,7 +160,7 @@ export class Download {
     // The timeout starts with the first outstanding request.
     if (source.requests.every(({ arrived, requested }) => arrived === requested))
       source.lastActivityAt = monotonicNow();
-    const range = { piece: request.piece, from: request.requested, length };
+    const range = { chunkIndex: request.chunkIndex, from: request.requested, length };
     this.#connections.send(from, { kind: 'want', digest: this.digest, ...range });
     this.#connections.adjustInFlight(from, length);
     request.requested += length;
@@ -175,10 +175,10 @@ export class Download {
     const requests = [...this.#sources.values()].flatMap(({ requests }) => requests);
     requests.sort((a, b) => a.begunAt - b.begunAt);
     // When each chunk was last started.
-    const begun = new Map(requests.map(({ begunAt, piece }) => [piece, begunAt]));
-    const isOverdue = (piece: number): boolean => {
-      const isRequestedHere = source.requests.some((request) => request.piece === piece);
-      return !isRequestedHere && monotonicNow() - (begun.get(piece) ?? 0) > SLOW_MS;
+    const begun = new Map(requests.map(({ begunAt, chunkIndex }) => [chunkIndex, begunAt]));
+    const isOverdue = (chunkIndex: number): boolean => {
+      const isRequestedHere = source.requests.some((request) => request.chunkIndex === chunkIndex);
+      return !isRequestedHere && monotonicNow() - (begun.get(chunkIndex) ?? 0) > SLOW_MS;
     };
     const { size } = this;
     const count = fileChunkCount(size);
@@ -190,29 +190,30 @@ export class Download {
     // The disk may be slower than the connection.
     const unstored = requests.filter(({ arrived, bytes }) => arrived === bytes.length);
     if (unstored.length >= UNSTORED_MAX) return null;
-    const piece =
-      this.#pickChunk(source, holding, (piece) => !begun.has(piece)) ??
+    const chunkIndex =
+      this.#pickChunk(source, holding, (chunkIndex) => !begun.has(chunkIndex)) ??
       this.#pickChunk(source, holding, isOverdue);
-    if (piece === null) return null;
+    if (chunkIndex === null) return null;
     const bytes = this.#spareBuffers.pop() ?? new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
-    return addRequest(source, piece, bytes.subarray(0, fileChunkLength(size, piece)));
+    return addRequest(source, chunkIndex, bytes.subarray(0, fileChunkLength(size, chunkIndex)));
   }
 
   /** Picks a missing chunk that this source has and that `mayRequest` allows. */
   #pickChunk(
     source: Source,
     { hasChunk, size }: BlobPresence,
-    mayRequest: (piece: number) => boolean,
+    mayRequest: (chunkIndex: number) => boolean,
   ): number | null {
     const others = [...this.#sources.values()].filter((other) => other !== source);
     const count = fileChunkCount(size);
     let chosen: number | null = null;
     for (let i = 0; i < count; i++) {
-      const piece = (this.#firstChunk + i) % count;
-      if (!bitmapHas(source.pieces, piece) || hasChunk(piece) || !mayRequest(piece)) continue;
+      const chunkIndex = (this.#firstChunk + i) % count;
+      if (!bitmapHas(source.bitmap, chunkIndex) || hasChunk(chunkIndex) || !mayRequest(chunkIndex))
+        continue;
       // Prefer chunks that only this source has, since it may leave.
-      if (!others.some(({ pieces }) => bitmapHas(pieces, piece))) return piece;
-      chosen ??= piece;
+      if (!others.some(({ bitmap }) => bitmapHas(bitmap, chunkIndex))) return chunkIndex;
+      chosen ??= chunkIndex;
     }
     return chosen;
   }
@@ -222,12 +223,12 @@ export class Download {
    */
   async onPart(
     from: PeerId,
-    { bytes, from: at, piece }: Extract<FileFrame, { readonly kind: 'part' }>,
+    { bytes, from: at, chunkIndex }: Extract<FileFrame, { readonly kind: 'part' }>,
   ): Promise<void> {
     const source = this.#sources.get(from);
-    const request = source?.requests.find((request) => request.piece === piece);
+    const request = source?.requests.find((request) => request.chunkIndex === chunkIndex);
     if (source === undefined || request === undefined) return;
-    const endsManifest = piece === MANIFEST_INDEX && at + bytes.length < request.requested;
+    const endsManifest = chunkIndex === MANIFEST_INDEX && at + bytes.length < request.requested;
     if (bytes.length === 0 && !(endsManifest && at > 0)) {
       this.dropSource(from);
       return;
@@ -243,10 +244,10 @@ export class Download {
 
   async #store(from: PeerId, request: ChunkRequest): Promise<void> {
     const stored =
-      request.piece === MANIFEST_INDEX
+      request.chunkIndex === MANIFEST_INDEX
         ? await this.#storeManifest(request.bytes.subarray(0, request.arrived))
-        : await this.#blobs.put(this.digest, request.piece, request.bytes);
-    this.#cancelRequests(stored === 'stored' ? null : from, request.piece);
+        : await this.#blobs.put(this.digest, request.chunkIndex, request.bytes);
+    this.#cancelRequests(stored === 'stored' ? null : from, request.chunkIndex);
     switch (stored) {
       case 'stored':
         if (request.bytes.length === FILE_CHUNK_BYTES) this.#spareBuffers.push(request.bytes);
@@ -254,7 +255,7 @@ export class Download {
       case 'wrong':
         // Don't ban the source for a manifest that fails verification: the manifest may be correct, and all the sizes that the records
         // claim may be wrong.
-        if (request.piece !== MANIFEST_INDEX) this.#banned.add(from);
+        if (request.chunkIndex !== MANIFEST_INDEX) this.#banned.add(from);
         this.dropSource(from);
         return;
       case 'refused':
@@ -276,25 +277,25 @@ export class Download {
   }
 
   /** Cancels the requests for a chunk: to one peer, or to all if `only` is null. */
-  #cancelRequests(only: PeerId | null, piece: number): void {
+  #cancelRequests(only: PeerId | null, chunkIndex: number): void {
     for (const [from, source] of this.#sources) {
       if (only !== null && only !== from) continue;
       for (const request of source.requests) {
-        if (request.piece === piece)
+        if (request.chunkIndex === chunkIndex)
           this.#connections.adjustInFlight(from, request.arrived - request.requested);
       }
-      source.requests = source.requests.filter((request) => request.piece !== piece);
+      source.requests = source.requests.filter((request) => request.chunkIndex !== chunkIndex);
     }
   }
 }
 
 /** The manifest is requested one range at a time, because it may be shorter than expected. */
-function hasUnrequestedBytes({ arrived, requested, bytes, piece }: ChunkRequest): boolean {
-  return requested < bytes.length && (piece !== MANIFEST_INDEX || arrived === requested);
+function hasUnrequestedBytes({ arrived, requested, bytes, chunkIndex }: ChunkRequest): boolean {
+  return requested < bytes.length && (chunkIndex !== MANIFEST_INDEX || arrived === requested);
 }
 
-function addRequest(source: Source, piece: number, bytes: Uint8Array): ChunkRequest {
-  const request = { piece, bytes, begunAt: monotonicNow(), requested: 0, arrived: 0 };
+function addRequest(source: Source, chunkIndex: number, bytes: Uint8Array): ChunkRequest {
+  const request = { chunkIndex, bytes, begunAt: monotonicNow(), requested: 0, arrived: 0 };
   source.requests.push(request);
   return request;
 }

@@ -218,7 +218,7 @@ export class FileExchange {
           this.#findResponder.answer(from, frame.digest);
         return true;
       case 'have':
-        this.#onHave(from, frame.digest, frame.pieces);
+        this.#onHave(from, frame.digest, frame.bitmap);
         return true;
       case 'want':
         if (this.#deps.findFile(frame.digest) === undefined) return true;
@@ -229,12 +229,12 @@ export class FileExchange {
     }
   }
 
-  #onHave(from: PeerId, digest: string, pieces: Uint8Array): void {
+  #onHave(from: PeerId, digest: string, bitmap: Uint8Array): void {
     const { blobs, findFile, onHolderReport, onProgress } = this.#deps;
     const file = findFile(digest);
     if (file === undefined) return;
     const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
-    const theirCount = bitmapCount(pieces, count);
+    const theirCount = bitmapCount(bitmap, count);
     this.#copyCheck.onHave(from, digest, theirCount, theirCount === count);
     const key = this.#peers.get(from);
     if (key !== undefined) onHolderReport(digest, key, theirCount === count);
@@ -246,7 +246,7 @@ export class FileExchange {
     }
     const before = download.sources;
     // Retain no more of the bitmap than the file has chunks.
-    download.onHave(from, pieces.slice(0, Math.ceil(count / 8)));
+    download.onHave(from, bitmap.slice(0, Math.ceil(count / 8)));
     if (download.sources !== before) onProgress(digest);
   }
 

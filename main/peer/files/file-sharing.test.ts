@@ -73,7 +73,7 @@ function filesIn({
       const frame = decodeFileFrame(content);
       if (frame?.kind !== 'find') return;
       found.push(frame.digest);
-      const have = { kind: 'have', digest: frame.digest, pieces: new Uint8Array(8).fill(255) };
+      const have = { kind: 'have', digest: frame.digest, bitmap: new Uint8Array(8).fill(255) };
       setImmediate(() => files.handleFrame(to, encodeFileFrame(have as never).slice()));
     },
     ping: () => Promise.resolve(null),

@@ -413,7 +413,7 @@ export class FileSharing implements QuotaTenant {
       this.#quota.isFull &&
       (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;
     const holders = components?.holders.of(digest, known?.authors ?? []) ?? [];
-    const mail = this.#mailer?.mailOf(digest) ?? null;
+    const mail = this.#mailer?.transferStateOf(digest) ?? null;
     const browsers = holders.filter((key) => key !== this.#deps.self && this.#deps.isLearner(key));
     return {
       digest,

@@ -51,9 +51,10 @@ export class FindResponder {
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
   sendHave(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
     const holding = this.#blobs.holding(digest);
-    const isHere = (piece: number): boolean => piece < end && holding?.hasChunk(piece) === true;
-    const pieces = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isHere);
-    for (const to of peers) this.#send(to, { kind: 'have', digest, pieces });
+    const isHere = (chunkIndex: number): boolean =>
+      chunkIndex < end && holding?.hasChunk(chunkIndex) === true;
+    const bitmap = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isHere);
+    for (const to of peers) this.#send(to, { kind: 'have', digest, bitmap });
   }
 
   close(): void {
@@ -80,17 +81,17 @@ export class FindResponder {
   /** Verifies the chunks in order, and returns how many passed before the first failure. */
   async #verify(requesters: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
     let reportedAt = monotonicNow();
-    for (let piece = 0; piece < count; piece++) {
+    for (let chunkIndex = 0; chunkIndex < count; chunkIndex++) {
       if (monotonicNow() - reportedAt >= PROGRESS_MS) {
-        this.sendHave(requesters, digest, piece);
+        this.sendHave(requesters, digest, chunkIndex);
         reportedAt = monotonicNow();
       }
       const read = this.#lastRead.then(() => {
         this.#buffer ??= new Uint8Array(FILE_CHUNK_BYTES);
-        return this.#isClosed ? null : this.#blobs.readChunk(digest, piece, this.#buffer);
+        return this.#isClosed ? null : this.#blobs.readChunk(digest, chunkIndex, this.#buffer);
       });
       this.#lastRead = read;
-      if ((await read) === null) return piece;
+      if ((await read) === null) return chunkIndex;
     }
     return count;
   }

@@ -25,15 +25,15 @@ export function isManifestOf(digest: string, { list, size }: Manifest): boolean 
 
 export async function isValidChunk(
   { list, size }: Manifest,
-  piece: number,
+  chunkIndex: number,
   bytes: Uint8Array,
 ): Promise<boolean> {
-  if (bytes.length !== fileChunkLength(size, piece)) return false;
-  return bytesEqual(await crypto.sha256Async(bytes), chunkDigestIn(list, piece));
+  if (bytes.length !== fileChunkLength(size, chunkIndex)) return false;
+  return bytesEqual(await crypto.sha256Async(bytes), chunkDigestIn(list, chunkIndex));
 }
 
-function chunkDigestIn(list: Uint8Array, piece: number): Uint8Array {
-  return list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
+function chunkDigestIn(list: Uint8Array, chunkIndex: number): Uint8Array {
+  return list.subarray(chunkIndex * DIGEST_BYTES, (chunkIndex + 1) * DIGEST_BYTES);
 }
 
 /**
@@ -43,13 +43,13 @@ function chunkDigestIn(list: Uint8Array, piece: number): Uint8Array {
 export async function readChunkAt(
   path: string,
   size: number,
-  piece: number,
-  buffer: Uint8Array = new Uint8Array(fileChunkLength(size, piece)),
+  chunkIndex: number,
+  buffer: Uint8Array = new Uint8Array(fileChunkLength(size, chunkIndex)),
 ): Promise<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
-    const into = buffer.subarray(0, fileChunkLength(size, piece));
-    return buffer.subarray(0, await file.read(into, piece * FILE_CHUNK_BYTES));
+    const into = buffer.subarray(0, fileChunkLength(size, chunkIndex));
+    return buffer.subarray(0, await file.read(into, chunkIndex * FILE_CHUNK_BYTES));
   } catch (error) {
     if (fileErrorCode(error) === 'EIO') return buffer.subarray(0, 0);
     throw error;
@@ -62,9 +62,9 @@ export async function readChunkAt(
 export async function hashChunks(path: string, size: number): Promise<Uint8Array> {
   const buffer = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
   const list = new Uint8Array(fileChunkCount(size) * DIGEST_BYTES);
-  for (let piece = 0; piece < fileChunkCount(size); piece++) {
-    const chunk = await readChunkAt(path, size, piece, buffer);
-    list.set(await crypto.sha256Async(chunk), piece * DIGEST_BYTES);
+  for (let chunkIndex = 0; chunkIndex < fileChunkCount(size); chunkIndex++) {
+    const chunk = await readChunkAt(path, size, chunkIndex, buffer);
+    list.set(await crypto.sha256Async(chunk), chunkIndex * DIGEST_BYTES);
   }
   return list;
 }
@@ -73,12 +73,13 @@ export async function hashChunks(path: string, size: number): Promise<Uint8Array
 export async function badChunks(path: string, { list, size }: Manifest): Promise<Set<number>> {
   const found = await hashChunks(path, size);
   const bad = allChunks(size);
-  for (const piece of bad) {
-    if (bytesEqual(chunkDigestIn(found, piece), chunkDigestIn(list, piece))) bad.delete(piece);
+  for (const chunkIndex of bad) {
+    if (bytesEqual(chunkDigestIn(found, chunkIndex), chunkDigestIn(list, chunkIndex)))
+      bad.delete(chunkIndex);
   }
   return bad;
 }
 
 export function allChunks(size: number): Set<number> {
-  return new Set(Array.from({ length: fileChunkCount(size) }, (_, piece) => piece));
+  return new Set(Array.from({ length: fileChunkCount(size) }, (_, chunkIndex) => chunkIndex));
 }

@@ -9,7 +9,7 @@ import type { HolderRegistry } from './holders.ts';
 
 /** The mailbox operations that file sharing calls. */
 export interface FileMailer {
-  readonly mailOf: (digest: string) => FileMail | null;
+  readonly transferStateOf: (digest: string) => FileMail | null;
   /** A file's record, local copy or download has changed. */
   readonly onFileChanged: () => void;
   /** A connected device, which may be a browser, has all of a file. */
@@ -25,6 +25,6 @@ export interface LocalFiles {
   readonly index: Pick<FileIndex, 'deleted' | 'files' | 'sent' | 'sentWith'>;
   /** Call it after each `put`. */
   readonly onChunkStored: (digest: string) => void;
-  /** Call it when `FileMailer.mailOf` has changed. */
+  /** Call it when `FileMailer.transferStateOf` has changed. */
   readonly mailChanged: (digest: string) => void;
 }

@@ -9,7 +9,7 @@ test.each([
   const shelf = { holding: () => null } as unknown as BlobStore;
   const giving = new Uploader(shelf, () => new Promise(() => undefined));
   const ask = (): boolean =>
-    giving.enqueue(9, { kind: 'want', digest: 'ab', piece: 0, from: 0, length });
+    giving.enqueue(9, { kind: 'want', digest: 'ab', chunkIndex: 0, from: 0, length });
   let asked = 0;
   while (asked < 20_000 && ask()) asked++;
   expect(asked).toBeGreaterThan(100);

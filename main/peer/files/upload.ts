@@ -61,9 +61,9 @@ export class Uploader {
     while (this.#queues.get(to) === queue) {
       const [want] = queue.wants;
       if (want === undefined) break;
-      const { digest, from, length, piece } = want;
-      const bytes = (await reader.read(digest, piece)).subarray(from, from + length);
-      if (!(await this.#send(to, { kind: 'part', digest, piece, from, bytes }))) break;
+      const { digest, from, length, chunkIndex } = want;
+      const bytes = (await reader.read(digest, chunkIndex)).subarray(from, from + length);
+      if (!(await this.#send(to, { kind: 'part', digest, chunkIndex, from, bytes }))) break;
       queue.wants.shift();
       queue.bytes -= length;
     }
@@ -80,7 +80,7 @@ export class Uploader {
 class ChunkReader {
   readonly #blobs: BlobStore;
   readonly #buffer = new Uint8Array(FILE_CHUNK_BYTES);
-  #last: { digest: string; piece: number; bytes: Uint8Array } | null = null;
+  #last: { digest: string; chunkIndex: number; bytes: Uint8Array } | null = null;
   #idleTimer: Timer | null = null;
 
   constructor(blobs: BlobStore) {
@@ -97,15 +97,16 @@ class ChunkReader {
   }
 
   /** Empty if the chunk is damaged or gone. The bytes are valid until the next call. */
-  async read(digest: string, piece: number): Promise<Uint8Array> {
+  async read(digest: string, chunkIndex: number): Promise<Uint8Array> {
     const holding = this.#blobs.holding(digest);
     if (holding === null) return NOTHING;
-    if (piece === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
-    if (!holding.hasChunk(piece)) return NOTHING;
-    if (this.#last?.digest === digest && this.#last.piece === piece) return this.#last.bytes;
-    const bytes = await this.#blobs.readChunk(digest, piece, this.#buffer);
+    if (chunkIndex === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
+    if (!holding.hasChunk(chunkIndex)) return NOTHING;
+    if (this.#last?.digest === digest && this.#last.chunkIndex === chunkIndex)
+      return this.#last.bytes;
+    const bytes = await this.#blobs.readChunk(digest, chunkIndex, this.#buffer);
     // A failed read is not cached: the error may be transient.
-    this.#last = bytes && { digest, piece, bytes };
+    this.#last = bytes && { digest, chunkIndex, bytes };
     return bytes ?? NOTHING;
   }
 }

@@ -57,7 +57,7 @@ export class History {
     const roster = this.#deps.group.roster;
     if (roster.isRetired(author)) return false;
     if (recordTypeOf(body) === PICK) return roster.isMember(author);
-    if (isServerChoice(body)) return roster.mayChooseRelays(author);
+    if (isServerChoice(body)) return roster.mayChooseServers(author);
     return !needsAdmin(body) || roster.admins.has(author);
   };
 
@@ -158,7 +158,7 @@ export class History {
         ),
       ...detached
         .filter(({ body }) => isWanted(body))
-        .map((message) => this.describeDetached(message)),
+        .map((message) => this.toDetachedMessage(message)),
     ];
   }
 
@@ -167,7 +167,7 @@ export class History {
     return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
   }
 
-  describeDetached(message: Message): PendingMessage {
+  toDetachedMessage(message: Message): PendingMessage {
     return { ...this.toPendingMessage(message, null), isDetached: true };
   }
 }

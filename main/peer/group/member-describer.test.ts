@@ -35,8 +35,8 @@ function olgas(
 }
 
 test.each([
-  [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
-  [{ isLearner: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
+  [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.mailPush)],
+  [{ isLearner: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.mailPush)],
   [{}, undefined],
 ])('a member with %j that has announced no features is taken to have %s', (signs, features) => {
   expect(olgas([[5, 0]], signs)[0]?.features).toBe(features);

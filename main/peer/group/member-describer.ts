@@ -46,7 +46,7 @@ export class MemberDescriber {
     const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
     // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
     const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
-    const joined = admitted ?? profile.joinedOf(key);
+    const joined = admitted ?? profile.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     return {

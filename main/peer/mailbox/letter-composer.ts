@@ -14,7 +14,7 @@ import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
-import { recipientOf } from '../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
@@ -85,7 +85,7 @@ export class LetterComposer {
       sender: network.member,
       sentAt: wallNow(),
       receipt,
-      recipients: topology.devices.map(({ member }) => recipientOf(member.key)),
+      recipients: topology.devices.map(({ member }) => shortKeyOf(member.key)),
       checkpoints: this.checkpointsAt(
         current.id,
         hash === undefined ? null : { seq: commit, hash },
@@ -201,7 +201,7 @@ export class LetterComposer {
 
 /** A segment's position and hash, its checkpoint, and the counts. */
 const SEGMENT_OVERHEAD = 272;
-/** Bytes per device in a push section, which may list the device in `rung` and its subscription in `held`. */
+/** Bytes per device in a push section, which may list the device in `pushedTo` and its subscription in `held`. */
 const PUSH_BYTES_EACH = 8;
 const EMPTY_BLOB_SECTION_BYTES = 9;
 const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);

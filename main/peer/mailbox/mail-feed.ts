@@ -32,13 +32,17 @@ export class MailFeed {
 
   /** Whether every relay has delivered its stored events, or can't. */
   get isSynced(): boolean {
-    return this.relays.every((url) => this.viewOf(url).state !== 'unread');
+    return this.relays.every((url) => this.availabilityOf(url).state !== 'syncing');
   }
 
-  viewOf(url: string): RelayAvailability {
+  availabilityOf(url: string): RelayAvailability {
     const { machine, relays } = this.#deps;
     const isUnavailable = isRelayUnavailable(relays.statusOf(url));
-    const state = isUnavailable ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';
+    const state = isUnavailable
+      ? 'unavailable'
+      : machine.cursors.isSynced(url)
+        ? 'synced'
+        : 'syncing';
     return { url, state, tokens: relays.tokensOf(url) };
   }
 

@@ -1,5 +1,5 @@
 /** Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. */
-import { recipientOf } from '../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -81,7 +81,7 @@ export class MailInbox {
     if ((welcome === null) !== (event.tag === null)) return;
     if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
     const isSought = welcome === null || hasOwnTag;
-    if (!isSought && !recipients.includes(recipientOf(group.self))) {
+    if (!isSought && !recipients.includes(shortKeyOf(group.self))) {
       if (applier.isFromMember(received)) this.#welcomes.add(event, received);
       return;
     }

@@ -22,7 +22,7 @@ import { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { NoticePoster } from './notice-poster.ts';
-import type { Ringing } from './ringing.ts';
+import type { Pusher } from './pusher.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
@@ -64,7 +64,7 @@ export interface MailContext {
   readonly relays: Relays;
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
-  readonly ringing: Ringing;
+  readonly pusher: Pusher;
   /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
   readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
@@ -115,7 +115,7 @@ export function assembleMail(
   { joiner, onInboxFull, wake }: Scheduler,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
-  const { onChange, relays, ringing, mailStore, topology } = context;
+  const { onChange, relays, pusher, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
   const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
@@ -137,7 +137,7 @@ export function assembleMail(
     onLetter: (letter, isNewest, postedAt) => {
       if (isNewest) readReceipts.onLetter(letter, postedAt);
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
-      ringing.onLetter(letter);
+      pusher.onLetter(letter);
       transfers.onLetter(letter, isNewest);
     },
   });
@@ -146,18 +146,18 @@ export function assembleMail(
     ...common,
     transfers,
     composer,
-    ringing,
+    pusher,
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
-    // Report a relay as `unread` until its mail is applied, because that mail may make a planned post unnecessary.
-    viewOf: (relay) => {
-      const view = feed.viewOf(relay);
-      return view.state === 'read' && inbox.hasUnapplied ? { ...view, state: 'unread' } : view;
+    // Report a relay as `syncing` until its mail is applied, because that mail may make a planned post unnecessary.
+    availabilityOf: (relay) => {
+      const view = feed.availabilityOf(relay);
+      return view.state === 'synced' && inbox.hasUnapplied ? { ...view, state: 'syncing' } : view;
     },
     onStored: () => signalling?.trackActivity(),
     onChange,
   });
 
-  const admission = assembleAdmission(common, ringing, pushSubscriptions);
+  const admission = assembleAdmission(common, pusher, pushSubscriptions);
 
   const { webRtc } = network;
   const signalling =
@@ -193,7 +193,7 @@ export function assembleMail(
 
 function assembleAdmission(
   common: CommonDeps,
-  ringing: Ringing,
+  pusher: Pusher,
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const { group, network, topology } = common;
@@ -209,7 +209,7 @@ function assembleAdmission(
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
       if (signed !== undefined) pushSubscriptions.merge([signed]);
-      if (isByThisPeer) ringing.onAdmitted(admission.who, subscription);
+      if (isByThisPeer) pusher.onAdmitted(admission.who, subscription);
     },
     onBanned: () => bans.post(),
     onRefused: (request) => {
@@ -217,7 +217,7 @@ function assembleAdmission(
       group.turnedAway.track(request.admission, request.keys.member.name);
     },
   });
-  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: ringing.joinPushes });
+  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pusher.joinPushes });
   return { admitter, previewPoster, notices, bans, refusals };
 }
 
@@ -228,7 +228,7 @@ export function joinerOf(
   keys: MailIdentity,
 ): MailJoiner | null {
   const stage = context.topology.relays.length === 0 ? joinStageOf(deps) : null;
-  const { joinPushes } = context.ringing;
+  const { joinPushes } = context.pusher;
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 

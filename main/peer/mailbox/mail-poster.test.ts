@@ -19,7 +19,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
         return build();
       },
     },
-    ringing: { claimUrgency: async () => 'none' },
+    pusher: { claimUrgency: async () => 'none' },
     topology: { relays: ['a'] },
     mailStore: {
       machine: {
@@ -29,7 +29,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
         toCheck: () => null,
       },
     },
-    viewOf: (url) => ({ url, state: 'read', tokens }),
+    availabilityOf: (url) => ({ url, state: 'synced', tokens }),
     onChange: vi.fn(),
   });
   onTestFinished(() => poster.close());

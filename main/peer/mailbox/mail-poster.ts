@@ -7,7 +7,7 @@ import { type Letter } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import type { Job, RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { recipientOf } from '../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
@@ -20,7 +20,7 @@ import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
-import type { Ringing } from './ringing.ts';
+import type { Pusher } from './pusher.ts';
 import { postStamped } from './stamped-post.ts';
 
 export interface MailPosterDeps {
@@ -29,11 +29,11 @@ export interface MailPosterDeps {
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
   readonly relays: Relays;
-  readonly ringing: Ringing;
+  readonly pusher: Pusher;
   readonly topology: MailTopology;
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
-  readonly viewOf: (relay: string) => RelayAvailability;
+  readonly availabilityOf: (relay: string) => RelayAvailability;
   /** Called once a relay has stored a letter. */
   readonly onStored: () => void;
   /** The deliveries or the number of unposted records may have changed. */
@@ -53,11 +53,12 @@ interface OutgoingLetter {
   readonly fragments: readonly Uint8Array[];
   readonly devices: readonly MailDevice[];
   readonly tag: string | null;
-  readonly ring: () => void;
+  /** Queues the pushes that the letter has claimed. */
+  readonly queuePushes: () => void;
 }
 
 function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
-  return recipients.includes(recipientOf(member.key));
+  return recipients.includes(shortKeyOf(member.key));
 }
 
 export class MailPoster {
@@ -94,12 +95,13 @@ export class MailPoster {
    * post would hold up all later ones.
    */
   get #isMisdirected(): boolean {
-    const { topology, viewOf } = this.#deps;
+    const { topology, availabilityOf } = this.#deps;
     if (this.#currentPost === null) return false;
     const { groupRelaysAtStart, relays } = this.#currentPost;
     const current = topology.relays;
     const isUsable = (url: string): boolean =>
-      (current.includes(url) || !groupRelaysAtStart.includes(url)) && viewOf(url).state !== 'out';
+      (current.includes(url) || !groupRelaysAtStart.includes(url)) &&
+      availabilityOf(url).state !== 'unavailable';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
   }
 
@@ -163,11 +165,11 @@ export class MailPoster {
    * whose token counts are reused so that the post does not block itself.
    */
   async #plan(first?: PostPlan): Promise<PostPlan | null> {
-    const { composer, ringing, topology, mailStore, viewOf } = this.#deps;
-    const claimUrgency = await ringing.claimUrgency();
+    const { composer, pusher, topology, mailStore, availabilityOf } = this.#deps;
+    const claimUrgency = await pusher.claimUrgency();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const relays = mailStore.machine.relays.map(viewOf).map((view) => ({
+    const relays = mailStore.machine.relays.map(availabilityOf).map((view) => ({
       ...view,
       tokens: first?.relays.find(({ url }) => url === view.url)?.tokens ?? view.tokens,
     }));
@@ -199,7 +201,7 @@ export class MailPoster {
         priority: () => (task === 'receipt' && !this.#isWoken ? 'receipt' : 'text'),
         signal: abort.signal,
         onFirstCopy: () => {
-          if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.ring();
+          if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.queuePushes();
         },
         build: async () => {
           built.outgoing ??= await this.#prepare(planned);
@@ -223,7 +225,7 @@ export class MailPoster {
   }
 
   async #prepare(first: PostPlan): Promise<OutgoingLetter | null> {
-    const { keys, ringing, topology, mailStore } = this.#deps;
+    const { keys, pusher, topology, mailStore } = this.#deps;
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
@@ -232,11 +234,11 @@ export class MailPoster {
       mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
-    const { claim, onStored: ring } = await ringing.claim(job, composed);
+    const { claim, onStored: queuePushes } = await pusher.claim(job, composed);
     const push = {
       ...claim,
       ...mailStore.machine.subscriptionsFor(job, now()),
-      canRing: ringing.canRing,
+      canPush: pusher.canPush,
     };
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
@@ -251,7 +253,7 @@ export class MailPoster {
     if (box === undefined) return null;
     const tag = box === null ? null : welcomeTagOf(letter.groupId, box);
     const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
-    return { job, letter, devices, tag, fragments, ring };
+    return { job, letter, devices, tag, fragments, queuePushes };
   }
 
   #compose({ job, snapshot }: PostPlan): Promise<Letter | null> {

@@ -86,7 +86,7 @@ export class MailService {
   /** Sends the delayed join request and pushes now, because the browser may freeze a hidden tab before their timers fire. */
   onHidden(): void {
     void this.#joiner?.flush();
-    this.#context.ringing.onHidden();
+    this.#context.pusher.onHidden();
   }
 
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */
@@ -105,7 +105,7 @@ export class MailService {
 
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
-    const { ringing } = this.#context;
+    const { pusher } = this.#context;
     const { notices, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
@@ -114,9 +114,9 @@ export class MailService {
     await this.#joiner?.flush();
     await this.#refresh(true);
     // Flush the pushes in parallel with the letters, because a post may wait for the rate limit until the caller times out.
-    await Promise.all([ringing.flush(), poster.flush()]);
-    await ringing.flush();
-    if ((await ringing.claimUrgency()) === 'own') await poster.flush();
+    await Promise.all([pusher.flush(), poster.flush()]);
+    await pusher.flush();
+    if ((await pusher.claimUrgency()) === 'own') await poster.flush();
     await Promise.all([notices.flush(), previewPoster.flush()]);
   }
 

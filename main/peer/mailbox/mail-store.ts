@@ -18,7 +18,7 @@ import {
   type MailState,
 } from '../../../shared/mailbox/state.ts';
 import type { InviteKey, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
-import { recipientOf } from '../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -49,7 +49,7 @@ const STATE = v.object({
   /** Everything below is about the group with this id, and a fork resets all but subscriptions and uploads. */
   group: hex,
   ...MAIL_STATE.entries,
-  ring: v.optional(MAIL_STATE.entries.ring, () => ({ claimed: [], since: wallNow() })),
+  claims: v.optional(MAIL_STATE.entries.claims, () => ({ claimed: [], since: wallNow() })),
   members: v.record(key, MEMBER),
   postedAt: v.optional(count, wallNow),
   blobs: v.optional(BLOB_STATE, {}),
@@ -70,8 +70,8 @@ const STATE = v.object({
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
       notified: v.optional(v.array(v.string())),
-      /** See `JoinRequest.rangAt`. */
-      rangAt: v.optional(count),
+      /** See `JoinRequest.pushedAt`. */
+      pushedAt: v.optional(count),
     }),
   ),
   /** See {@link MailStore.invitePreviews}. */
@@ -134,7 +134,7 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
     sentAt: 0,
     from: null,
     isWelcome: false,
-    to: members.map(([who]) => recipientOf(who)),
+    to: members.map(([who]) => shortKeyOf(who)),
     ids: items.filter((item) => typeof item === 'string'),
     runs: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),
   };
@@ -143,7 +143,7 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
 }
 
 /**
- * {@link machine} writes most fields of `MailState`, `PushSubscriptionStore` writes `subscriptions`, `ClaimLedger` writes `ring`, and
+ * {@link machine} writes most fields of `MailState`, `PushSubscriptionStore` writes `subscriptions`, `ClaimLedger` writes `claims`, and
  * file-servers/ writes `blobs`; these rely on a call of {@link scheduleSave}. This class's methods write the rest.
  */
 export class MailStore {

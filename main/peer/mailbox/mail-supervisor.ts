@@ -7,7 +7,7 @@ import { withTimeout } from '../../util/with-timeout.ts';
 import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
-import type { Ringing, RingingOwner } from './ringing.ts';
+import type { Pusher, PusherOwner } from './pusher.ts';
 import type { ServerCommands } from './server-commands.ts';
 import type { VoterCheckpoints } from './voter-checkpoints.ts';
 
@@ -15,10 +15,10 @@ import type { VoterCheckpoints } from './voter-checkpoints.ts';
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
-  readonly loadPushSender: (owner: RingingOwner) => Promise<Ringing>;
+  readonly loadPusher: (owner: PusherOwner) => Promise<Pusher>;
 }
 
-interface MailSupervisorContext extends Omit<MailContext, 'mailStore' | 'relays' | 'ringing'> {
+interface MailSupervisorContext extends Omit<MailContext, 'mailStore' | 'relays' | 'pusher'> {
   readonly checkpoints: VoterCheckpoints;
   readonly servers: ServerCommands;
 }
@@ -141,10 +141,10 @@ export class MailSupervisor {
 
   async #start(mailStore: MailStore): Promise<void> {
     const { onBacklogApplied, onChange, subscription, topology } = this.#context;
-    const [{ MailService }, relays, ringing] = await Promise.all([
+    const [{ MailService }, relays, pusher] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.loadPushSender({
+      this.#deps.loadPusher({
         mail: mailStore.data,
         topology,
         isActive: () => this.isOn && this.takesPart,
@@ -154,7 +154,7 @@ export class MailSupervisor {
     ]);
     if (this.#isClosed) return;
     const context = { onBacklogApplied, onChange, subscription, topology };
-    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, ringing });
+    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, pusher });
     this.#hasWithdrawn = false;
   }
 

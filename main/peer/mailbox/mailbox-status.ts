@@ -56,9 +56,9 @@ function phonesNeedComputer({ online, mailStore, status }: StatusSources): boole
   const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
-    if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
+    if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);
     const { letterAt = 0, push } = mailStore.data.members[key] ?? {};
-    return letterAt > 0 && push?.canRing !== true;
+    return letterAt > 0 && push?.canPush !== true;
   });
 }
 

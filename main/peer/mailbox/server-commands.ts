@@ -33,7 +33,7 @@ export class ServerCommands {
   async chooseRelays({ relays }: RelayChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
-    if (!group.roster.mayChooseRelays(group.self))
+    if (!group.roster.mayChooseServers(group.self))
       return onlyAdminsCan('choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
       return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
@@ -49,7 +49,7 @@ export class ServerCommands {
   async chooseFileServers({ servers }: FileServerChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
-    if (!group.roster.mayChooseRelays(group.self)) return onlyAdminsCan('choose the file servers');
+    if (!group.roster.mayChooseServers(group.self)) return onlyAdminsCan('choose the file servers');
     if (unique.length > FILE_SERVERS_MAX)
       return badCommand(`a group has at most ${FILE_SERVERS_MAX} file servers`);
     if (!unique.every(isFileServerUrl))

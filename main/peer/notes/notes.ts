@@ -119,7 +119,7 @@ export class Notes implements MessageListener {
   }
 
   /** Resolves once the group has a note, for whichever device. It opens none, and so does not load the sealing code. */
-  untilAny(): Promise<void> {
+  whenAnyStored(): Promise<void> {
     return new Promise((resolve) => {
       const onMessage = (): void => {
         this.#subscribers.delete(onMessage);

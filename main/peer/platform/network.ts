@@ -40,7 +40,7 @@ export interface Network {
   /** Starts local discovery. `changed` is called when the list of visible groups has changed. */
   readonly openLocalDiscovery: (logger: Logger, changed?: () => void) => LocalDiscovery;
   /** Sends a join request to a visible group, and resolves with an invite link. `shown` gets the number that both screens show. */
-  readonly askToJoin: (
+  readonly requestInvite: (
     place: Address,
     name: string,
     options: { readonly shown: (number: string) => void; readonly signal: AbortSignal },

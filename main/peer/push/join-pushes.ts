@@ -1,6 +1,6 @@
 /**
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
- * them into the invite's preview, and the joining peer sends them. It also rings the other guests for its greetings.
+ * them into the invite's preview, and the joining peer sends them. It also notifies the other guests for its greetings.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
@@ -12,7 +12,7 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { JoinPushes } from '../mailbox/ringing.ts';
+import type { JoinPushes } from '../mailbox/pusher.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 import type { Subscribers, SubscribersDeps } from './subscribers.ts';
 import { pushRequestFor, type WebPushClient } from './web-push-client.ts';
@@ -21,7 +21,7 @@ import { pushRequestFor, type WebPushClient } from './web-push-client.ts';
 const TOPIC = 'doorbell';
 
 export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'mail' | 'status'> {
-  readonly client: Pick<WebPushClient, 'ring' | 'send'> | null;
+  readonly client: Pick<WebPushClient, 'send' | 'sendJoinPushes'> | null;
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
 
@@ -76,8 +76,8 @@ export function createJoinPushes({
       addressees().flatMap(
         (addressee) => seal(addressee, status.current().groupName, inviteUntil) ?? [],
       ),
-    ring: async (pushes) => (await client?.ring(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
-    async ringGuests(guests, greeting) {
+    send: async (pushes) => (await client?.sendJoinPushes(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
+    async notifyGuests(guests, greeting) {
       const wanting = guests.filter(
         (guest) => guest.level === 'all' && !isMutedForNow(guest, wallNow()),
       );

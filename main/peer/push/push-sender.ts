@@ -1,19 +1,19 @@
-/** Runs the `Ringer` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
+/** Runs the `PushScheduler` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { payloadOfRing } from '../../../shared/push/notification.ts';
+import { payloadOfPush } from '../../../shared/push/notification.ts';
 import {
   type Alert,
   type DirectNews,
-  type Ring,
+  type DuePush,
   type ClaimUrgency,
-  Ringer,
-} from '../../../shared/push/ringer.ts';
+  PushScheduler,
+} from '../../../shared/push/push-scheduler.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
-import { recipientOf } from '../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../shared/short-key.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../sealing/envelope.ts';
@@ -22,10 +22,10 @@ import { now } from '../mailbox/now.ts';
 import type {
   JoinPushes,
   PendingClaim,
-  Ringing,
-  RingingOwner,
-  RingingState,
-} from '../mailbox/ringing.ts';
+  Pusher,
+  PusherOwner,
+  PusherState,
+} from '../mailbox/pusher.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
@@ -65,22 +65,22 @@ export interface DirectPush {
   readonly isDue: () => boolean;
 }
 
-export class PushSender implements Ringing {
+export class PushSender implements Pusher {
   readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
-  readonly #mail: RingingState;
+  readonly #mail: PusherState;
   readonly #isPageHidden: () => boolean;
   readonly #wakeMailbox: () => void;
   readonly #records: PushRecordTracker;
   readonly #subscribers: Subscribers;
-  readonly #ringer: Ringer;
+  readonly #scheduler: PushScheduler;
   readonly #client: WebPushClient | null;
   /** Each device's alert whose note is not posted yet. */
   readonly #unposted = new Map<PeerKey, Alert>();
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, owner: RingingOwner) {
+  constructor(deps: PushSenderDeps, owner: PusherOwner) {
     const { isActive, isPageHidden, mail, topology, wake } = owner;
     const { identity, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
@@ -103,18 +103,18 @@ export class PushSender implements Ringing {
       mail,
       subscribers: this.#subscribers,
     });
-    this.#ringer = new Ringer(mail.ring, () =>
-      this.canRing && isActive() ? this.#subscribers.all() : [],
+    this.#scheduler = new PushScheduler(mail.claims, () =>
+      this.canPush && isActive() ? this.#subscribers.all() : [],
     );
   }
 
-  get canRing(): boolean {
+  get canPush(): boolean {
     return this.#client !== null;
   }
 
   async claimUrgency(): Promise<ClaimUrgency> {
     await this.#records.resolveReplies();
-    return this.#ringer.claimUrgencyOf(this.#deps.group.self, now());
+    return this.#scheduler.claimUrgencyOf(this.#deps.group.self, now());
   }
 
   async claim(job: Job, letter: Letter): Promise<PendingClaim> {
@@ -122,8 +122,8 @@ export class PushSender implements Ringing {
     if (isFirstPost) this.#addTextsOf(letter);
     await this.#records.resolveReplies();
     const ids = recordsIn(letter).map(({ id }) => id);
-    const scope = job.task === 'ring' ? 'all' : isFirstPost ? 'carried' : 'none';
-    const { claim, onStored } = this.#ringer.claim(ids, scope, now());
+    const scope = job.task === 'claim' ? 'all' : isFirstPost ? 'carried' : 'none';
+    const { claim, onStored } = this.#scheduler.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
     const admission: Alert = {
       kind: 'admission',
@@ -136,7 +136,7 @@ export class PushSender implements Ringing {
       claim,
       onStored: () => {
         onStored(now());
-        if (newcomer !== null) this.#ringer.add(newcomer, admission, now());
+        if (newcomer !== null) this.#scheduler.add(newcomer, admission, now());
         this.#afterLetter();
       },
     };
@@ -144,7 +144,7 @@ export class PushSender implements Ringing {
 
   onLetter(letter: Letter): void {
     if (letter.welcome === null) this.#addTextsOf(letter);
-    if (letter.push !== undefined) this.#ringer.applyClaim(letter.push, now());
+    if (letter.push !== undefined) this.#scheduler.applyClaim(letter.push, now());
     this.#afterLetter();
   }
 
@@ -153,7 +153,7 @@ export class PushSender implements Ringing {
     const sealed = [...this.#deps.directories.push.all].filter(
       ([key]) => !(key in this.#mail.subscriptions),
     );
-    if (!this.canRing || sealed.length === 0) return;
+    if (!this.canPush || sealed.length === 0) return;
     // A message that one of these computers wrote before this peer started is skipped: its author has already sent the push.
     const computers = new Set(sealed.flatMap(([, { recipients }]) => recipients));
     const at = now();
@@ -162,12 +162,12 @@ export class PushSender implements Ringing {
         sentAt >=
         Math.max(at.wall - RECORD_AGE_MS_MAX, computers.has(author) ? this.#deps.startedAt : 0),
     );
-    this.#ringer.addTextsForElected(this.#records.add(fresh, 'replica'), at);
+    this.#scheduler.addTextsForElected(this.#records.add(fresh, 'replica'), at);
     this.#poll(false);
   }
 
   onAdmitted(device: PeerKey, subscription: Subscription | undefined): void {
-    this.#ringer.onAdmitted(device, now());
+    this.#scheduler.onAdmitted(device, now());
     if (subscription !== undefined) this.#subscribers.fromJoinRequests.set(device, subscription);
   }
 
@@ -175,7 +175,7 @@ export class PushSender implements Ringing {
     const author = this.#deps.group.self;
     const alert = { kind: 'direct', id: note ?? null, author, news, isValid: isDue } as const;
     if (note === undefined || !(device in this.#mail.subscriptions))
-      this.#ringer.add(device, alert, now(), DIRECT_PUSH_DELAY_MS);
+      this.#scheduler.add(device, alert, now(), DIRECT_PUSH_DELAY_MS);
     else this.#unposted.set(device, alert);
     this.#afterLetter();
   }
@@ -192,7 +192,8 @@ export class PushSender implements Ringing {
   }
 
   #addTextsOf(letter: Letter): void {
-    if (this.canRing) this.#ringer.addTexts(this.#records.add(recordsIn(letter), 'letter'), now());
+    if (this.canPush)
+      this.#scheduler.addTexts(this.#records.add(recordsIn(letter), 'letter'), now());
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */
@@ -200,7 +201,7 @@ export class PushSender implements Ringing {
     if (job.kind !== 'welcome') return null;
     const { key } = job.device.member;
     return this.#mail.deposits.some(
-      ({ isWelcome, to }) => isWelcome && to.includes(recipientOf(key)),
+      ({ isWelcome, to }) => isWelcome && to.includes(shortKeyOf(key)),
     )
       ? null
       : key;
@@ -210,13 +211,13 @@ export class PushSender implements Ringing {
     for (const [device, alert] of this.#unposted) {
       if (!this.#records.isPosted(alert.id ?? '')) continue;
       this.#unposted.delete(device);
-      this.#ringer.add(device, alert, now());
+      this.#scheduler.add(device, alert, now());
     }
     this.#poll(false);
   }
 
   #poll(isStopping: boolean): void {
-    if (!this.#ringer.isWaiting) return;
+    if (!this.#scheduler.isWaiting) return;
     const sending = this.#sendDue(isStopping).finally(() => this.#sending.delete(sending));
     this.#sending.add(sending);
     if (this.#isPolling) return;
@@ -229,26 +230,26 @@ export class PushSender implements Ringing {
 
   async #sendDue(isStopping: boolean): Promise<void> {
     await this.#records.resolveReplies();
-    const rings = this.#ringer.takeDue(now(), isStopping, this.#isPageHidden());
-    if (rings.length === 0 || this.#client === null) return;
-    const outcomes = await this.#client.send(rings.map((ring) => this.#requestOf(ring)));
-    const ringsWith = (...wanted: readonly PushOutcome[]): readonly Ring[] =>
-      rings.filter((_, index) => wanted.includes(outcomes[index] ?? 'failed'));
-    for (const ring of ringsWith('sent')) this.#ringer.onSent(ring);
-    for (const ring of ringsWith('failed')) this.#ringer.onFailed(ring, now(), isStopping);
-    for (const ring of ringsWith('gone', 'forbidden')) {
-      this.#subscribers.unusableSubscriptions.add(ring.subscriber.subscription);
-      this.#ringer.onSubscriptionGone(ring, now());
+    const pushes = this.#scheduler.takeDue(now(), isStopping, this.#isPageHidden());
+    if (pushes.length === 0 || this.#client === null) return;
+    const outcomes = await this.#client.send(pushes.map((push) => this.#requestOf(push)));
+    const pushesWith = (...wanted: readonly PushOutcome[]): readonly DuePush[] =>
+      pushes.filter((_, index) => wanted.includes(outcomes[index] ?? 'failed'));
+    for (const push of pushesWith('sent')) this.#scheduler.onSent(push);
+    for (const push of pushesWith('failed')) this.#scheduler.onFailed(push, now(), isStopping);
+    for (const push of pushesWith('gone', 'forbidden')) {
+      this.#subscribers.unusableSubscriptions.add(push.subscriber.subscription);
+      this.#scheduler.onSubscriptionGone(push, now());
     }
     if (outcomes.includes('failed')) this.#wakeMailbox();
     this.#poll(false);
   }
 
-  #requestOf(ring: Ring): PushRequest {
-    const { shown, subscriber } = ring;
+  #requestOf(push: DuePush): PushRequest {
+    const { shown, subscriber } = push;
     const { direct, groupName, members } = this.#deps.status.current();
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
-    const payload = payloadOfRing(ring, { author, groupName, isDirect: direct !== undefined });
+    const payload = payloadOfPush(push, { author, groupName, isDirect: direct !== undefined });
     const chat = shown.kind === 'direct' ? shown.news.chat : undefined;
     return pushRequestFor(subscriber.subscription, payload, chat);
   }

@@ -50,7 +50,7 @@ export class PushRecordPublisher {
     const [wanted, published] = [this.#encodedSubscription, directories.push.all.get(group.self)];
     if (this.#isWriting || !group.roster.isMember(group.self)) return;
     const older = new Set(
-      membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),
+      membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),
     );
     const computers = mailbox.topology.others
       .filter(

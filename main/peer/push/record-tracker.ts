@@ -5,7 +5,7 @@
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { TextAlert } from '../../../shared/push/ringer.ts';
+import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { GroupState } from '../group/group-state.ts';

@@ -1,6 +1,6 @@
 /** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
 import { isLive, type PeerKey } from '../../../shared/model.ts';
-import type { PushSubscriber } from '../../../shared/push/ringer.ts';
+import type { PushSubscriber } from '../../../shared/push/push-scheduler.ts';
 import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
@@ -8,13 +8,13 @@ import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
-import type { RingingState } from '../mailbox/ringing.ts';
+import type { PusherState } from '../mailbox/pusher.ts';
 
 export interface SubscribersDeps extends Pick<
   MailTopologyDeps,
   'directories' | 'group' | 'status'
 > {
-  readonly mail: RingingState;
+  readonly mail: PusherState;
   readonly readReceipts: Pick<ReadReceipts, 'readBy'>;
   readonly records: PushRecordTracker;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
@@ -88,7 +88,7 @@ export class Subscribers {
       key,
       person,
       subscription,
-      rungBy: key in mail.subscriptions ? 'claimant' : this.#elect(key, siblings),
+      pushedBy: key in mail.subscriptions ? 'claimant' : this.#elect(key, siblings),
       isConnected: this.#isOnline(key),
       isOnlineElsewhere: siblings.some(
         (sibling) => sibling === group.self || this.#isOnline(sibling),
@@ -108,7 +108,7 @@ export class Subscribers {
    * Elects the computer that sends a device's push notifications, by the same rule as older apps: among the connected computers, the
    * subscriber's own come first, then the lowest key.
    */
-  #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
+  #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['pushedBy'] {
     const { directories, group } = this.#deps;
     const rank = (computer: PeerKey): string => `${siblings.includes(computer) ? 0 : 1}${computer}`;
     const isAhead = (computer: PeerKey): boolean =>

@@ -74,7 +74,7 @@ export class WebPushClient {
   }
 
   /** Resolves with the join pushes that their services have accepted. */
-  async ring(pushes: readonly JoinPush[]): Promise<readonly JoinPush[]> {
+  async sendJoinPushes(pushes: readonly JoinPush[]): Promise<readonly JoinPush[]> {
     const outcomes = await this.#send(pushes.map((push) => (now) => authorizeJoinPush(push, now)));
     return pushes.filter((_, at) => outcomes[at] === 'sent');
   }

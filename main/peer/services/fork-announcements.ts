@@ -3,7 +3,7 @@ import { type ForkAnnouncement, reactionToFork } from '../../../shared/fork-poli
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { monotonicNow } from '../../util/clock.ts';
-import { forkIn } from '../data-folder/fork.ts';
+import { decodeFork } from '../data-folder/fork.ts';
 import type { GroupParts } from '../group/parts.ts';
 
 export type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
@@ -37,7 +37,7 @@ export class ForkAnnouncements {
   receive(evidence: Uint8Array): void {
     const { knownGroup } = this.#deps.group;
     if (knownGroup === null) return;
-    const fork = forkIn(knownGroup, evidence)?.roots.fork;
+    const fork = decodeFork(knownGroup, evidence)?.roots.fork;
     if (!fork || !knownGroup.forkEvidence.isByMember(fork.by, evidence)) return;
     const { by, from } = fork;
     if (this.#reported.has(by)) return;

@@ -112,7 +112,7 @@ export interface LogStore {
    * Switches the folder to a fork of its group (`data-folder/fork.ts`): resets the commit index to `keep`, then applies
    * `ops`. Atomic.
    */
-  readonly saveGroupWith: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
+  readonly saveFork: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
   /**

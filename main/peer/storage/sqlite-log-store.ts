@@ -98,14 +98,10 @@ class SqliteLogStore implements LogStore {
             { kind: 'promise', epoch: first.epoch },
             { kind: 'append', entries: [first] },
           ];
-    await this.saveGroupWith(group, null, ops);
+    await this.saveFork(group, null, ops);
   }
 
-  async saveGroupWith(
-    group: StoredGroup,
-    keep: Seq | null,
-    changes: readonly WriteOp[],
-  ): Promise<void> {
+  async saveFork(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
     const ops = packOps(changes);
     await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }

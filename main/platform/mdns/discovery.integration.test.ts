@@ -9,7 +9,7 @@ import { createLogger } from '../logger.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
-import { askToJoin } from './invite-request.ts';
+import { requestInvite } from './invite-request.ts';
 import { MdnsDiscovery } from './discovery.ts';
 import { FakeMulticastNetwork } from './testing/fake-network.ts';
 import {
@@ -186,7 +186,7 @@ describe('on loopback', () => {
     const ask = (name: string) => {
       const { signal } = new AbortController();
       const shown = (number: string): void => void numbers.push(number);
-      return askToJoin(place, name, { shown, signal });
+      return requestInvite(place, name, { shown, signal });
     };
     expect(await ask('Cleo')).toEqual({ ok: true, value: 'lockstep://join?x' });
     expect(await ask('Mallory')).toEqual({ ok: false, error: 'refused' });
@@ -251,7 +251,7 @@ test('a member whose nonce does not match its commitment is rejected', async () 
   if (!listening.ok) throw listening.error;
   const shown = vi.fn<(number: string) => void>();
   const { signal } = new AbortController();
-  const answer = await askToJoin(listening.value, 'Cleo', { shown, signal });
+  const answer = await requestInvite(listening.value, 'Cleo', { shown, signal });
   expect(answer).toEqual({ ok: false, error: 'no-answer' });
   expect(shown).not.toHaveBeenCalled();
   await carrier.close();

@@ -28,7 +28,7 @@ const NUMBERS = 10_000;
  * The requester's side. `shown` gets the number to display. Resolves with an invite link, or the reason for having
  * none.
  */
-export async function askToJoin(
+export async function requestInvite(
   place: Address,
   name: string,
   { shown, signal }: { readonly shown: (number: string) => void; readonly signal: AbortSignal },

@@ -21,7 +21,7 @@ const PREFLIGHT_HEADERS = {
 };
 
 /** All are off by default, and may be changed while the server runs. Only `stalls` and `requestsLeft` make a preflight fail. */
-interface FileServerHabits {
+interface FileServerFaults {
   /** Answers everything with 200, and serves wrong bytes of the right length. */
   lies?: boolean;
   /** Accepts requests, and answers nothing. */
@@ -42,7 +42,7 @@ interface FileServerHabits {
   bytesPerSecond?: number | undefined;
 }
 
-export interface TestFileServer extends Pick<FileServerCore, 'blobs' | 'habits' | 'requests'> {
+export interface TestFileServer extends Pick<FileServerCore, 'blobs' | 'faults' | 'requests'> {
   readonly url: string;
   readonly close: () => Promise<void>;
 }
@@ -68,7 +68,7 @@ export async function startTestFileServer({
     url: `http://${HOST}:${(server.address() as AddressInfo).port}`,
     blobs: core.blobs,
     requests: core.requests,
-    habits: core.habits,
+    faults: core.faults,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
@@ -82,25 +82,25 @@ class FileServerCore {
   readonly blobs = new Map<string, Uint8Array>();
   /** In order of arrival. The status of an unanswered request is 0. */
   readonly requests: { readonly method: string; readonly path: string; status: number }[] = [];
-  readonly habits: FileServerHabits = {};
+  readonly faults: FileServerFaults = {};
   readonly #owners = new Map<string, Set<string>>();
 
   /** Rejects if the connection ends early. */
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { habits } = this;
+    const { faults } = this;
     const entry = { method: request.method ?? '', path: request.url ?? '', status: 0 };
     this.requests.push(entry);
-    if (habits.requestsLeft === 0) {
+    if (faults.requestsLeft === 0) {
       response.destroy();
       return;
     }
-    if (habits.requestsLeft !== undefined) habits.requestsLeft--;
-    if (habits.stalls === true) return;
+    if (faults.requestsLeft !== undefined) faults.requestsLeft--;
+    if (faults.stalls === true) return;
     const closed = new AbortController();
     response.on('close', () => closed.abort());
     const bytes = await buffer(this.#throttle(request, closed.signal));
     const { body = [], headers, status } = this.#route(request, bytes);
-    entry.status = habits.lies === true ? 200 : status;
+    entry.status = faults.lies === true ? 200 : status;
     response.writeHead(entry.status, {
       ...headers,
       // The specification exposes no header, so a page can't read `Date`.
@@ -111,7 +111,7 @@ class FileServerCore {
   }
 
   get #nowS(): number {
-    return Math.floor((Date.now() + (this.habits.clockOffsetMs ?? 0)) / 1_000);
+    return Math.floor((Date.now() + (this.faults.clockOffsetMs ?? 0)) / 1_000);
   }
 
   async *#throttle(
@@ -120,7 +120,7 @@ class FileServerCore {
   ): AsyncGenerator<Uint8Array> {
     let dueAt = performance.now();
     for await (const chunk of chunks) {
-      dueAt += (1_000 * chunk.length) / (this.habits.bytesPerSecond ?? Infinity);
+      dueAt += (1_000 * chunk.length) / (this.faults.bytesPerSecond ?? Infinity);
       const waitMs = dueAt - performance.now();
       if (waitMs > 0) await delay(waitMs, undefined, { signal });
       yield chunk;
@@ -129,7 +129,7 @@ class FileServerCore {
 
   #route(request: IncomingMessage, bytes: Uint8Array): Reply {
     const { method, url: path = '' } = request;
-    const { floods, lies, redirectsTo } = this.habits;
+    const { floods, lies, redirectsTo } = this.faults;
     if (method === 'OPTIONS') return { status: 204, headers: PREFLIGHT_HEADERS };
     if (redirectsTo !== undefined)
       return { status: 307, headers: { Location: new URL(path, redirectsTo).href } };
@@ -150,7 +150,7 @@ class FileServerCore {
       'x-sha-256': hash,
       host = HOST,
     } = request.headers;
-    if (this.habits.refuses === true) return refusal(401, 'This key may not upload');
+    if (this.faults.refuses === true) return refusal(401, 'This key may not upload');
     if (length === undefined) return refusal(411, 'Missing Content-Length');
     if (typeof hash !== 'string') return refusal(400, 'Missing X-SHA-256');
     if (type !== BLOB_TYPE) return refusal(415, 'Wrong Content-Type');
@@ -158,7 +158,7 @@ class FileServerCore {
       if (createHash('sha256').update(bytes).digest('hex') !== hash)
         return refusal(409, 'X-SHA-256 does not match the body');
       const isKnown = this.blobs.has(hash);
-      if (this.habits.drops !== true) {
+      if (this.faults.drops !== true) {
         this.blobs.set(hash, new Uint8Array(bytes));
         this.#owners.set(hash, new Set(isKnown ? this.#owners.get(hash) : []).add(key));
       }

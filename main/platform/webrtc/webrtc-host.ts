@@ -41,7 +41,7 @@ export const forkHostProcess: StartHostProcess = (program, args, { onEvent, onEx
 };
 
 /** Null without `stunServers`. A crash or a missing addon closes the connections, and the next offer starts a new process. */
-export function answerWebRtc(
+export function createWebRtcAnswerer(
   stunServers: readonly string[] | null,
   start: StartHostProcess,
   logger: Logger,

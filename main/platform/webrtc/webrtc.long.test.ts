@@ -11,7 +11,7 @@ import { SILENT } from '../../peer/testing/peers.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { pickRespondingStunServer } from './stun-choice.ts';
 import { stunResponseTo } from './testing/stun-response.ts';
-import { answerWebRtc, forkHostProcess, type HostProcess } from './webrtc-host.ts';
+import { createWebRtcAnswerer, forkHostProcess, type HostProcess } from './webrtc-host.ts';
 
 /** ICE gathers no candidate on loopback. */
 const hasInterface = Object.values(networkInterfaces()).some((all) =>
@@ -25,7 +25,7 @@ function host(stunServers: readonly string[] = [], replacement?: string) {
     processes.push(forkHostProcess(replacement ?? program, args, listener));
     return processes.at(-1) as HostProcess;
   };
-  return must(answerWebRtc(stunServers, start, SILENT), 'it is on').connections;
+  return must(createWebRtcAnswerer(stunServers, start, SILENT), 'it is on').connections;
 }
 
 /** Returns its `host:port`. `change` gives what it sends in place of the right response. */

@@ -28,7 +28,7 @@ export function ImportPreview(props: {
   readonly onClose: () => void;
 }) {
   const { readings } = props;
-  const { sendAlone } = useActions();
+  const { sendFileAsMessage } = useActions();
   const [chosen, setChosen] = useState(readings.length === 1 ? readings[0] : undefined);
   const [title, setTitle] = useState(
     readings[0]?.archive.title || (readings[0]?.archive.source ?? ''),
@@ -44,7 +44,7 @@ export function ImportPreview(props: {
     const file = await packArchive({ ...archive, title: archivedName(title) || archive.source });
     if (!mounted.current) return;
     if (file.size > ARCHIVE_BYTES_MAX) return setState('too-large');
-    void sendAlone(file);
+    void sendFileAsMessage(file);
     props.onClose();
   }
 

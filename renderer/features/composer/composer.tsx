@@ -361,7 +361,7 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
   );
   if (shown.length === 0) return null;
   return (
-    <section className="composer-leaving" aria-label={t.delivery.sending}>
+    <section className="composer-sending" aria-label={t.delivery.sending}>
       <p>{t.delivery.sending}</p>
       <ul>
         {shown.map(({ key, text }) => (

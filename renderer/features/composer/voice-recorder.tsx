@@ -110,7 +110,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
       const decision = outcome.current;
       if (decision.kind === 'sent')
         void actions.sendRecording({ ...recorded, replyTo: decision.replyTo });
-      else if (decision.kind === 'kept') actions.keepRecording(recorded);
+      else if (decision.kind === 'kept') actions.attachRecording(recorded);
       else actions.setDiscardedRecording(recorded);
     });
     const stopBeforeUnload = onBeforeUnload(() => {
@@ -142,7 +142,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
 
 /** Offers to restore the last discarded recording. */
 export function DiscardedRecording({ refocus }: { readonly refocus: () => void }) {
-  const { keepRecording, setDiscardedRecording } = useActions();
+  const { attachRecording, setDiscardedRecording } = useActions();
   const recorded = useChat((state) =>
     state.discardedRecording !== null && isDraftShown(state, state.discardedRecording)
       ? state.discardedRecording
@@ -159,7 +159,7 @@ export function DiscardedRecording({ refocus }: { readonly refocus: () => void }
       <Button
         look="link"
         onClick={() => {
-          keepRecording(recorded);
+          attachRecording(recorded);
           end();
         }}
       >

@@ -10,7 +10,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { deliveryOf } from '../../store/conversation/delivery.ts';
 import {
-  continuesGroup,
+  continuesAuthorRun,
   describeJoin,
   describePendingJoin,
   describeRow,
@@ -101,7 +101,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           selfPerson={props.selfPerson}
           isLast={props.isLast}
           {...props.tile}
-          showsAuthor={isSetApart || !continuesGroup(row, above)}
+          showsAuthor={isSetApart || !continuesAuthorRun(row, above)}
           unfolded={props.unfolded}
           onToggle={props.onToggle}
         />
@@ -168,9 +168,9 @@ export function DayDivider({ day }: { readonly day: string }) {
 /** Error boundary fallback for a row that fails to render. */
 export function RowErrorFallback({ seq }: { readonly seq: number | null }) {
   return (
-    <div className="row row-note" role="note" data-seq={seq ?? undefined}>
+    <div className="row row-system" role="note" data-seq={seq ?? undefined}>
       <RowNumber text={seq === null ? '' : `#${seq}`} />
-      <span className="row-note-text">
+      <span className="row-system-text">
         <TriangleAlert size={14} aria-hidden />
         {t.cards.brokenRow}
       </span>
@@ -195,16 +195,16 @@ function ProtocolLine(props: { readonly summary: ProtocolSummary; readonly isFir
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);
   return (
     <div
-      className="row row-note"
+      className="row row-system"
       role="note"
       aria-label={`${numbers} ${words}`}
       data-seq={from}
       data-kind="protocol"
       data-first={isFirst}
     >
-      <Vote className="row-note-icon" size={14} aria-hidden />
+      <Vote className="row-system-icon" size={14} aria-hidden />
       <RowNumber text={from === to ? numbers : `#${from}–${to}`} title={numbers} />
-      <span className="row-note-text">{words}</span>
+      <span className="row-system-text">{words}</span>
     </div>
   );
 }
@@ -244,7 +244,7 @@ function SystemLine(props: {
   const Icon = pinned === null ? SYSTEM_ICONS[content.kind] : Pin;
   return (
     <div
-      className="row row-note"
+      className="row row-system"
       role="note"
       aria-label={`#${seq} ${words}`}
       data-seq={seq}
@@ -254,13 +254,13 @@ function SystemLine(props: {
       data-first={above?.kind === 'message'}
       onPointerEnter={() => setPointedAt(true)}
     >
-      <Icon className="row-note-icon" size={14} aria-hidden />
+      <Icon className="row-system-icon" size={14} aria-hidden />
       <RowNumber
         text={`#${seq}`}
         gap={gap}
         title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
       />
-      <span className="row-note-text">
+      <span className="row-system-text">
         {words}
         {pinned !== null && <ShowPinned message={pinned} />}
       </span>
@@ -279,9 +279,9 @@ function PendingJoinLine(props: {
   const words = useChat((state) => describePendingJoin(state.status, props.people));
   if (words === '') return null;
   return (
-    <div className="row row-note" role="note" data-kind="joined" data-first={props.isFirst}>
-      <LogIn className="row-note-icon" size={14} aria-hidden />
-      <span className="row-note-text">{words}</span>
+    <div className="row row-system" role="note" data-kind="joined" data-first={props.isFirst}>
+      <LogIn className="row-system-icon" size={14} aria-hidden />
+      <span className="row-system-text">{words}</span>
     </div>
   );
 }

@@ -45,7 +45,7 @@ export function SelectionBar() {
 
   return (
     <section className="choice" aria-label={t.choice.title}>
-      <div className="choice-bar">
+      <div className="selection-bar">
         <IconButton
           Icon={X}
           label={t.common.cancel}
@@ -107,7 +107,7 @@ function ActionButton(props: {
 /** Focuses the checkbox of the selected message, or else of the last visible one. */
 function useInitialCheckboxFocus(): void {
   useEffect(() => {
-    const boxes = [...document.querySelectorAll<HTMLInputElement>('.choice-box')];
+    const boxes = [...document.querySelectorAll<HTMLInputElement>('.selection-checkbox')];
     const bottom = document.querySelector('.list')?.getBoundingClientRect().bottom ?? 0;
     const isOnScreen = (box: HTMLElement): boolean => box.getBoundingClientRect().bottom <= bottom;
     const first = boxes.find(({ checked }) => checked) ?? boxes.findLast(isOnScreen);

@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
 import { describeDelivery, uploadOf } from '../../store/conversation/delivery.ts';
-import { isPageCutOff } from '../../store/selectors.ts';
+import { isDisconnectedBrowser } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -58,7 +58,7 @@ function isWaitingForSource({ isWanted, sources }: FileState): boolean {
 
 /** The text that explains how a requested file can still arrive while it has no source. */
 function useWaitNote({ mail }: FileState): string {
-  const isCutOff = useChat(isPageCutOff);
+  const isCutOff = useChat(isDisconnectedBrowser);
   const { later, needsConnection, unreachable } = t.delivery.download;
   if (mail?.kind === 'not-uploaded' || mail?.kind === 'gone') return later;
   if (mail?.kind === 'unreachable') return unreachable;
@@ -142,21 +142,21 @@ export function PictureProgress(props: TransferProps) {
   if (reduced !== undefined) return null;
   // The icon is an inline SVG.
   // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
-  return <CloudOff className="picture-later transfer-nobody" role="img" aria-label={note} />;
+  return <CloudOff className="picture-later transfer-no-source" role="img" aria-label={note} />;
 }
 
 /** Explains in the lightbox why a smaller copy is shown instead of the original. */
 export function MissingPictureHint(props: TransferProps) {
   const note = useWaitNote(props.state);
   if (!isWaitingForSource(props.state)) return <DownloadProgress {...props} />;
-  return <span className="transfer transfer-nobody">{note}</span>;
+  return <span className="transfer transfer-no-source">{note}</span>;
 }
 
 export function DownloadStatus({ state }: { readonly state: FileState }) {
   const { here, size, sources } = state;
   const note = useWaitNote(state);
   if (sources > 0) return <span>{t.files.coming(here, size)}</span>;
-  return <span className="transfer-nobody">{note}</span>;
+  return <span className="transfer-no-source">{note}</span>;
 }
 
 /** An album has one tick, so each of its pictures shows its own upload. */

@@ -5,7 +5,11 @@
 import { useMemo, useState } from 'react';
 import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
-import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/link-preview.ts';
+import {
+  containsUrl,
+  isPreviewableUrl,
+  type LinkPreview,
+} from '../../../shared/record/link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { createThumbnail } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -74,7 +78,8 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
 function firstAddressIn(text: string): string | undefined {
   if (!/https:\/\//i.test(text)) return undefined;
   return linksIn(parseText(concealSpoilers(storedText(text)))).find(
-    (link) => /^https:\/\/[^/?#]+\.[^/?#]/i.test(link) && isAddress(link) && hasAddress(text, link),
+    (link) =>
+      /^https:\/\/[^/?#]+\.[^/?#]/i.test(link) && isPreviewableUrl(link) && containsUrl(text, link),
   );
 }
 

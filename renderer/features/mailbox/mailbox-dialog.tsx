@@ -14,7 +14,7 @@ import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { MailboxSummary } from './mailbox-section.tsx';
-import { adminNames, explainMailbox, isMailboxAvailable, mayChooseRelays } from './use-mailbox.ts';
+import { adminNames, explainMailbox, isMailboxAvailable, mayChooseServers } from './use-mailbox.ts';
 import './mailbox.css';
 
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
@@ -24,7 +24,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   const explained = useChat(explainMailbox);
   if (status === null) return null;
   const { mailbox } = status;
-  const mayChoose = mayChooseRelays(status) && canSendToGroup(status);
+  const mayChoose = mayChooseServers(status) && canSendToGroup(status);
   // Choosing relays probes them, which an app that has opted out must not do.
   const mayProbe = isAvailable && mailbox?.state !== 'opted-out';
   return (

@@ -15,7 +15,7 @@ export function isMailboxAvailable({ app }: ChatState): boolean {
 export function canSwitchMailboxOn(state: ChatState): boolean {
   const { status } = state;
   const isOff = status?.mailbox === undefined;
-  return isOff && isMailboxAvailable(state) && mayChooseRelays(status) && canSendToGroup(status);
+  return isOff && isMailboxAvailable(state) && mayChooseServers(status) && canSendToGroup(status);
 }
 
 /** What the mailbox puts on servers, or would if this app switched it on. */
@@ -42,6 +42,6 @@ export function useMailboxCommand() {
 }
 
 /** A direct chat has no admin, so both of its members may choose the relays. */
-export function mayChooseRelays(status: ChatState['status']): boolean {
+export function mayChooseServers(status: ChatState['status']): boolean {
   return isAdmin(status) || status?.direct !== undefined;
 }

@@ -14,7 +14,11 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { type Delivery, describeDelivery, needsWords } from '../../store/conversation/delivery.ts';
+import {
+  type Delivery,
+  describeDelivery,
+  isShownAsText,
+} from '../../store/conversation/delivery.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -230,7 +234,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
   if (content.kind === 'text') return <TextBody {...props} content={content} />;
   return (
     <div className="row-body">
-      <p className="row-flaw">
+      <p className="row-problem">
         {content.kind === 'hidden' ? (
           <HiddenNote message={props.id} by={content.by} />
         ) : (
@@ -305,7 +309,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       <BookmarkSign message={id} />
       <PinMark message={id} />
       {isUnsigned && (
-        <p className="row-flaw">
+        <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
           <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
         </p>
@@ -329,7 +333,7 @@ function deliveryLineOf(row: MessageLineProps) {
 }
 
 function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): boolean {
-  return isNewestOwn && columns === 1 && delivery !== null && needsWords(delivery);
+  return isNewestOwn && columns === 1 && delivery !== null && isShownAsText(delivery);
 }
 
 /**
@@ -338,7 +342,7 @@ function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): 
  */
 function hasDeliveryNote(row: MessageLineProps): boolean {
   const { delivery, isNewestOwn } = row;
-  if (delivery === null || !needsWords(delivery) || hasDeliveryLine(row)) return false;
+  if (delivery === null || !isShownAsText(delivery) || hasDeliveryLine(row)) return false;
   return isNewestOwn || delivery.kind === 'refused' || 'percent' in delivery;
 }
 
@@ -370,11 +374,11 @@ function useHoverOrFocus(id: string) {
 
 /** In selection mode, the checkbox takes the focus instead of the message. */
 function checkboxIn(message: HTMLElement): HTMLElement | null {
-  return message.querySelector<HTMLElement>('.choice-box');
+  return message.querySelector<HTMLElement>('.selection-checkbox');
 }
 
 function isCheckbox(target: EventTarget): boolean {
-  return target instanceof Element && target.matches('.choice-box');
+  return target instanceof Element && target.matches('.selection-checkbox');
 }
 
 /** Arrow key navigation between messages. */

@@ -19,7 +19,7 @@ export function SelectionCheckbox(props: {
   return (
     <input
       type="checkbox"
-      className="choice-box"
+      className="selection-checkbox"
       aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(content)))}
       checked={isChosen}
       tabIndex={props.isLast ? 0 : -1}

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatDated } from '../../text/dates.ts';
+import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
 import './recovery.css';
 
@@ -25,7 +25,7 @@ export function RecoverySection() {
       <p>
         {file === null
           ? texts.offer
-          : texts.opens(formatDated(file.madeAt), file.opens.map(sanitizeLine))}
+          : texts.opens(formatDateTime(file.madeAt), file.opens.map(sanitizeLine))}
       </p>
       <UncoveredGroups
         groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)}

@@ -5,7 +5,7 @@ import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/i
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { formatDated } from '../../text/dates.ts';
+import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
@@ -126,7 +126,7 @@ function Confirmation({
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p className="recovery">
-        {t.recovery.opens(formatDated(preview.madeAt), preview.opens.map(sanitizeLine))}{' '}
+        {t.recovery.opens(formatDateTime(preview.madeAt), preview.opens.map(sanitizeLine))}{' '}
         {texts.andNewer}
       </p>
       <ToggleField

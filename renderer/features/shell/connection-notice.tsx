@@ -2,7 +2,7 @@
 import { WifiOff } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isAlone, isPageCutOff } from '../../store/selectors.ts';
+import { isAlone, isDisconnectedBrowser } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { NoticeBanner } from '../../ui/banner.tsx';
@@ -15,7 +15,7 @@ const SHOWN_AFTER_MS = 3_000;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
 export function useIsHostGone(): boolean {
-  const isCutOff = useChat((chat) => chat.status !== null && isPageCutOff(chat));
+  const isCutOff = useChat((chat) => chat.status !== null && isDisconnectedBrowser(chat));
   // A member's computer serves the page at `/`. The site serves it from a subfolder, and there it depends on no member's computer.
   return isCutOff && location.pathname === '/';
 }

@@ -6,7 +6,7 @@ import type { RowIndex } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
 import type { ConversationState } from './conversation.ts';
 import {
-  continuesGroup,
+  continuesAuthorRun,
   isText,
   rowAt,
   totalRowCount,
@@ -91,7 +91,7 @@ export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
   return (
     isPicture(row) &&
     isPicture(above) &&
-    continuesGroup(row, above) &&
+    continuesAuthorRun(row, above) &&
     dayOf(row.sentAt) === dayOf(above.sentAt) &&
     row.content.text === '' &&
     row.content.re === undefined

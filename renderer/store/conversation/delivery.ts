@@ -102,7 +102,7 @@ function wasBroadcast(
   if (state === 'pending' || writtenWhileAlone.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isOwnPerson(status, peer.key))) return true;
   // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
-  return state === 'handed-on' && !usesMailbox(status) && isOnlyDevice(status);
+  return state === 'replicated' && !usesMailbox(status) && isOnlyDevice(status);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
@@ -154,7 +154,7 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
 }
 
 /** Whether the state is also shown as text. The tick is enough for sent and delivered, and for read with one recipient. */
-export function needsWords(delivery: Delivery): boolean {
+export function isShownAsText(delivery: Delivery): boolean {
   return delivery.kind === 'read'
     ? delivery.of > 1
     : delivery.kind !== 'sent' && delivery.kind !== 'delivered';

@@ -22,7 +22,7 @@ import {
   withViewport,
 } from './conversation.ts';
 import {
-  continuesGroup,
+  continuesAuthorRun,
   describeRow,
   describeProtocolSummary,
   latestTimestampsAbove,
@@ -77,7 +77,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
   expect(rows).toEqual([
     ['final', 'message 1'],
     ['final', 'erased'],
-    ['handed-on', 'a'],
+    ['replicated', 'a'],
     ['pending', 'b'],
     'placeholder',
   ]);
@@ -103,7 +103,7 @@ describe('groups of rows', () => {
     [6, false],
   ])('row %i continues the group: %s', (rowIndex, expected) => {
     const above = rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1);
-    expect(continuesGroup(rowAt(conversation, rowIndex), above)).toBe(expected);
+    expect(continuesAuthorRun(rowAt(conversation, rowIndex), above)).toBe(expected);
   });
 });
 

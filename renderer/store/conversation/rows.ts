@@ -26,14 +26,14 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
  * - `written-alone`: no other member has it.
  * - `pending`: it is in flight.
- * - `handed-on`: the online members have it, or it travels by mail.
+ * - `replicated`: the online members have it, or it travels by mail.
  * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
  * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
  */
 export type MessageState =
   | 'written-alone'
   | 'pending'
-  | 'handed-on'
+  | 'replicated'
   | 'unsendable'
   | 'final'
   | 'doubtful';
@@ -100,7 +100,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     const pending = foldedPending.rows[rowIndex - rowCount - 1];
     if (pending === undefined) return PLACEHOLDER;
     const state =
-      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'handed-on';
+      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'replicated';
     return toMessageRow(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
@@ -286,7 +286,7 @@ function rowIndexesOn(page: number): readonly RowIndex[] {
 const ROW_GROUPING_WINDOW_MS = 5 * 60_000;
 
 /** Whether a row is grouped with the row above, and so omits the author's name. */
-export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
+export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boolean {
   return (
     row.kind === 'message' &&
     above?.kind === 'message' &&
@@ -306,8 +306,9 @@ export function effectiveStateOf(
 ): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
   if (!canSendToGroup(status)) return 'unsendable';
-  if (usesMailbox(status)) return 'handed-on';
-  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id))) return 'handed-on';
+  if (usesMailbox(status)) return 'replicated';
+  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
+    return 'replicated';
   return writtenWhileAlone.has(id) ? 'written-alone' : state;
 }
 

@@ -171,7 +171,7 @@ export class DraftAttachments {
   }
 
   /** Attaches a recording to its group's draft, for playback and sending. */
-  readonly keepRecording = (recording: VoiceRecording): DraftAttachment => {
+  readonly attachRecording = (recording: VoiceRecording): DraftAttachment => {
     const recorded = this.#recording(recording);
     this.#add([recorded]);
     return recorded;
@@ -182,11 +182,11 @@ export class DraftAttachments {
     replyTo,
     ...recorded
   }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> => {
-    await this.#sender.send(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
+    await this.#sender.send(recorded, [this.attachRecording(recorded)], { text: '', replyTo });
   };
 
   /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
-  readonly sendAlone = async (file: File): Promise<void> => {
+  readonly sendFileAsMessage = async (file: File): Promise<void> => {
     const state = this.#store.getState();
     if (state.app.selected === null) return;
     const scope = draftScopeIn(state, state.app.selected);

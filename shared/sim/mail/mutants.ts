@@ -64,7 +64,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'letters-of-the-removed-count': {
     file: '../mailbox/needs.ts',
-    find: 'new Set(group.devices.map(({ member }) => recipientOf(member.key)));',
+    find: 'new Set(group.devices.map(({ member }) => shortKeyOf(member.key)));',
     replace: '{ has: (from) => from !== null };',
   },
   'everybody-welcomes': {

@@ -14,7 +14,7 @@ import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { Member, PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../protocol/types.ts';
-import { recipientOf } from '../../recipient.ts';
+import { shortKeyOf } from '../../short-key.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
 import { isControlRecord } from '../../record/record.ts';
 import { must } from '../../util/assert.ts';
@@ -295,7 +295,7 @@ export class Visit {
     const { detached, log, pending } = this.device.replica;
     const viewOf = (relay: SimRelay): RelayAvailability => {
       const isRead = this.machine.cursors.isSynced(relay.url);
-      const state = this.#tokens.has(relay) ? (isRead ? 'read' : 'unread') : 'out';
+      const state = this.#tokens.has(relay) ? (isRead ? 'synced' : 'syncing') : 'unavailable';
       return { url: relay.url, state, tokens: this.#tokensOf(relay) };
     };
     const planning = this.machine.plan({
@@ -333,7 +333,7 @@ export class Visit {
       sentAt,
       messages,
       recipients: (isWelcome ? [job.device.member.key] : [...replica.devices.keys()]).map(
-        recipientOf,
+        shortKeyOf,
       ),
       receipt: { commit, promised: epoch, seen: commit, heads, wantsRefill, readTo: 0 },
       segment: entries.length === 0 ? null : { prev, prevHash: NO_BYTES, entries },

@@ -9,7 +9,7 @@ import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { recipientsOf } from '../../../renderer/store/conversation/holders.ts';
 import { Button } from '../../../renderer/ui/button.tsx';
-import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
+import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
 import { Banner } from '../../../renderer/ui/banner.tsx';
@@ -53,7 +53,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const availability = useChat(({ status }) =>
-    ringAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
+    pushAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
   );
   // A founder's first invite switches the mailbox on, so a warning before that would be premature.
   const isPremature = useChat(
@@ -105,13 +105,13 @@ function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const group = useChat(({ app }) => selectedGroup(app));
   const isAlone = useChat(({ status }) => recipientsOf(status).length === 0);
   // The guest's page sends the push itself, so a member's computer can't stand in for the forwarder.
-  const canRing = useChat(
+  const canPush = useChat(
     ({ app }) => FORWARDER !== null && app.capabilities.retention === 'everything',
   );
   if (!group) return null;
   const isOff = (group.notificationLevel ?? settings.notifications) === 'off';
   const isMuted = group.mutedUntil !== undefined;
-  if (canRing && state === 'on' && !isOff && !isMuted) return null;
+  if (canPush && state === 'on' && !isOff && !isMuted) return null;
   const accept = (): void => {
     if (isOff && group.notificationLevel === null && !isMuted) choose({ notifications: 'all' });
     else if (isOff || isMuted)
@@ -125,10 +125,10 @@ function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   return (
     <div className="invite-hosts">
       <p>{isAlone ? texts.guestsWait.forYou : texts.guestsWait.forMember}</p>
-      {canRing && state === 'needs-home-screen' && (
+      {canPush && state === 'needs-home-screen' && (
         <p className="field-hint">{texts.needsHomeScreen}</p>
       )}
-      {canRing && (state === 'unasked' || state === 'on') && (
+      {canPush && (state === 'unasked' || state === 'on') && (
         <Button onClick={accept}>
           <Bell size={16} aria-hidden />
           {texts.accept}

@@ -288,7 +288,7 @@ export class BrowserHost {
           mailbox,
           webRtc,
           pushTransport,
-          ...(pushTransport === null && { features: OWN_FEATURES & ~(1 << FEATURE.ringing) }),
+          ...(pushTransport === null && { features: OWN_FEATURES & ~(1 << FEATURE.mailPush) }),
           ...(site !== null && !hasWebRtc && { createTransport: mailOnlyTransport }),
           learner: true,
           holdCatchUp: (progress) => this.#histories.hold(options.data, progress),

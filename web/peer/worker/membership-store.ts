@@ -74,7 +74,7 @@ async function openRestored(
   await empty.value.saveMetadata(backup.metadata);
   // Before admission only the key is stored. It is restored too, since the invite may already have been used up for it. The group and
   // its writes share one transaction, because a log with a group no longer counts as empty.
-  if (backup.group !== null) await empty.value.saveGroupWith(backup.group, 0, restoringOps(backup));
+  if (backup.group !== null) await empty.value.saveFork(backup.group, 0, restoringOps(backup));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
@@ -128,10 +128,10 @@ function savingMembershipFirst(
       tracker.setGroup(group);
       return afterSave(() => log.saveGroup(group, first));
     },
-    saveGroupWith(group, keep, ops) {
+    saveFork(group, keep, ops) {
       tracker.setGroup(group);
       tracker.apply(ops);
-      return afterSave(() => log.saveGroupWith(group, keep, ops));
+      return afterSave(() => log.saveFork(group, keep, ops));
     },
     write(write) {
       tracker.apply(write.ops);

@@ -6,7 +6,7 @@ import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember } from '../../../shared/model.ts';
-import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
+import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import {
   groupFragment,
@@ -56,9 +56,9 @@ export class PushSubscriptions implements GroupListener {
     const others = status.members.filter(
       (member) => member.key !== status.key && !isFormerMember(member),
     );
-    const canBeRung =
-      this.#page.target !== null && ringAvailabilityOf(status, this.#hasForwarder) !== 'never';
-    return others.length > 0 && !canBeRung;
+    const getsPushes =
+      this.#page.target !== null && pushAvailabilityOf(status, this.#hasForwarder) !== 'never';
+    return others.length > 0 && !getsPushes;
   }
 
   onGroupsChanged(): void {

@@ -6,10 +6,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 const PART = randomBytes(20_000);
 const HASH = await hashOfPart(PART);
 
-async function serverWith(habits = {}) {
+async function serverWith(faults = {}) {
   const server = await startTestFileServer();
   onTestFinished(() => server.close());
-  Object.assign(server.habits, habits);
+  Object.assign(server.faults, faults);
   server.blobs.set(HASH, PART);
   return server;
 }
@@ -22,8 +22,8 @@ test.each([
   [{ lies: true }, 'dropping'],
   [{ refuses: true }, 'refusing'],
   [{ floods: true }, 'unreachable'],
-])('the probe of a server with %o says %s', async (habits, result) => {
-  const { url } = await serverWith(habits);
+])('the probe of a server with %o says %s', async (faults, result) => {
+  const { url } = await serverWith(faults);
   expect(await probeFileServer(url, [url])).toEqual({ url, result });
 });
 

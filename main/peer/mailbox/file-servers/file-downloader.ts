@@ -45,7 +45,7 @@ export class FileDownloader {
   }
 
   /** A file's download state. Null unless the file is wanted and no connected peer has it. */
-  mailOf(digest: string): FileMail | null {
+  transferStateOf(digest: string): FileMail | null {
     const { exchange, index } = this.#deps.files;
     if (!exchange.isWanted(digest) || exchange.sourcesOf(digest) > 0) return null;
     const [file] = this.#messagesOf(digest);
@@ -69,7 +69,7 @@ export class FileDownloader {
     for (const file of wanted) {
       const { digest, sentAt } = file;
       const id = shortIdOf(file.message);
-      const kind = this.mailOf(digest)?.kind;
+      const kind = this.transferStateOf(digest)?.kind;
       const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
       const isMissing =
         kind === 'gone' ||

@@ -70,7 +70,7 @@ export class FileUploader {
   }
 
   /** A file's upload state. Null unless this is a recent file of the user. */
-  mailOf(file: SentFile): FileMail | null {
+  transferStateOf(file: SentFile): FileMail | null {
     const { topology, self, uploader } = this.#deps;
     if (file.author !== self) return null;
     if (!isRecent(file)) return this.#isPointerPublished(file) ? { kind: 'gone' } : null;

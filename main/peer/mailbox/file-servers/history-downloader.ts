@@ -14,7 +14,7 @@ import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
 import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
-import { recipientOf } from '../../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
@@ -72,7 +72,7 @@ export class HistoryDownloader {
         ...new Set([...blobs.welcomedBy, sender.key, ...checkpoints.map(({ by }) => by)]),
       ];
     const offer = section?.offer ?? null;
-    if (offer === null || !offer.to.includes(recipientOf(self))) return;
+    if (offer === null || !offer.to.includes(shortKeyOf(self))) return;
     if (blobs.offers.some((known) => known.offer.key === offer.key)) return;
     const others = blobs.offers.filter(({ from }) => from !== sender.key);
     blobs.offers = [...others, { from: sender.key, offer, receivedAt: wallNow(), trustedTo: 0 }];

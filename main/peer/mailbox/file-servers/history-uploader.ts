@@ -13,7 +13,7 @@ import { encodeSegment, type Letter } from '../../../../shared/mailbox/letter.ts
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
-import { recipientOf } from '../../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -156,7 +156,7 @@ export class HistoryUploader {
 
   #devicesAmong(recipients: readonly number[]): readonly PeerKey[] {
     const keys = this.#deps.topology.others.map(({ member }) => member.key);
-    return keys.filter((key) => recipients.includes(recipientOf(key)));
+    return keys.filter((key) => recipients.includes(shortKeyOf(key)));
   }
 
   get #unannounced(): OwnHistory | undefined {
@@ -186,7 +186,7 @@ export class HistoryUploader {
       this.#commitOf(key) < seq && this.#deps.deviceState(key).isAble !== false;
     // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
-    return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
+    return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(shortKeyOf)).some(lacks);
   }
 
   #discard(history: OwnHistory): void {
@@ -223,7 +223,7 @@ export class HistoryUploader {
       parts.push(hash);
     }
     const { blobs } = mailStore.data;
-    const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
+    const offer = { to: to.map(shortKeyOf), key: hexOf(key), parts, checkpoint };
     for (const device of to) this.#deps.deviceState(device).offeredAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });

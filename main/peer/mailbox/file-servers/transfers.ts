@@ -200,7 +200,7 @@ export class FileServerTransfers implements FileMailer {
     this.#wakeWithin(0);
   }
 
-  mailOf(digest: string): FileMail | null {
+  transferStateOf(digest: string): FileMail | null {
     if (this.#files === null || this.#deps.topology.fileServers.length === 0) return null;
     const { fileDownloader, local, fileUploader } = this.#files;
     const sent = local.index.sentWith(digest);
@@ -208,8 +208,8 @@ export class FileServerTransfers implements FileMailer {
     if (file === undefined || file.size === 0) return null;
     if (file.size > MAILED_FILE_BYTES_MAX) return { kind: 'too-large' };
     return local.blobs.holding(digest)?.isWhole === true
-      ? fileUploader.mailOf(file)
-      : fileDownloader.mailOf(digest);
+      ? fileUploader.transferStateOf(file)
+      : fileDownloader.transferStateOf(digest);
   }
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
@@ -217,7 +217,7 @@ export class FileServerTransfers implements FileMailer {
     const { deviceState, topology } = this.#context;
     if (topology.others.some(({ member }) => deviceState(member.key).isAble !== true)) return false;
     await withTimeout(this.flush(), FIRST_COPY_MS);
-    const mail = this.mailOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
+    const mail = this.transferStateOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
   }
 
@@ -301,7 +301,7 @@ export class FileServerTransfers implements FileMailer {
     const before = this.#reportedMail;
     this.#reportedMail = new Map();
     for (const digest of [...own.map((file) => file.digest), ...local.exchange.wanted]) {
-      const mail = this.mailOf(digest);
+      const mail = this.transferStateOf(digest);
       this.#reportedMail.set(digest, JSON.stringify(mail));
       if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);
     }

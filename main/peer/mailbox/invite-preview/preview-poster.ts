@@ -13,7 +13,7 @@ import type { Relays } from '../../network/nostr-relays.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
-import type { JoinPushes } from '../ringing.ts';
+import type { JoinPushes } from '../pusher.ts';
 import { type ComposePreviewDeps, composePreviews } from './compose-preview.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
@@ -26,7 +26,7 @@ const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
   extends ComposePreviewDeps, Pick<ServiceParts, 'identity'> {
-  readonly joinPushes: Omit<JoinPushes, 'ring'>;
+  readonly joinPushes: Pick<JoinPushes, 'cacheKey' | 'make'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
   readonly mailStore: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;

@@ -41,7 +41,7 @@ export interface WaitingGuestsDeps {
 /** What a guest's newest join request says. */
 interface Guest {
   readonly requestedAt: number;
-  readonly rangAt: number;
+  readonly pushedAt: number;
   readonly welcomeTag: string;
   readonly greetings: readonly GuestGreeting[];
   readonly subscription: Subscription | null;
@@ -97,10 +97,10 @@ export class WaitingGuests {
     return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
-  /** Whether a guest who still waits has rung the members since then. A time in the future, from a wrong clock, does not count. */
-  hasRungSince(time: number): boolean {
+  /** Whether a guest who still waits has sent the join pushes since then. A time in the future, from a wrong clock, does not count. */
+  hasPushedSince(time: number): boolean {
     const latest = wallNow() + HOUR_MS;
-    return this.#unwelcomed.some(({ rangAt }) => rangAt > time && rangAt < latest);
+    return this.#unwelcomed.some(({ pushedAt }) => pushedAt > time && pushedAt < latest);
   }
 
   close(): void {
@@ -118,7 +118,7 @@ export class WaitingGuests {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;
-    const { admission, keys, rangAt = 0, signed } = request;
+    const { admission, keys, pushedAt = 0, signed } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
     if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
@@ -132,7 +132,7 @@ export class WaitingGuests {
     });
     this.#guests.set(who, {
       requestedAt: createdAt,
-      rangAt,
+      pushedAt,
       welcomeTag: welcomeTagOf(invite.groupId, keys.box),
       greetings,
       subscription: signed === undefined ? null : subscriptionIn(signed),

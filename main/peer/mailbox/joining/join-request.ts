@@ -3,7 +3,7 @@
  * the members and the holders of the link both know.
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
- *                   signed subscriptions · rang at 8 · padding)
+ *                   signed subscriptions · pushed at 8 · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
@@ -58,7 +58,7 @@ export interface JoinRequest {
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];
   /** When a push service took the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
-  readonly rangAt?: number | undefined;
+  readonly pushedAt?: number | undefined;
 }
 
 /** Where an invite's join requests are posted, and the key that encrypts them. */
@@ -100,7 +100,7 @@ export function banTagOf(groupId: Uint8Array): string {
 
 /** Encodes, pads and encrypts a request with its rendezvous's key. */
 export function sealJoinRequest(
-  { admission, greetings, isLearner, keys, rangAt = 0, signed, subscription }: JoinRequest,
+  { admission, greetings, isLearner, keys, pushedAt = 0, signed, subscription }: JoinRequest,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
@@ -115,7 +115,7 @@ export function sealJoinRequest(
   if (greetings.length > 0) writeMessages(w, greetings);
   const room = REQUEST_BYTES - w.length - 1 - TIME_BYTES;
   writeSubscriptions(w, subscriptionsWithin(room, signed ? [signed] : []));
-  if (room >= 0) w.u53(rangAt);
+  if (room >= 0) w.u53(pushedAt);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -130,12 +130,12 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.who) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
   const signed = readSubscriptions(r).find(({ owner }) => owner === admission.who);
-  const rangAt = r.remaining < TIME_BYTES ? 0 : r.u53();
+  const pushedAt = r.remaining < TIME_BYTES ? 0 : r.u53();
   if (r.error !== null || keys.member.key !== admission.who) return null;
   if (greetings.some(({ author, body }) => author !== admission.who || recordTypeOf(body) !== TEXT))
     return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, greetings, isLearner, keys, rangAt, signed, subscription }
+    ? { admission, greetings, isLearner, keys, pushedAt, signed, subscription }
     : null;
 }
 

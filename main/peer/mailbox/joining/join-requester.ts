@@ -110,7 +110,7 @@ export class JoinRequester {
         signed,
         subscription: signed && legacySubscriptionOf(signed),
         greetings: records,
-        rangAt: mailStore.data.joining?.rangAt,
+        pushedAt: mailStore.data.joining?.pushedAt,
       };
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
     };

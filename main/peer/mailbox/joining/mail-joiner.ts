@@ -21,7 +21,7 @@ import {
 import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
 import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
 import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
-import type { JoinPushes } from '../ringing.ts';
+import type { JoinPushes } from '../pusher.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './refusal-notice.ts';
@@ -30,7 +30,7 @@ import { listsRefusal } from './refusal-notice.ts';
 const JOIN_PUSH_DELAY_MS = 5_000;
 /** After the invite preview, a slow relay gets this long to list the other guests. */
 const GUESTS_READ_MS = 1_500;
-/** A guest does not ring the members if another has done so during its visit, or this long before: for a first visit, and a later one. */
+/** A guest sends no join push if another has done so during its visit, or this long before: for a first visit, and a later one. */
 const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
@@ -43,7 +43,7 @@ export interface MailJoinerDeps extends Pick<
   'greetings' | 'keys' | 'network' | 'mailStore'
 > {
   readonly stage: JoinStage;
-  readonly joinPushes: Pick<JoinPushes, 'ring' | 'ringGuests'>;
+  readonly joinPushes: Pick<JoinPushes, 'notifyGuests' | 'send'>;
   readonly relays: Relays;
   readonly onChange: () => void;
 }
@@ -69,7 +69,7 @@ export class MailJoiner {
   #isUnanswered = false;
   #hasTriedPush = false;
   #isClosed = false;
-  /** The newest posted greeting, until the other guests are known and can be rung for it. */
+  /** The newest posted greeting, until the other guests are known and can be notified of it. */
   #greetingToPush: Greeting | undefined;
   #ringingGuests: Promise<unknown> = Promise.resolve();
 
@@ -168,24 +168,24 @@ export class MailJoiner {
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
-  get #hasOtherGuestRung(): boolean {
+  get #hasOtherGuestPushed(): boolean {
     const quietMs = this.#isFirstRequest ? QUIET_MS.first : QUIET_MS.later;
-    return this.#otherGuests?.hasRungSince(this.#startedAt - quietMs) === true;
+    return this.#otherGuests?.hasPushedSince(this.#startedAt - quietMs) === true;
   }
 
   /** Whether join pushes are due, and no attempt to send them has ended yet. */
   get willNotify(): boolean {
     const hasPushes = (this.#previewReader?.joinPushes ?? []).length > 0;
-    return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestRung;
+    return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestPushed;
   }
 
   #onChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
-    this.#ringGuests();
+    this.#notifyGuests();
     this.#deps.onChange();
   }
 
-  #ringGuests(): void {
+  #notifyGuests(): void {
     const { joinPushes, network } = this.#deps;
     const [greeting, guests] = [this.#greetingToPush, this.#otherGuests?.subscriptions ?? null];
     if (greeting === undefined || guests === null || this.#isClosed) return;
@@ -197,11 +197,11 @@ export class MailJoiner {
     };
     this.#ringingGuests = Promise.all([
       this.#ringingGuests,
-      joinPushes.ringGuests(guests, message),
+      joinPushes.notifyGuests(guests, message),
     ]);
   }
 
-  /** Resolves once the join pushes are known, and whether another guest has rung. */
+  /** Resolves once the join pushes are known, and whether another guest has sent them. */
   async #whenRelaysRead(): Promise<void> {
     await this.#previewReader?.whenRead();
     if (this.#otherGuests !== null) await withTimeout(this.#otherGuests.whenRead(), GUESTS_READ_MS);
@@ -211,20 +211,20 @@ export class MailJoiner {
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#relaysRead;
     const pushes = this.#previewReader?.joinPushes ?? [];
-    if (this.#maySendJoinPush && !this.#hasOtherGuestRung && pushes.length > 0)
-      this.#pushing ??= this.#ring(pushes);
+    if (this.#maySendJoinPush && !this.#hasOtherGuestPushed && pushes.length > 0)
+      this.#pushing ??= this.#sendJoinPushes(pushes);
     await this.#pushing;
   }
 
-  async #ring(pushes: readonly JoinPush[]): Promise<void> {
+  async #sendJoinPushes(pushes: readonly JoinPush[]): Promise<void> {
     const { joinPushes, mailStore, onChange } = this.#deps;
-    const sent = await joinPushes.ring(pushes);
+    const sent = await joinPushes.send(pushes);
     if (this.#isClosed) return;
     this.#hasTriedPush = true;
     if (sent.length > 0)
-      mailStore.updateJoin({ notified: sent.map(({ name }) => name), rangAt: wallNow() });
+      mailStore.updateJoin({ notified: sent.map(({ name }) => name), pushedAt: wallNow() });
     onChange();
-    // The request tells the next guests that they need not ring.
+    // The request tells the next guests that they need not send the join pushes.
     if (sent.length > 0) await this.requester.post();
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { MailMachine } from '../../../../shared/mailbox/machine.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
-import { recipientOf } from '../../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
 import type { GroupState } from '../../group/group-state.ts';
 import type { RelayEvent } from '../../network/nostr-relays.ts';
 import type { ReceivedLetter } from '../fragments.ts';
@@ -53,7 +53,7 @@ export class WelcomeSightings {
       if (received === null) machine.onSealedWelcome(key, event);
       else if (bytesEqual(received.letter.groupId, id))
         machine.onOthersWelcome(
-          { ...received.letter, recipients: [recipientOf(key)] },
+          { ...received.letter, recipients: [shortKeyOf(key)] },
           received.events,
           now(),
         );

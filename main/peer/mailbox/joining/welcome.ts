@@ -3,7 +3,7 @@ import { encodeLetter, type Letter } from '../../../../shared/mailbox/letter.ts'
 import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
 import { isFormerMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
-import { recipientOf } from '../../../../shared/recipient.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
@@ -52,7 +52,7 @@ export async function composeWelcome(
     .map(({ address, id, key, name }) => ({ id, key, name, address }))
     .sort((a, b) => a.id - b.id);
   const welcome = { credentials: encodeCredentials(credentials), hasHistory: true, members };
-  const empty = { ...blank, recipients: [recipientOf(who)], fork: new Uint8Array(0), welcome };
+  const empty = { ...blank, recipients: [shortKeyOf(who)], fork: new Uint8Array(0), welcome };
   const room = WELCOME_BYTES_MAX - encodeLetter(empty).length - 1024;
   const entries = await store.readEntries({ from: 1, to: commit, bytesMax: room });
   if (entries.length === commit && totalSizeOf([...entries, ...pending]) <= room) {

@@ -7,7 +7,7 @@ const RELAYS_KEPT = 5;
  * The first `count` candidates that pass a probe, in their order; fewer if there aren't enough. Later candidates are contacted only
  * in place of ones that fail. To replace relays that have stopped working, list the group's own first.
  */
-export async function chooseWorkingRelays(
+export async function chooseWorkingServers(
   relays: Pick<Relays, 'probe'>,
   candidates: readonly string[],
   count: number = RELAYS_KEPT,

@@ -1,6 +1,6 @@
 /** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
-import { chooseWorkingRelays } from './choose-relays.ts';
+import { chooseWorkingServers } from './choose-relays.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
 import { ada, authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';
@@ -655,9 +655,9 @@ describe('probing', () => {
     expect((await within(9 * SECOND, pool.probe(urls[0]))).result).toBe('keeps');
   });
 
-  test('chooseWorkingRelays keeps the first five that pass, and contacts no more', async () => {
+  test('chooseWorkingServers keeps the first five that pass, and contacts no more', async () => {
     const { pool, relays, urls } = setUp({}, { drop: true }, {}, { stall: true }, {}, {}, {}, {});
-    expect(await within(11 * SECOND, chooseWorkingRelays(pool, urls))).toEqual(
+    expect(await within(11 * SECOND, chooseWorkingServers(pool, urls))).toEqual(
       [0, 2, 4, 5, 6].map((index) => urls[index]),
     );
     expect(relays[7].dials).toEqual([]);

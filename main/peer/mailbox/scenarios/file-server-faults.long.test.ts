@@ -30,7 +30,7 @@ function stateOf({ data }: Person) {
 test('a file is uploaded long before the timeout, although the first server stalls', async () => {
   const world = await World.withFileServers();
   const [ada] = await world.pairByMail();
-  world.servers[0].habits.stalls = true;
+  world.servers[0].faults.stalls = true;
   const peer = await ada.startAndRead();
   await sendFile(peer, randomBytes(900_000));
   await peer.stop();
@@ -41,7 +41,7 @@ test('a file is uploaded long before the timeout, although the first server stal
 test('every file gets a first copy although the second server stalls', async () => {
   const world = await World.withFileServers();
   const [ada] = await world.pairByMail();
-  world.servers[1].habits.stalls = true;
+  world.servers[1].faults.stalls = true;
   const peer = await ada.startAndRead();
   for (let n = 0; n < 5; n++) await sendFile(peer, randomBytes(300_000 + n));
   await peer.stop();
@@ -58,9 +58,9 @@ test('a request is served once, also after the clock is set back', async () => {
   await expectMail(peer, message, { kind: 'gone' });
   await quit(peer);
   letPass(DAY_MS / 24);
-  world.servers[1].habits.refuses = true;
+  world.servers[1].faults.refuses = true;
   await quit(await ada.startAndRead());
-  world.servers[1].habits.refuses = false;
+  world.servers[1].faults.refuses = false;
   letPass(-DAY_MS / 24);
   await ada.startAndRead();
   expect(countOf(world, 'HEAD')).toBeLessThan(10);
@@ -69,10 +69,10 @@ test('a request is served once, also after the clock is set back', async () => {
 test('a history survives a short outage of the only server that has it', async () => {
   const { ben, invite, last, world } = await oldGroup();
   world.servers[1].blobs.clear();
-  world.servers[0].habits.requestsLeft = 0;
+  world.servers[0].faults.requestsLeft = 0;
   const peer = await ben.start({ invite, ...PHONE });
   await until(() => expect(world.servers[1].requests.at(-1)).toMatchObject({ status: 404 }));
-  world.servers[0].habits.requestsLeft = undefined;
+  world.servers[0].faults.requestsLeft = undefined;
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
 });
 
@@ -101,7 +101,7 @@ test('a file no longer counts as stored when both servers are down at its check'
   const world = await World.withFileServers();
   const [ada] = await world.pairByMail();
   const message = await postFile(ada, FORM);
-  for (const { habits } of world.servers) habits.requestsLeft = 0;
+  for (const { faults } of world.servers) faults.requestsLeft = 0;
   letPass(5 * DAY_MS);
   const peer = await ada.startAndRead();
   await until(() => expect(peer.files.stateOf(message)?.mail?.kind).toBe('refused'));
@@ -120,7 +120,7 @@ test('a fork still deletes the history that was uploaded before it', async () =>
 
 test('half a history and its key leave the disk when the group gives up its servers', async () => {
   const { ada, ben, invite, world } = await oldGroup();
-  for (const { habits } of world.servers) habits.requestsLeft = 1;
+  for (const { faults } of world.servers) faults.requestsLeft = 1;
   let peer = await ben.start({ invite, ...PHONE });
   await until(() => expect(existsSync(join(ben.data, 'history-in'))).toBe(true));
   await quit(peer);
@@ -139,7 +139,7 @@ test('half a history and its key leave the disk when the group gives up its serv
 test('a history is offered after its first copy, although the second server stalls', async () => {
   const { ada, invite, last, world } = await oldGroup();
   const cleo = world.person(1, 'Cleo');
-  world.servers[1].habits.stalls = true;
+  world.servers[1].faults.stalls = true;
   await requestToJoin(cleo, invite, PHONE);
   const host = await ada.start();
   await until(() => expect(world.servers[0].blobs.size).toBe(6));
@@ -210,11 +210,11 @@ test('a phone that got its log over a connection passes the history on', async (
 
 test('no entry is adopted without a trusted checkpoint for that very history', async () => {
   const { ada, ben, invite, world } = await oldGroup();
-  for (const { habits } of world.servers) habits.requestsLeft = 0;
+  for (const { faults } of world.servers) faults.requestsLeft = 0;
   const peer = await ben.start({ invite, ...PHONE });
   await until(() => expect(stateOf(ben).blobs.offers).toHaveLength(1));
   await quit(peer);
-  for (const { habits } of world.servers) habits.requestsLeft = undefined;
+  for (const { faults } of world.servers) faults.requestsLeft = undefined;
   for (const relay of world.relays) await relay.close();
   const state = stateOf(ben);
   const [{ offer }] = state.blobs.offers;

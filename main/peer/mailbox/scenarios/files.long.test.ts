@@ -40,7 +40,7 @@ test('an interrupted upload and an interrupted download both go on where they st
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
   const cutAfter = (requestsLeft: number) =>
-    world.servers.forEach(({ habits }) => Object.assign(habits, { requestsLeft }));
+    world.servers.forEach(({ faults }) => Object.assign(faults, { requestsLeft }));
   cutAfter(8);
   let peer = await ada.startAndRead();
   const message = await sendFile(peer, VIDEO);
@@ -76,7 +76,7 @@ test('an interrupted upload and an interrupted download both go on where they st
 test('with one server that drops uploads, the file arrives, and does not count as stored', async () => {
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
-  world.servers[0].habits.drops = true;
+  world.servers[0].faults.drops = true;
   const peer = await ben.startAndRead();
   const message = await sendFile(peer, FORM);
   await expectMail(peer, message, { kind: 'refused', copies: 1 });

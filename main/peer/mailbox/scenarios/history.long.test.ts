@@ -13,12 +13,12 @@ async function expectUpTo(peer: Peer, { hash, seq }) {
 test('a phone gets the whole history, and passes it on to the phone that it admits', async () => {
   const { ada, ben, invite, last, world } = await oldGroup();
   expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([3, 3]);
-  world.servers[0].habits.lies = true;
+  world.servers[0].faults.lies = true;
   let peer = await ben.start({ invite, ...PHONE });
   await expectUpTo(peer, last);
   expect(peer.history.pending().filter(({ isDetached }) => isDetached)).toEqual([]);
   await quit(peer);
-  world.servers[0].habits.lies = false;
+  world.servers[0].faults.lies = false;
   await quit(await ada.startAndRead());
   expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]);
 

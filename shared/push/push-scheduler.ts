@@ -1,15 +1,15 @@
 /**
- * Decides which peer sends a push notification (a *ring*) to which phone, and when, as a state machine without I/O. **A peer sends the
+ * Decides which peer sends a push notification to which phone, and when, as a state machine without I/O. **A peer sends the
  * pushes for the messages that its letter is the first to claim,** once a relay has stored that letter. The letter that first posts a
  * message claims it. If its sender can't send pushes, the next peer that can claims the message in a letter of its own.
  */
 import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
-import { recipientOf } from '../recipient.ts';
+import { shortKeyOf } from '../short-key.ts';
 import type { Now } from '../util/durations.ts';
-import { ClaimLedger, type RingState, TEXTS_MAX } from './claim-ledger.ts';
-import { type RingClaim, shortIdOf } from './section.ts';
+import { ClaimLedger, type ClaimState, TEXTS_MAX } from './claim-ledger.ts';
+import { type PushClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
 
 /**
@@ -80,7 +80,7 @@ export interface PushSubscriber {
    * Which peer sends the device's push notifications. If the device runs an older version of the web app, or one served by a member, only
    * computers have its subscription. They elect one computer, which sends the pushes regardless of claims.
    */
-  readonly rungBy: 'claimant' | 'this-computer' | 'another-computer';
+  readonly pushedBy: 'claimant' | 'this-computer' | 'another-computer';
   readonly isConnected: boolean;
   /** Another device of the person is online. */
   readonly isOnlineElsewhere: boolean;
@@ -94,7 +94,7 @@ export interface PushSubscriber {
  */
 export type ClaimUrgency = 'none' | 'own' | 'shared';
 
-export interface Ring {
+export interface DuePush {
   readonly subscriber: PushSubscriber;
   /** The newest mention, or else the newest alert. */
   readonly shown: Alert;
@@ -109,7 +109,7 @@ interface Batch {
   readonly firstAt: number;
   readonly lastAt: number;
   readonly notBefore: number;
-  /** Every alert of the batch came within {@link THROTTLE_MS} of a ring. */
+  /** Every alert of the batch came within {@link THROTTLE_MS} of a push. */
   readonly isThrottled: boolean;
   readonly failures: number;
 }
@@ -137,17 +137,17 @@ function wantedBy(subscriber: PushSubscriber, alerts: readonly Alert[], wall: nu
   });
 }
 
-export class Ringer {
+export class PushScheduler {
   readonly #ledger: ClaimLedger<TextAlert>;
   readonly #subscribers: () => readonly PushSubscriber[];
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
   readonly #sent = new WeakSet<Alert>();
   /**
-   * When any peer last sent a push notification to each device, keyed by `recipientOf`. On the wall clock, because the monotonic one stands
+   * When any peer last sent a push notification to each device, keyed by `shortKeyOf`. On the wall clock, because the monotonic one stands
    * still while this device sleeps.
    */
-  readonly #rungAt = new Map<number, number>();
+  readonly #pushedAt = new Map<number, number>();
   /** The devices that this peer has admitted but not welcomed, with the monotonic time until which their texts wait. */
   readonly #awaitingWelcome = new Map<PeerKey, number>();
   /** When this peer admitted each device, on the wall clock. */
@@ -156,7 +156,7 @@ export class Ringer {
   readonly #batches = new Map<string, Batch>();
 
   /** Changes `state` in place, which the host persists. */
-  constructor(state: RingState, subscribers: () => readonly PushSubscriber[]) {
+  constructor(state: ClaimState, subscribers: () => readonly PushSubscriber[]) {
     this.#ledger = new ClaimLedger(state);
     this.#subscribers = subscribers;
   }
@@ -177,21 +177,21 @@ export class Ringer {
    */
   addTextsForElected(texts: readonly TextAlert[], now: Now): void {
     const notBefore = now.monotonic + RECEIPT_WAIT_MS;
-    for (const { key } of texts.length === 0 ? [] : this.#rungBy('this-computer'))
+    for (const { key } of texts.length === 0 ? [] : this.#pushedBy('this-computer'))
       this.#enqueue(key, texts, now, { isThrottled: this.#isThrottled(key, now), notBefore });
   }
 
   /** Applies the push claim in a letter that this peer has read. */
-  applyClaim(claim: RingClaim, now: Now): void {
+  applyClaim(claim: PushClaim, now: Now): void {
     this.#enqueueForLateSubscribers(now);
-    if (claim.released.length > 0) this.#rungAt.clear();
+    if (claim.released.length > 0) this.#pushedAt.clear();
     const age = now.wall - claim.at;
-    for (const device of age > -SKEW_MS && age < THROTTLE_MS ? claim.rung : [])
-      this.#rungAt.set(device, now.wall - Math.max(0, age));
+    for (const device of age > -SKEW_MS && age < THROTTLE_MS ? claim.pushedTo : [])
+      this.#pushedAt.set(device, now.wall - Math.max(0, age));
     if (!this.#ledger.apply(claim) || !this.isWaiting) return;
     // Another peer has claimed a newer message, and will send the trailing push. So this peer drops those of its throttled batches that
     // contain no mention.
-    for (const subscriber of this.#rungBy('claimant')) {
+    for (const subscriber of this.#pushedBy('claimant')) {
       const key = `${subscriber.key} text`;
       const batch = this.#batches.get(key);
       if (
@@ -206,7 +206,7 @@ export class Ringer {
   claimUrgencyOf(self: PeerKey, { wall }: Now): ClaimUrgency {
     const { toRelease, unclaimed } = this.#ledger;
     if (toRelease.size > 0) return 'own';
-    const wanted = (unclaimed.length === 0 ? [] : this.#rungBy('claimant'))
+    const wanted = (unclaimed.length === 0 ? [] : this.#pushedBy('claimant'))
       .filter(({ isConnected }) => !isConnected)
       .flatMap((subscriber) => {
         const unmuted = unclaimed.filter(
@@ -220,20 +220,20 @@ export class Ringer {
 
   /**
    * Makes the claim for a letter that carries `records`. `scope` says which unclaimed texts it takes: none, those in the letter, or all.
-   * Call `onStored` once a relay has the letter. If two peers claim a text concurrently, both ring.
+   * Call `onStored` once a relay has the letter. If two peers claim a text concurrently, both push.
    */
   claim(
     records: readonly MessageId[],
     scope: 'none' | 'carried' | 'all',
     now: Now,
-  ): { readonly claim: RingClaim; readonly onStored: (storedAt: Now) => void } {
+  ): { readonly claim: PushClaim; readonly onStored: (storedAt: Now) => void } {
     const texts = this.#ledger.unclaimed.filter(
       ({ id }) => scope === 'all' || (scope === 'carried' && records.includes(id)),
     );
-    const subscribers = this.#rungBy('claimant');
+    const subscribers = this.#pushedBy('claimant');
     // Throttling is decided now, not in `onStored`, so that two concurrent letters can't throttle each other.
     const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
-    const ringsNow = (subscriber: PushSubscriber): boolean =>
+    const isPushedNow = (subscriber: PushSubscriber): boolean =>
       !subscriber.isConnected &&
       wantedBy(subscriber, texts, now.wall).some(
         (text) => isMention(text, subscriber) || !throttled.has(subscriber),
@@ -241,7 +241,7 @@ export class Ringer {
     const claimed = texts.map(({ id }) => shortIdOf(id));
     const repeated = records.filter((id) => this.#ledger.isClaimed(id)).map(shortIdOf);
     const released = scope === 'none' ? [] : [...this.#ledger.toRelease];
-    const rung = subscribers.filter(ringsNow).map(({ key }) => recipientOf(key));
+    const pushedTo = subscribers.filter(isPushedNow).map(({ key }) => shortKeyOf(key));
     const onStored = (storedAt: Now): void => {
       this.#ledger.apply({ claimed, released: [] });
       for (const id of released) this.#ledger.toRelease.delete(id);
@@ -253,7 +253,7 @@ export class Ringer {
       this.#enqueueForLateSubscribers(storedAt);
     };
     return {
-      claim: { at: now.wall, claimed: [...repeated, ...claimed], released, rung },
+      claim: { at: now.wall, claimed: [...repeated, ...claimed], released, pushedTo },
       onStored,
     };
   }
@@ -278,11 +278,11 @@ export class Ringer {
    * Removes and returns the pushes that are due. `isStopping` skips all delays. `mayFreeze`, for a hidden tab, skips only two: the wait for
    * a welcome, and the delay before a trailing push.
    */
-  takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly Ring[] {
+  takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly DuePush[] {
     const subscribers = new Map(
       this.#subscribers().map((subscriber) => [subscriber.key, subscriber]),
     );
-    const rings: Ring[] = [];
+    const pushes: DuePush[] = [];
     for (const [key, batch] of this.#batches) {
       const { device, failures, firstAt, isThrottled, lastAt, notBefore } = batch;
       const subscriber = subscribers.get(device);
@@ -309,19 +309,19 @@ export class Ringer {
       this.#batches.delete(key);
       // A trailing push starts no throttle, because the first message after a quiet period must always trigger a notification.
       if (newest.kind === 'text' && !isTrailing)
-        this.#rungAt.set(recipientOf(device), now.wall - (now.monotonic - lastAt));
-      rings.push({ subscriber, shown: mention ?? newest, alerts, failures });
+        this.#pushedAt.set(shortKeyOf(device), now.wall - (now.monotonic - lastAt));
+      pushes.push({ subscriber, shown: mention ?? newest, alerts, failures });
     }
-    return rings;
+    return pushes;
   }
 
   /** Marks a push as accepted by its push service. For the pushes of one request, call this before any {@link onFailed}. */
-  onSent({ alerts }: Ring): void {
+  onSent({ alerts }: DuePush): void {
     for (const alert of alerts) this.#sent.add(alert);
   }
 
   /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
-  onSubscriptionGone({ alerts, subscriber }: Ring, now: Now): void {
+  onSubscriptionGone({ alerts, subscriber }: DuePush, now: Now): void {
     for (const { served, texts } of this.#ownClaims)
       if (texts.some((text) => alerts.includes(text))) served.delete(subscriber.key);
     this.#enqueueForLateSubscribers(now);
@@ -331,9 +331,9 @@ export class Ringer {
    * Schedules a retry. After the second failure, or if this peer is stopping, claimed messages that have not been pushed to any device are
    * released instead, so that another peer can claim them.
    */
-  onFailed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
-    this.#rungAt.delete(recipientOf(subscriber.key));
-    const givesUp = subscriber.rungBy === 'claimant' && (failures > 0 || isStopping);
+  onFailed({ alerts, failures, subscriber }: DuePush, now: Now, isStopping: boolean): void {
+    this.#pushedAt.delete(shortKeyOf(subscriber.key));
+    const givesUp = subscriber.pushedBy === 'claimant' && (failures > 0 || isStopping);
     const isReleased = (alert: Alert): alert is TextAlert =>
       givesUp && alert.kind === 'text' && !this.#sent.has(alert);
     this.#ledger.release(alerts.filter(isReleased));
@@ -357,7 +357,7 @@ export class Ringer {
 
   #enqueueForLateSubscribers(now: Now): void {
     this.#ownClaims = this.#ownClaims.filter(({ at }) => now.monotonic - at < LATE_SUBSCRIPTION_MS);
-    for (const { key } of this.#ownClaims.length === 0 ? [] : this.#rungBy('claimant')) {
+    for (const { key } of this.#ownClaims.length === 0 ? [] : this.#pushedBy('claimant')) {
       for (const { served, texts } of this.#ownClaims) {
         if (!served.has(key)) this.#enqueue(key, texts, now, {});
         served.add(key);
@@ -365,16 +365,16 @@ export class Ringer {
     }
   }
 
-  #rungBy(ringer: PushSubscriber['rungBy']): readonly PushSubscriber[] {
-    return this.#subscribers().filter(({ rungBy }) => rungBy === ringer);
+  #pushedBy(sender: PushSubscriber['pushedBy']): readonly PushSubscriber[] {
+    return this.#subscribers().filter(({ pushedBy }) => pushedBy === sender);
   }
 
   #isThrottled(device: PeerKey, { wall }: Now): boolean {
-    return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < THROTTLE_MS;
+    return Math.abs(wall - (this.#pushedAt.get(shortKeyOf(device)) ?? -Infinity)) < THROTTLE_MS;
   }
 
-  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests ring each other themselves, but know no mentions. */
-  #hasRungAsGuest(device: PeerKey, alert: Alert): boolean {
+  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests notify each other themselves, but know no mentions. */
+  #wasPushedByGuest(device: PeerKey, alert: Alert): boolean {
     const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
     if (alert.kind !== 'text') return false;
     return (
@@ -391,7 +391,7 @@ export class Ringer {
     now: Now,
     { failures = 0, isThrottled = false, notBefore = 0 }: Partial<Batch>,
   ): void {
-    const alerts = all.filter((alert) => !this.#hasRungAsGuest(device, alert));
+    const alerts = all.filter((alert) => !this.#wasPushedByGuest(device, alert));
     if (alerts[0] === undefined) return;
     const key = `${device} ${alerts[0].kind}`;
     const before = this.#batches.get(key);

@@ -1,4 +1,4 @@
-import { Ringer } from './ringer.ts';
+import { PushScheduler } from './push-scheduler.ts';
 import { expect, test } from 'vitest';
 
 const START = 1_800_000_000_000;
@@ -12,12 +12,12 @@ function group({ choices = {}, ...given } = {}) {
     key: MIA,
     person: MIA,
     subscription,
-    rungBy: 'claimant',
+    pushedBy: 'claimant',
     knows: () => false,
     ...given,
   };
   const states = [0, 1].map(() => ({ claimed: [], since: START }));
-  const peers = states.map((state) => new Ringer(state, () => [mia]));
+  const peers = states.map((state) => new PushScheduler(state, () => [mia]));
   const [rings, service] = [[], { isDown: false }];
   const poll = () => {
     for (const peer of peers) {
@@ -101,8 +101,8 @@ test('texts that no letter has claimed ring once, and never by a repost or after
   ]);
   post(ben, [], 'all');
   pass(60);
-  expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], rung: [] });
-  const restarted = new Ringer(states[0], () => [mia]);
+  expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], pushedTo: [] });
+  const restarted = new PushScheduler(states[0], () => [mia]);
   restarted.addTexts(texts, now);
   expect([restarted.claimUrgencyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
 });
@@ -129,7 +129,7 @@ test.each([-3_600_000, 20_000, 3_600_000])(
   'a claim from a clock that is off by %i ms throttles nothing',
   (offset) => {
     const { ada, now, rings, say } = group();
-    ada.applyClaim({ at: START + offset, claimed: [], released: [], rung: [0xaaaaaaaa] }, now);
+    ada.applyClaim({ at: START + offset, claimed: [], released: [], pushedTo: [0xaaaaaaaa] }, now);
     say(ada, 'hi');
     expect(rings).toEqual(['0 hi ×1']);
   },
@@ -197,10 +197,10 @@ test('an alert for one device rings at once when the peer stops', () => {
 test.each([
   ['this-computer', 1],
   ['another-computer', 0],
-])('an older page that is rung by %s ignores claims', (rungBy, count) => {
-  const { ada, hear, now } = group({ rungBy });
+])('an older page that is pushedTo by %s ignores claims', (pushedBy, count) => {
+  const { ada, hear, now } = group({ pushedBy });
   ada.addTextsForElected([hear('hi')], now);
-  ada.applyClaim({ at: START, claimed: [1], released: [], rung: [] }, now);
+  ada.applyClaim({ at: START, claimed: [1], released: [], pushedTo: [] }, now);
   expect(ada.takeDue(now, true)).toHaveLength(count);
 });
 
@@ -223,10 +223,10 @@ test.each([
   [59, ['59 hi ×1']],
   [60, []],
 ])('a subscription that arrives %i s after a claim', (seconds, expected) => {
-  const { ada, ben, mia, pass, post, rings, say } = group({ rungBy: 'another-computer' });
+  const { ada, ben, mia, pass, post, rings, say } = group({ pushedBy: 'another-computer' });
   say(ada, 'hi');
   pass(seconds);
-  mia.rungBy = 'claimant';
+  mia.pushedBy = 'claimant';
   post(ben, [], 'none');
   post(ben, [], 'none');
   expect(rings).toEqual(expected);

@@ -4,14 +4,14 @@ import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { JoinPush } from '../../../shared/push/join-push.ts';
 import type { PushedMessage } from '../../../shared/push/notification.ts';
-import type { ClaimUrgency } from '../../../shared/push/ringer.ts';
-import type { RingClaim } from '../../../shared/push/section.ts';
+import type { ClaimUrgency } from '../../../shared/push/push-scheduler.ts';
+import type { PushClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailState } from '../../../shared/mailbox/state.ts';
 
 export interface PendingClaim {
-  readonly claim: RingClaim;
+  readonly claim: PushClaim;
   /** Call it once the letter is on a relay. */
   readonly onStored: () => void;
 }
@@ -23,13 +23,17 @@ export interface JoinPushes {
   /** For an invite that expires at `inviteUntil`, or never if that is 0. */
   readonly make: (inviteUntil: number) => readonly JoinPush[];
   /** Resolves with those that their push services have accepted. */
-  readonly ring: (pushes: readonly JoinPush[]) => Promise<readonly JoinPush[]>;
+  readonly send: (pushes: readonly JoinPush[]) => Promise<readonly JoinPush[]>;
   /** Notifies other waiting guests of a greeting. A failed push is not retried. */
-  readonly ringGuests: (guests: readonly Subscription[], greeting: PushedMessage) => Promise<void>;
+  readonly notifyGuests: (
+    guests: readonly Subscription[],
+    greeting: PushedMessage,
+  ) => Promise<void>;
 }
 
-export interface Ringing {
-  readonly canRing: boolean;
+/** Implemented by `PushSender` in push/. */
+export interface Pusher {
+  readonly canPush: boolean;
   readonly joinPushes: JoinPushes;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly claimUrgency: () => Promise<ClaimUrgency>;
@@ -45,13 +49,13 @@ export interface Ringing {
   readonly flush: () => Promise<void>;
 }
 
-/** The part of the mailbox's state that pushes depend on. The push code may change only `ring`. */
-export type RingingState = Readonly<
-  Pick<MailState, 'deposits' | 'members' | 'ring' | 'subscriptions'>
+/** The part of the mailbox's state that pushes depend on. The push code may change only `claims`. */
+export type PusherState = Readonly<
+  Pick<MailState, 'deposits' | 'members' | 'claims' | 'subscriptions'>
 >;
 
-export interface RingingOwner {
-  readonly mail: RingingState;
+export interface PusherOwner {
+  readonly mail: PusherState;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
   /** Whether the group has a mailbox, and this peer takes part in it. */
   readonly isActive: () => boolean;

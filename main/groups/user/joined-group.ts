@@ -8,7 +8,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import { must } from '../../../shared/util/assert.ts';
 
 /** An open group with a snapshot of its peer and status. */
-export interface ActiveGroup {
+export interface JoinedGroup {
   readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
@@ -18,26 +18,26 @@ export interface ActiveGroup {
 }
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
-export function activeGroupOf(
+export function joinedGroupOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
-): ActiveGroup | null {
+): JoinedGroup | null {
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? must(session.currentStatus(), 'a peer has a status');
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 
-export function allActiveGroups(manager: Pick<GroupManager, 'list'>): readonly ActiveGroup[] {
-  return manager.list().flatMap((session) => activeGroupOf(session) ?? []);
+export function allJoinedGroups(manager: Pick<GroupManager, 'list'>): readonly JoinedGroup[] {
+  return manager.list().flatMap((session) => joinedGroupOf(session) ?? []);
 }
 
-export function personCountOf({ status }: Pick<ActiveGroup, 'status'>): number {
+export function personCountOf({ status }: Pick<JoinedGroup, 'status'>): number {
   return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<ActiveGroup, 'status'>>(
+export function rankedForDelivery<Group extends Pick<JoinedGroup, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
@@ -48,7 +48,7 @@ export function rankedForDelivery<Group extends Pick<ActiveGroup, 'status'>>(
 
 /** Revokes the user's device invites (links and recovery invites) that match, one after another. */
 export async function revokeDeviceInvites(
-  { peer }: ActiveGroup,
+  { peer }: JoinedGroup,
   shouldRevoke: (invite: InviteView) => boolean,
 ): Promise<void> {
   for (const invite of peer.devices.invites())
