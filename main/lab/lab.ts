@@ -92,6 +92,8 @@ export class Lab {
   readonly #scenarios: Scenarios;
   readonly #checker = new HistoryChecker();
   #verdict: CheckerVerdict = { final: 0, open: 0, broken: null };
+  /** The first violation. */
+  #broken: string | null = null;
   #checkTimer: NodeJS.Timeout | null = null;
   /** Messages that restarted peers found on disk, not yet checked. */
   #recovered: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
@@ -321,7 +323,7 @@ export class Lab {
   }
 
   #checkSoon(faults: readonly string[] = []): void {
-    this.#verdict = { ...this.#verdict, broken: this.#verdict.broken ?? faults[0] ?? null };
+    this.#broken ??= faults[0] ?? null;
     this.#checkTimer ??= setTimeout(() => {
       this.#checkTimer = null;
       this.#emitVerdict();
@@ -336,7 +338,8 @@ export class Lab {
     ];
     this.#recovered = [];
     const { final, open } = this.#checker.counts();
-    const verdict = { final, open, broken: this.#verdict.broken ?? faults[0] ?? null };
+    this.#broken ??= faults[0] ?? null;
+    const verdict = { final, open, broken: this.#broken };
     if (!isDeepEqual(verdict, this.#verdict)) {
       this.#verdict = verdict;
       this.#emit({ at: monotonicNow(), kind: 'judged', ...verdict });
