@@ -204,7 +204,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
         ) : (
           <p aria-live="polite">
             {wantsFiles ? (
-              <TextOnlyHint />
+              <TextOnlyHint wantsInvitation={wantsInvitation} />
             ) : (
               !wantsInvitation && phase.mail === undefined && <GreetingHint />
             )}
@@ -215,8 +215,9 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-function TextOnlyHint() {
+function TextOnlyHint({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
   const group = useChat(({ app }) => selectedGroup(app));
+  if (wantsInvitation) return t.joining.needsInvitation;
   return t.joining.early.textOnly(group?.isDirect === true ? sanitizeLine(group.name) : '');
 }
 

@@ -97,3 +97,11 @@ test('a guest who looks for photos is told when they will work', async () => {
   await userEvent.click(await screen.findByRole('button', { name: t.joining.early.files }));
   await screen.findByText(t.joining.early.textOnly(''));
 });
+
+test('a guest whose invitation has ended is promised no photos', async () => {
+  const phase = { kind: 'joining', target: '', hint: null, mail: 'refused' };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await userEvent.click(await screen.findByRole('button', { name: t.joining.early.files }));
+  const composer = screen.getByRole('form', { name: t.composer.title });
+  expect(composer.textContent).toContain(t.joining.needsInvitation);
+});
