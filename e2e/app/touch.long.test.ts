@@ -53,6 +53,15 @@ test('the invite dialog shows its main button without scrolling on a short scree
   expect(box.y + box.height).toBeLessThanOrEqual(500);
 });
 
+test('the selection bar takes the place of the composer', async () => {
+  await phone.show('short');
+  await phone.page.locator('[data-message] .row-number').last().dispatchEvent('contextmenu');
+  await phone.page.locator('.menu-item:has(.menu-more):visible').click();
+  await tap(t.message.choose, 'menuitem');
+  await phone.page.getByText(t.choice.chosen(1)).waitFor();
+  expect(await phone.page.locator('.composer').isVisible()).toBe(false);
+});
+
 test('the back gesture closes one layer at a time, and then leads to the groups', async () => {
   await phone.show('short');
   await tap(t.common.more);
