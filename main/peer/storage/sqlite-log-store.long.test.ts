@@ -71,6 +71,15 @@ function opener(folder: string): OpenStore {
   };
 }
 
+test('each read of a closed store has a buffer of its own, which its caller may transfer', async () => {
+  const store = await opener(newFolder())(ignore, wideTail);
+  await store.close();
+  for (const from of [1, 2]) {
+    const packed = await store.readPacked({ from, to: 2, bytesMax: 100 });
+    expect(structuredClone(packed, { transfer: [packed.buffer] })).toHaveLength(0);
+  }
+});
+
 const stranger = {
   member: { id: 9, key: keyOf(9), name: 'Zoë', address: '[::1]:6001' },
   bound: true,

@@ -27,8 +27,6 @@ import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-co
 /** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;
 
-const NOTHING = new Uint8Array(0);
-
 /** Freezes the database file for a backup: it holds every write from before the pin, and does not change until the pin is released. */
 export interface Pin {
   /** Resolves to false if the store closed or failed first: the file may then have changed. */
@@ -177,7 +175,7 @@ class SqliteLogStore implements LogStore {
   }
 
   #request(request: (token: number) => StorageRequest): Promise<Uint8Array> {
-    if (!this.#isOpen) return Promise.resolve(NOTHING);
+    if (!this.#isOpen) return Promise.resolve(new Uint8Array(0));
     this.#flush();
     const token = ++this.#lastToken;
     return new Promise((resolve) => {
@@ -225,7 +223,7 @@ class SqliteLogStore implements LogStore {
   /** Stops accepting writes, and resolves all outstanding requests with empty results. */
   #end(): void {
     this.#ended = true;
-    for (const resolve of this.#pendingRequests.values()) resolve(NOTHING);
+    for (const resolve of this.#pendingRequests.values()) resolve(new Uint8Array(0));
     this.#pendingRequests.clear();
   }
 }
