@@ -9,7 +9,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'shared/': [
     ['util/', 'browsers.ts', 'ui-commands.ts', 'webrtc/'],
     ['model.ts'],
-    ['protocol/', 'status/', 'features.ts', 'mute.ts', 'recipient.ts'],
+    ['protocol/', 'status/', 'features.ts', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
     ['files/', 'fork-policy.ts', 'names.ts'],
     ['record/'],
@@ -18,9 +18,18 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['diagnostics/', 'push/'],
     ['mailbox/'],
     ['ipc/', 'sim/'],
-    ['direct.ts'],
+    ['direct-partner.ts'],
   ],
-  'renderer/': [['text/'], ['store/'], ['hooks/'], ['ui/'], ['features/']],
+  'renderer/': [
+    ['bridge.ts', 'browser-kind.ts', 'resting-caret.ts'],
+    ['text/'],
+    ['store/'],
+    ['hooks/'],
+    ['ui/'],
+    ['features/'],
+    ['app.tsx'],
+    ['main.tsx'],
+  ],
   'renderer/features/': [
     ['direct/', 'emoji/', 'files/', 'formatting/', 'message-text/', 'touch/'],
     ['archive/', 'group-info/', 'link-preview/', 'media/'],
@@ -44,6 +53,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['app/', 'cli/'],
   ],
   'main/peer/': [
+    ['platform/'],
     ['keys/', 'command-errors.ts', 'idle-status.ts', 'note.ts', 'peer-event.ts'],
     ['record/'],
     ['network/', 'storage/'],

@@ -17,7 +17,7 @@ import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
 import { assert } from '../shared/util/assert.ts';
 import { percentilesOf, throughput } from './measure.ts';
 import { readBenchOptions } from './options.ts';
-import { untilBothHaveMailKeys } from './mail.ts';
+import { untilBothHaveMailKeys } from './mail/mail-keys.ts';
 
 const FILE_BYTES = 25_000_000;
 const PAIRS = 3;

@@ -9,7 +9,7 @@ import { foldPending } from '../shared/view/changes.ts';
 import { orderPending } from '../shared/view/pending-order.ts';
 import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
 import { timeEach } from './measure.ts';
-import type { PendingMessage } from '../shared/record/payload.ts';
+import type { PendingMessage } from '../shared/view/pending-message.ts';
 import { readBenchOptions } from './options.ts';
 
 const AUTHORS = 40;

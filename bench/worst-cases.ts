@@ -19,7 +19,7 @@ import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
 import { GroupProfile } from '../shared/record/group-profile.ts';
 import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record-types.ts';
 import { encodeDeletion } from '../shared/record/record.ts';
-import { Roster } from '../shared/record/roster.ts';
+import { Roster } from '../shared/record/roster/roster.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
 import { EMPTY_VIEW, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';

@@ -8,6 +8,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { LAYERS } from '../oxlint.layers.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const thisFile = 'e2e/tidy.test.ts';
@@ -182,6 +183,16 @@ test('the tree in ARCHITECTURE.md is the tree on disk', () => {
   const shown = new Set(entries.map((entry) => entry.split('/')[0]));
   const unshown = [...folders].filter((folder) => !folder?.startsWith('.') && !shown.has(folder));
   expect(unshown).toEqual([]);
+});
+
+test.each(Object.entries(LAYERS))('the layers of %s are its entries on disk', (folder, layers) => {
+  // The launchers in `app/` and `cli/` load these two, which start the programs.
+  const entryPoints = ['main/cli.ts', 'main/index.ts'];
+  const entries = code
+    .filter((file) => !entryPoints.includes(file))
+    .filter((file) => file.startsWith(folder) && !/\.(test|d)\.|\/(testing|testdata)\//.test(file))
+    .map((file) => file.slice(folder.length).replace(/\/.*/, '/'));
+  expect([...new Set(entries)].sort()).toEqual(layers.flat().sort());
 });
 
 test('no folder has more than 27 source files', () => {

@@ -186,6 +186,14 @@ export interface MemberDevice extends Member {
   readonly admitted?: Seq;
 }
 
+/** A person in a group: the entries of their devices, merged by `personsOf`. */
+export interface MemberPerson extends Omit<
+  MemberDevice,
+  'linkedAt' | 'linkedBy' | 'person' | 'retired'
+> {
+  readonly key: PersonKey;
+}
+
 /** Whether the device was admitted and has not been removed, like `Roster.isMember`. It may have left. */
 export function isMember({ removed, uninvited }: MemberDevice): boolean {
   return removed !== true && uninvited !== true;

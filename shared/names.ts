@@ -9,6 +9,7 @@ import {
   APP_FOUNDER_ID,
   isFormerMember,
   type MemberDevice,
+  type MemberPerson,
   type Member,
   type Mention,
   type PersonKey,
@@ -110,10 +111,10 @@ function namesAfterRemovals(members: readonly MemberDevice[]): ReadonlyMap<Perso
 /** Names each person by seniority. `freeName` must return a name that is not taken. */
 function uniqueNames(
   members: readonly MemberDevice[],
-  freeName: (member: MemberDevice, isTaken: (name: string) => boolean) => string,
+  freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
 ): ReadonlyMap<PersonKey, string> {
-  const sinceOf = ({ since }: MemberDevice): number => since ?? Number.MAX_SAFE_INTEGER;
-  const timeOf = ({ admittedAt }: MemberDevice): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
+  const sinceOf = ({ since }: MemberPerson): number => since ?? Number.MAX_SAFE_INTEGER;
+  const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
     (a, b) => sinceOf(a) - sinceOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
   );
@@ -151,8 +152,8 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
 /** The namesake whose removal would give `who` the plain name. Null if there is none, or several, of which any may be meant. */
 export function seniorNamesakeOf(
   members: readonly MemberDevice[],
-  who: MemberDevice,
-): MemberDevice | null {
+  who: MemberPerson,
+): MemberPerson | null {
   const name = plainName(who);
   const [namesake = null, ...others] = personsOf(members).filter(
     (other) =>

@@ -2,6 +2,7 @@
 import {
   isFormerMember,
   type MemberDevice,
+  type MemberPerson,
   type PeerId,
   type PeerKey,
   type PersonKey,
@@ -23,7 +24,7 @@ export function ownMemberOf(
 interface Index {
   readonly owners: ReadonlyMap<PeerKey, PersonKey>;
   readonly devices: ReadonlyMap<PersonKey, readonly MemberDevice[]>;
-  readonly persons: readonly MemberDevice[];
+  readonly persons: readonly MemberPerson[];
 }
 
 /** Cached per member list, because every row asks and there may be many members. */
@@ -58,12 +59,12 @@ export function devicesOf(
 }
 
 /** One entry for each person, with the person's key. Its id and address are those of one current device, if there is any. */
-export function personsOf(members: readonly MemberDevice[]): readonly MemberDevice[] {
+export function personsOf(members: readonly MemberDevice[]): readonly MemberPerson[] {
   return indexOf(members).persons;
 }
 
 /** Merges a person's devices into one entry. A person whose devices are all retired stays a member: a recovery file can restore them. */
-function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice {
+function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
   const current = devices.filter((member) => !isFormerMember(member));

@@ -103,7 +103,7 @@ test('in a narrow window errors are visible, hints are not clipped, and paired b
     way.evaluate((it) => Math.floor(it.getBoundingClientRect().bottom) - innerHeight);
   await expect.poll(below).toBeLessThanOrEqual(0);
   await show('no-quorum&language=de', narrow);
-  const hint = page.locator('.composer-line').getByText(like(german.situation.alone(ANY)));
+  const hint = page.locator('.composer-line').getByText(like(german.health.alone(ANY)));
   expect(await hint.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
   await show('dialog-invite-here', narrow);
   const yes = page.getByRole('button', { name: t.nearby.letIn });
@@ -171,6 +171,6 @@ test('axe finds nothing in a message with all its attached elements', async () =
   await app.page.getByRole('menuitem', { name: t.common.details }).waitFor();
   expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('menuitem', { name: t.common.details }).click();
-  await app.page.getByRole('dialog', { name: t.about.title }).waitFor();
+  await app.page.getByRole('dialog', { name: t.messageDetails.title }).waitFor();
   expect(await axeViolations(app)).toEqual([]);
 });

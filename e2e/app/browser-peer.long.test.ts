@@ -102,7 +102,7 @@ describe.each([
     const back = await restart();
     await page.reload();
     // The refused text comes back with the open group, and must not arrive in the middle of the typing.
-    await page.getByText(t.situation.members(2, 2)).first().waitFor();
+    await page.getByText(t.health.members(2, 2)).first().waitFor();
     await phone.say('afterwards');
     await expect.poll(() => finalTexts(back)).toEqual(['final', 'accepted', 'afterwards']);
   });

@@ -35,7 +35,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
 
   await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.common.details }).click();
-  await ada.page.getByRole('dialog').getByText(t.about.readBy).waitFor();
+  await ada.page.getByRole('dialog').getByText(t.messageDetails.readBy).waitFor();
   await ada.saveScreenshots('read-by');
   await ada.page.keyboard.press('Escape');
 
@@ -66,7 +66,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
       .getByText(first)
       .first()
       .click({ modifiers: ['Shift'] });
-    await ada.page.getByText(t.choice.chosen(messages)).waitFor();
+    await ada.page.getByText(t.selection.chosen(messages)).waitFor();
   };
   await ada.group('Lake weekend').click();
   await ada.conversation.getByText('I do').waitFor();

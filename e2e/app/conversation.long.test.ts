@@ -27,7 +27,7 @@ async function beginAnew(): Promise<void> {
   // A test that failed may have left larger text.
   await app.page.keyboard.press('Control+0');
   await resize(1280, 820);
-  await expect.poll(() => app.statusLine()).toContain(t.situation.established.onlyYou);
+  await expect.poll(() => app.statusLine()).toContain(t.health.established.onlyYou);
 }
 
 async function resize(width: number, height: number): Promise<void> {
@@ -389,7 +389,7 @@ test('copying a long selection includes rows that are not rendered', async () =>
 test('missed messages are counted and appear below the unread divider', async () => {
   await showQuiet(20);
   const list = app.conversation;
-  const divider = app.page.getByRole('separator', { name: t.conversation.freshAloud });
+  const divider = app.page.getByRole('separator', { name: t.conversation.unreadDividerAloud });
   const first = divider.locator('xpath=following::article[1]');
   const missed = String(300 * (QUIET_ROWS - 19));
   await expect.poll(() => first.getAttribute('data-seq')).toBe(missed);

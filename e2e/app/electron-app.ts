@@ -356,12 +356,12 @@ export class AppDriver {
 
   /** The line about the quorum in “Under the hood”: “3 of 3 connected, 2 needed”. */
   async voters(): Promise<string> {
-    return this.#underTheHood(t.hood.quorum);
+    return this.#underTheHood(t.protocolPanel.quorum);
   }
 
   /** The history fingerprint as shown: hash and number. */
   async fingerprint(): Promise<string> {
-    return this.#underTheHood(t.hood.fingerprint);
+    return this.#underTheHood(t.protocolPanel.fingerprint);
   }
 
   /** A section of that tab. Its values are in the DOM even while it is closed. */

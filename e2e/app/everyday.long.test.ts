@@ -68,16 +68,16 @@ test('Ada pins, marks, mutes and archives her groups, and a mute ends while her 
     await ada.say(text);
     await expect.poll(() => ada.messages('final')).toEqual([text]);
   }
-  await chooseFor(ada.group('Garden'), t.marks.pin);
+  await chooseFor(ada.group('Garden'), t.groupMarks.pin);
   await expect.poll(() => order(ada)).toEqual(['Garden', 'Lake', 'Choir']);
-  await chooseFor(ada.group('Garden'), t.marks.markUnread);
+  await chooseFor(ada.group('Garden'), t.groupMarks.markUnread);
   await expect.poll(() => ada.page.title()).toBe(t.groups.windowTitle(1));
-  await chooseFor(ada.group('Choir'), t.marks.archive);
+  await chooseFor(ada.group('Choir'), t.groupMarks.archive);
   await expect.poll(() => order(ada)).toEqual(['Garden', 'Lake']);
   await chooseFor(ada.group('Lake'), t.muting.mute, t.muting.durations.hour);
   const mutedSign = ada.group('Lake').getByLabel(like(t.muting.until(ANY)));
   await mutedSign.waitFor();
-  await button(ada, like(`${t.marks.archived} ${ANY}`)).click();
+  await button(ada, like(`${t.groupMarks.archived} ${ANY}`)).click();
   await chooseFor(ada.group('Lake'));
   await item(ada, like(t.muting.until(ANY))).press('ArrowRight');
   await item(ada, t.muting.unmute).waitFor();
@@ -237,11 +237,11 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await tapItems(t.muting.mute, t.muting.durations.day);
   await phone.tap(button(app, t.groups.title));
   await app.group('Lake').click({ button: 'right' });
-  await phone.tap(item(app, t.marks.markUnread));
-  await app.group('Lake').getByRole('img', { name: t.marks.markedUnread }).waitFor();
+  await phone.tap(item(app, t.groupMarks.markUnread));
+  await app.group('Lake').getByRole('img', { name: t.groupMarks.markedUnread }).waitFor();
   await app.group('Choir').click({ button: 'right' });
   await photograph(app, 'phone-group-menu');
-  await phone.tap(item(app, t.marks.archive));
+  await phone.tap(item(app, t.groupMarks.archive));
   await expect.poll(() => order(app)).toEqual(['Lake']);
   await photograph(app, 'phone-list');
 

@@ -20,13 +20,13 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   const [two, three] = await Promise.all([2, 3].map((id) => launcher.open({ args: joining(id) })));
   await settled([one, two, three], { leader: 3 });
   const follows = (id) => [
-    t.hood.named('Ada', 1),
-    t.hood.roles.follower,
+    t.protocolPanel.named('Ada', 1),
+    t.protocolPanel.roles.follower,
     expect.stringContaining(t.status.id(id)),
     `127.0.0.1:${ports[1]}`,
   ];
   await expect.poll(() => factsOf(one)).toEqual(follows(3));
-  await expect.poll(() => factsOf(three)).toContain(t.hood.roles.leader);
+  await expect.poll(() => factsOf(three)).toContain(t.protocolPanel.roles.leader);
 
   await three.kill();
   await settled([one, two], { leader: 2, voters: 3 });
@@ -45,7 +45,7 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   await one.saveScreenshots('first-use');
 
   await one.page.setViewportSize({ width: 400, height: 700 });
-  const role = one.page.getByRole('banner').getByText(t.hood.roles.follower);
+  const role = one.page.getByRole('banner').getByText(t.protocolPanel.roles.follower);
   expect(await role.innerText()).toContain(t.status.leads(''));
   await one.saveScreenshots('first-use-narrow');
 });

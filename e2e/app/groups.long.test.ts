@@ -143,6 +143,6 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await again.say('Me, then');
   await lake.peer.until('Ada is heard again', () => lake.peer.texts().includes('Me, then'));
   await again.group('Lab').click();
-  await again.page.getByRole('separator', { name: t.conversation.freshAloud }).waitFor();
+  await again.page.getByRole('separator', { name: t.conversation.unreadDividerAloud }).waitFor();
   await expect.poll(() => again.messages('final')).toEqual(['The queue is open', 'one', 'two']);
 });

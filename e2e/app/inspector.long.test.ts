@@ -198,8 +198,8 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   const cleo = await cluster.startPeer(3, ['--name', 'Cleo']);
   const [ada, ben] = [await follow(cleo, 1, 'Ada'), await follow(cleo, 2, 'Ben')];
   await settled([ada, ben], { leader: 3, connected: 3 });
-  await ada.page.getByRole('tab', { name: t.hood.title }).click();
-  const page = await opened(ada, t.hood.watch);
+  await ada.page.getByRole('tab', { name: t.protocolPanel.title }).click();
+  const page = await opened(ada, t.protocolPanel.watch);
   const logs = page.getByRole('region', { name: protocol.logs });
   await logs.getByRole('rowheader', { name: 'Ada' }).waitFor();
   expect(await logs.getByRole('rowheader').count()).toBe(1);
@@ -213,7 +213,7 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   // A message in the conversation links to its trace.
   await clickHoverButton(ada.page.getByRole('article').last(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.common.details }).click();
-  await ada.page.getByRole('button', { name: t.about.watch }).click();
+  await ada.page.getByRole('button', { name: t.messageDetails.watch }).click();
   await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
   expect(await axeViolations({ page })).toEqual([]);
 

@@ -30,7 +30,7 @@ test(
     await expectSameConversation([ada, ben, cleo], said);
     await settled([ada, ben, cleo], { leader: 3 });
     for (const app of [ada, ben, cleo]) {
-      await expect.poll(() => app.statusLine()).toContain(t.situation.members(3, 3));
+      await expect.poll(() => app.statusLine()).toContain(t.health.members(3, 3));
     }
     await ada.saveScreenshots('conversation');
     expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
@@ -43,10 +43,7 @@ test(
     await expectSameConversation([ada, ben], said);
     await ada.saveScreenshots('leader-left');
     await ben.closeWindow();
-    await ada.page
-      .getByRole('banner')
-      .getByText(t.situation.members(3, 1), { exact: true })
-      .waitFor();
+    await ada.page.getByRole('banner').getByText(t.health.members(3, 1), { exact: true }).waitFor();
     await ada.say('I will bring the tickets.');
     await expect.poll(() => ada.messages('written-alone')).toEqual(['I will bring the tickets.']);
     await ada.saveScreenshots('evening');
@@ -68,7 +65,7 @@ test(
     await cleoAgain.say('Not me.');
     said.push('Not me.');
     await expectSameConversation([benAgain, cleoAgain], said);
-    await cleoAgain.page.getByRole('banner').getByText(t.situation.members(3, 2)).waitFor();
+    await cleoAgain.page.getByRole('banner').getByText(t.health.members(3, 2)).waitFor();
     await cleoAgain.saveScreenshots('morning');
 
     const adaAgain = await launcher.open({ data: ada.data });

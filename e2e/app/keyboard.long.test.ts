@@ -77,12 +77,12 @@ test('a group can be started and written to with the keyboard alone', async () =
 
 test('axe finds nothing in a conversation, empty and not, with its menu and the invitation', async () => {
   await beginAnew('Lake weekend');
-  await expect.poll(() => app.statusLine()).toContain(t.situation.established.onlyYou);
+  await expect.poll(() => app.statusLine()).toContain(t.health.established.onlyYou);
   await app.saveScreenshots('empty');
   expect(await axeViolations(app)).toEqual([]);
   await app.say('Some **light** `markdown` and https://example.org/a-link');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
-  await app.page.getByRole('tab', { name: t.hood.title }).click();
+  await app.page.getByRole('tab', { name: t.protocolPanel.title }).click();
   await app.saveScreenshots('under-the-hood');
   expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('button', { name: t.common.more }).click();

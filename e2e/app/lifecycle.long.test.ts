@@ -54,10 +54,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await settled([first, back], { leader: 2 });
   await back.closeWindow();
   await expect.poll(() => first.leader()).toBe(1);
-  await first.page
-    .getByRole('banner')
-    .getByText(t.situation.members(2, 1), { exact: true })
-    .waitFor();
+  await first.page.getByRole('banner').getByText(t.health.members(2, 1), { exact: true }).waitFor();
   await first.say('Gone again?');
   await first.conversation.getByText(t.delivery.sending).waitFor();
   // A system shutdown shows no prompt.
@@ -68,7 +65,7 @@ test('a crashed renderer is reloaded, and the peer stays connected', async () =>
   const [port, debugging] = [await freePort(), await freePort()];
   // A debugger attached during the crash would prevent the reload.
   const app = await launcher.openDetached(debugging, words(1, port, null));
-  await expect.poll(() => app.text()).toContain(t.situation.established.onlyYou);
+  await expect.poll(() => app.text()).toContain(t.health.established.onlyYou);
   // A failed query gives 0, which would kill the test's own process group.
   let renderer = 0;
   await expect.poll(async () => (renderer = await app.rendererPid())).toBeGreaterThan(0);
@@ -76,8 +73,11 @@ test('a crashed renderer is reloaded, and the peer stays connected', async () =>
   await expect.poll(() => app.rendererPid()).not.toBe(renderer);
   const hood = () =>
     app.onPage('', async (page) => {
-      const panel = page.getByRole('tabpanel', { name: t.hood.title, includeHidden: true });
+      const panel = page.getByRole('tabpanel', {
+        name: t.protocolPanel.title,
+        includeHidden: true,
+      });
       return (await panel.textContent()) ?? '';
     });
-  await expect.poll(hood).toMatch(new RegExp(`${t.hood.epoch}1\\D`));
+  await expect.poll(hood).toMatch(new RegExp(`${t.protocolPanel.epoch}1\\D`));
 });

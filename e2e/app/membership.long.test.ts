@@ -23,7 +23,7 @@ function linkIn(app: AppDriver): Promise<string> {
 /** The digits that members compare to verify their keys. */
 async function codeIn(app: AppDriver): Promise<string> {
   await app.page.getByRole('button', { name: t.people.compare }).click();
-  return app.page.getByRole('list', { name: t.comparing.digits }).innerText();
+  return app.page.getByRole('list', { name: t.safetyNumber.digits }).innerText();
 }
 
 test(
@@ -76,8 +76,8 @@ test(
     const { digits } = await ben.event('group-code');
     expect((await codeIn(ada)).split(/\s+/)).toEqual(digits);
     await ada.saveScreenshots('compare');
-    await ada.page.getByRole('button', { name: t.comparing.isSame }).click();
-    await ada.page.getByText(t.comparing.done).waitFor();
+    await ada.page.getByRole('button', { name: t.safetyNumber.isSame }).click();
+    await ada.page.getByText(t.safetyNumber.done).waitFor();
     await ada.page.keyboard.press('Escape');
     expect(await ada.page.getByLabel(t.people.compared, { exact: true }).count()).toBe(2);
 
@@ -85,7 +85,7 @@ test(
     await ada.saveScreenshots('person');
     await ada.page.getByRole('button', { name: t.person.remove }).click();
     await ada.page.getByRole('button', { name: t.person.removing.remove, exact: true }).click();
-    await eve.page.getByText(t.situation.removed.headline('Ada')).first().waitFor();
+    await eve.page.getByText(t.health.removed.headline('Ada')).first().waitFor();
     await ada.page.getByText(t.rows.removed('Ada', 'Eve')).waitFor();
     await ada.say('Only the two of us now.');
     await expect.poll(() => ben.texts()).toContain('Only the two of us now.');
@@ -104,7 +104,7 @@ test(
     expect(await eve.messages('final')).toEqual(['Who comes along?']);
     expect(await eve.composer.count()).toBe(0);
     await eve.saveScreenshots('removed');
-    await eve.page.getByRole('button', { name: t.situation.removed.forget }).click();
+    await eve.page.getByRole('button', { name: t.health.removed.forget }).click();
     await eve.page.getByRole('button', { name: t.leaving.removed.leave }).click();
     await eve.page.getByText(t.start.first.title).waitFor();
 

@@ -74,7 +74,7 @@ test('members reply, react, edit and mention, also while the other member is off
 
   // All of it still works without a quorum.
   await ben.kill();
-  await expect.poll(() => ada.statusLine()).toContain(t.situation.alone('Ben'));
+  await expect.poll(() => ada.statusLine()).toContain(t.health.alone('Ben'));
   await ada.say('Anybody?');
   await expect.poll(() => ada.messages('written-alone')).toEqual(['Anybody?']);
   expect(await ada.messages('final')).toEqual(said);
@@ -86,14 +86,14 @@ test('members reply, react, edit and mention, also while the other member is off
   await expectSameConversation([ada, back], [...said, 'Anybody?']);
   await expectShown([ada, back], 'On Friday', edited.replace('👍 1', '👍 2'));
   await settled([ada, back], { leader: 2 });
-  await expect.poll(() => ada.statusLine()).toContain(t.situation.members(2, 2));
+  await expect.poll(() => ada.statusLine()).toContain(t.health.members(2, 2));
 
   await ada.page.getByRole('button', { name: t.message.edited }).click();
-  const details = ada.page.getByRole('dialog', { name: t.about.title });
+  const details = ada.page.getByRole('dialog', { name: t.messageDetails.title });
   await details.getByText('Who drives?', { exact: true }).waitFor();
   await expect
     .poll(() => details.innerText())
-    .toMatch(new RegExp(`${t.about.storedBy}\\s+.*Ben.*${t.common.you}`));
+    .toMatch(new RegExp(`${t.messageDetails.storedBy}\\s+.*Ben.*${t.common.you}`));
   await ada.saveScreenshots('details');
   await ada.page.keyboard.press('Escape');
 

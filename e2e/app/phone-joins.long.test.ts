@@ -27,9 +27,9 @@ test('a phone scans the code, writes, reloads, raises a hand, and outlasts a res
   for (const isHidden of [true, false]) await phone.hide(isHidden);
   await ben.page.reload();
   await expect.poll(() => ben.messages('final')).toEqual(said);
-  expect(await ben.page.getByRole('separator', { name: t.conversation.freshAloud }).count()).toBe(
-    0,
-  );
+  expect(
+    await ben.page.getByRole('separator', { name: t.conversation.unreadDividerAloud }).count(),
+  ).toBe(0);
   await ada.composer.pressSequentially('/queue');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByLabel(t.lists.form.question).fill('Who knows it?');

@@ -62,7 +62,7 @@ test('thirty browsers raise their hands and see the same line, under a leader of
   const names = line.map((key) => members.find((member) => member.key === key)?.name);
   for (const phone of phones) {
     await phone.app.page
-      .getByText(t.situation.members(CLASS + 2, CLASS + 2))
+      .getByText(t.health.members(CLASS + 2, CLASS + 2))
       .first()
       .waitFor();
     await phone.app.saveScreenshots('phone-thirty');

@@ -62,7 +62,7 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
   await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
   const sara = await joinByPhone(mia, 'Sara');
   await dina.kill();
-  await mia.page.getByRole('banner').getByText(t.situation.members(4, 3)).waitFor();
+  await mia.page.getByRole('banner').getByText(t.health.members(4, 3)).waitFor();
   const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(noah, 'The view from the hut');

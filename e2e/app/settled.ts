@@ -24,7 +24,7 @@ export async function settled(
       windows: await Promise.all(apps.map(stateOf)),
     };
   };
-  const quorum: unknown = expect.stringContaining(t.hood.connected(connected, voters, ''));
+  const quorum: unknown = expect.stringContaining(t.protocolPanel.connected(connected, voters, ''));
   const windows = apps.map(() => ({ leader, quorum, notFinal: [] }));
   // Unlike expect.poll, vi.waitFor also works in hooks.
   await vi.waitFor(

@@ -28,7 +28,7 @@ afterEach(async () => {
   proxy = null;
 });
 
-const { alone, diverged, electing, established, few, goOn, members } = t.situation;
+const { alone, diverged, electing, established, few, keepWriting, members } = t.health;
 const ALONE = `${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
@@ -233,7 +233,7 @@ test('a joining member can write at once, and the window explains why others hav
   await cluster.startPeer(3, [...elsewhere, ...slowly]);
   await expect
     .poll(async () => (await shown()).map(({ words }) => words))
-    .toContainEqual(expect.stringMatching(like(electing + ANY + goOn)));
+    .toContainEqual(expect.stringMatching(like(electing + ANY + keepWriting)));
   await app.saveScreenshots('synchronising');
   await expect
     .poll(() => app.statusLine(), { timeout: LONG_MS })
@@ -268,7 +268,7 @@ test('missed messages appear below the unread divider, however they arrive', asy
     return onScreen > 0 && below + onScreen;
   };
   await expect.poll(counted, { timeout: LONG_MS }).toBe(300);
-  const divider = again.page.getByRole('separator', { name: t.conversation.freshAloud });
+  const divider = again.page.getByRole('separator', { name: t.conversation.unreadDividerAloud });
   const list = again.conversation;
   const fromTop = async (): Promise<number> =>
     ((await divider.boundingBox())?.y ?? Infinity) - ((await list.boundingBox())?.y ?? 0);
@@ -302,7 +302,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await expect.poll(() => again.statusLine()).toContain(diverged.headline);
   await expect
     .poll(() => again.page.getByRole('banner').innerText())
-    .toContain(t.situation.diverged.label);
+    .toContain(t.health.diverged.label);
   await expect.poll(() => again.messages('doubtful')).toEqual(['We meet at nine.']);
   expect(await again.messages('final')).toEqual([]);
   await again.say('Did you not get this?');
@@ -317,12 +317,12 @@ test('a diverged history stops only that app, with a visible error', async () =>
   }
   expect(await again.messages('doubtful')).toEqual(['We meet at nine.']);
   expect(await again.leader()).toBeNull();
-  await again.page.getByRole('tab', { name: t.hood.title }).click();
-  const hood = again.page.getByRole('tabpanel', { name: t.hood.title });
+  await again.page.getByRole('tab', { name: t.protocolPanel.title }).click();
+  const hood = again.page.getByRole('tabpanel', { name: t.protocolPanel.title });
   const own = again.page.getByRole('region', { name: t.status.title });
-  await own.getByText(t.hood.stopped, { exact: true }).waitFor();
+  await own.getByText(t.protocolPanel.stopped, { exact: true }).waitFor();
   await hood.waitFor();
-  expect(await hood.getByRole('region', { name: t.hood.quorum }).count()).toBe(0);
+  expect(await hood.getByRole('region', { name: t.protocolPanel.quorum }).count()).toBe(0);
 
   await alarm.getByRole('button', { name: t.cards.joinAgain }).click();
   await again.page.getByRole('button', { name: t.start.invite.button, exact: true }).click();

@@ -58,7 +58,7 @@ test('the selection bar takes the place of the composer', async () => {
   await phone.page.locator('[data-message] .row-number').last().dispatchEvent('contextmenu');
   await phone.page.locator('.menu-item:has(.menu-more):visible').click();
   await tap(t.message.choose, 'menuitem');
-  await phone.page.getByText(t.choice.chosen(1)).waitFor();
+  await phone.page.getByText(t.selection.chosen(1)).waitFor();
   expect(await phone.page.locator('.composer').isVisible()).toBe(false);
 });
 

@@ -140,7 +140,7 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   }
   // Only Ann's messages since then are unread for him.
   const shown = await back.conversation.innerText();
-  const news = shown.slice(shown.indexOf(`${t.conversation.fresh}\n`));
+  const news = shown.slice(shown.indexOf(`${t.conversation.unreadDivider}\n`));
   expect([news.includes('I go alone.'), news.includes('Who comes along?')]).toEqual([true, false]);
   await back.saveScreenshots('apart-along');
   await back.say('Sorry, I was on a train.');

@@ -2,7 +2,7 @@
 import { deserialize, serialize } from 'node:v8';
 import type { Seq } from '../../shared/model.ts';
 import type { List } from '../../shared/record/list.ts';
-import type { Payload, PendingMessage } from '../../shared/record/payload.ts';
+import type { Payload, DecodedMessage } from '../../shared/record/payload.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlLogBatch, ControlMessage } from '../platform/control-socket.ts';
 
@@ -21,7 +21,7 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
   };
 }
 
-export function decodePendingMessages({ pending }: ControlLogBatch): readonly PendingMessage[] {
+export function decodePendingMessages({ pending }: ControlLogBatch): readonly DecodedMessage[] {
   if (pending === undefined) return [];
   const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({
@@ -30,7 +30,7 @@ export function decodePendingMessages({ pending }: ControlLogBatch): readonly Pe
   }));
 }
 
-function toControlMessage({ payload, ...message }: PendingMessage): ControlMessage {
+function toControlMessage({ payload, ...message }: DecodedMessage): ControlMessage {
   return { ...message, said: renamedInList(payload, 'style', 'look') };
 }
 

@@ -5,7 +5,7 @@
 import type { PersonKey } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
-import { Roster } from '../../shared/record/roster.ts';
+import { Roster } from '../../shared/record/roster/roster.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import type { RecordVerifier } from '../peer/record/verification.ts';
 

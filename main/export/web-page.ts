@@ -97,15 +97,15 @@ class PageWriter {
     const { day } = localDayAndTime(row.sentAt);
     // A message may become final days after it was written, so day headings only move forwards.
     const beginsDay = this.#previous === null || (day > this.#day && day <= this.#today);
-    const isLate = !beginsDay && day !== this.#day;
-    const sharesHeader = !beginsDay && !isLate && this.#sharesHeader(row);
+    const isOfOtherDay = !beginsDay && day !== this.#day;
+    const sharesHeader = !beginsDay && !isOfOtherDay && this.#sharesHeader(row);
     const section = beginsDay
       ? `${this.#previous === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.sentAt)}</h2>\n`
       : '';
     if (beginsDay) this.#day = day;
     this.#previous = row;
     if (!isExportedMessage(row)) return section + this.#systemRow(row);
-    const header = sharesHeader ? '' : this.#header(row, isLate);
+    const header = sharesHeader ? '' : this.#header(row, isOfOtherDay);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
     if (row.seq === NO_SEQ) {
@@ -127,11 +127,11 @@ class PageWriter {
     return `<p class="note" id="n${row.seq}">${escapeExportHtml(exportedRowText(row, this.#names))}</p>\n`;
   }
 
-  #header(row: Row, isLate: boolean): string {
+  #header(row: Row, isOfOtherDay: boolean): string {
     const { author, sentAt } = row;
     const topic = exportedTopicLabel(row, this.#topics);
     const { day, time } = localDayAndTime(sentAt);
-    const when = isLate ? t.dates.written(day, time) : time;
+    const when = isOfOtherDay ? t.dates.written(day, time) : time;
     return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 

@@ -1,5 +1,5 @@
 /** The title of a group, which may have no name. */
-import { partnerOf } from '../../shared/direct.ts';
+import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { isCurrentMember } from '../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../shared/persons.ts';

@@ -2,7 +2,7 @@
 import type { PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { DecodedMessage } from '../../shared/record/payload.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
@@ -20,9 +20,9 @@ export type PeerEvent =
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */
-  | { readonly kind: 'accepted'; readonly message: PendingMessage }
+  | { readonly kind: 'accepted'; readonly message: DecodedMessage }
   /** A pending message of any author has got a provisional position, has come by mail without one, or is detached. */
-  | { readonly kind: 'pending'; readonly message: PendingMessage }
+  | { readonly kind: 'pending'; readonly message: DecodedMessage }
   /** Committed entries, in order and without gaps. */
   | { readonly kind: 'final'; readonly entries: readonly Entry[] }
   | { readonly kind: 'status'; readonly status: PeerStatus }

@@ -16,7 +16,7 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { DecodedMessage } from '../../shared/record/payload.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
@@ -45,8 +45,8 @@ export interface ControlLogBatch {
  * A pending message in the socket's format, which other versions of Lockstep read too: `payload` is named `said` there, and
  * a list's `style` is named `look`.
  */
-export type ControlMessage = Omit<PendingMessage, 'payload'> & {
-  readonly said: PendingMessage['payload'];
+export type ControlMessage = Omit<DecodedMessage, 'payload'> & {
+  readonly said: DecodedMessage['payload'];
 };
 
 type ControlRequest = keyof ControlResponses;

@@ -2,7 +2,7 @@
 import { encodeEdit } from '../../shared/record/contents.ts';
 import { admissionTypeOf, encodeAdmission, encodeKey } from '../../shared/record/membership.ts';
 import { EDIT, RETIREMENT, TEXT } from '../../shared/record/record-types.ts';
-import { Roster } from '../../shared/record/roster.ts';
+import { Roster } from '../../shared/record/roster/roster.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity, verifySignature } from '../peer/keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../peer/keys/invite.ts';

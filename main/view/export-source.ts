@@ -1,7 +1,7 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
 import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import type { GroupInfoView } from '../../shared/status/group-info.ts';
 import { foldPending, rowAfter } from '../../shared/view/changes.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';

@@ -7,7 +7,7 @@ import { encodeClosing, encodeOption, encodePick } from '../../shared/record/lis
 import { encodeKey } from '../../shared/record/membership.ts';
 import * as types from '../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../shared/record/record.ts';
-import type { Verdicts } from '../../shared/record/roster.ts';
+import type { Verdicts } from '../../shared/record/roster/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../shared/record/topic.ts';
 import { EMPTY_VIEW, NO_VERDICTS } from '../../shared/view/fold.ts';
 import type { Row } from '../../shared/view/row.ts';

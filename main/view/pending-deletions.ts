@@ -5,7 +5,7 @@
 import type { MessageId, PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../shared/record/device-deletion.ts';
-import { personAt } from '../../shared/record/verdicts.ts';
+import { personAt } from '../../shared/record/roster/verdicts.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import { NO_VERDICTS } from '../../shared/view/fold.ts';
 

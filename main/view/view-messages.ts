@@ -7,7 +7,7 @@ import type {
   TopicId,
   TopicView,
 } from '../../shared/model.ts';
-import type { Verdicts } from '../../shared/record/roster.ts';
+import type { Verdicts } from '../../shared/record/roster/roster.ts';
 import type { Deletion, PendingHidings } from '../../shared/view/changes.ts';
 import type { ArrivalContext } from '../../shared/view/late-arrival.ts';
 import type {

@@ -2,7 +2,7 @@
  * Describes the group's health in everyday words; protocol terms belong in the “Under the hood” tab. Pure. It must
  * never claim more than the status shows, nor name a cause that the status does not carry.
  */
-import { partnerOf } from '../../shared/direct.ts';
+import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
@@ -91,25 +91,25 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   const partnerPresence = others.length > 0 ? t.status.online : partnerSeen;
   const label =
     status.direct === undefined
-      ? t.situation.members(online.length + offline.length, online.length)
+      ? t.health.members(online.length + offline.length, online.length)
       : partnerPresence;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))
     return alone(label, offline);
   if (status.established) return established(status, label, others);
-  const busy = { tone: 'busy', label, detail: t.situation.goOn } as const;
+  const busy = { tone: 'busy', label, detail: t.health.keepWriting } as const;
   // The joining peer has reached the group, but has received none of its history yet.
   if (status.voters.length === 0)
     return { ...busy, kind: 'opening', headline: t.conversation.earlierLoading(0) };
   // From the start of an election until its winner is established.
   if (status.synchronising || viewQuorum(status).isQuorum)
-    return { ...busy, kind: 'electing', headline: t.situation.electing };
+    return { ...busy, kind: 'electing', headline: t.health.electing };
   // Others are online, but no quorum.
-  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.situation.few };
+  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.health.few };
 }
 
 function diverged(): HealthCase {
-  const { composer, ...texts } = t.situation.diverged;
+  const { composer, ...texts } = t.health.diverged;
   return { ...texts, kind: 'diverged', tone: 'alarm', composerHint: composer, displayDelayMs: 0 };
 }
 
@@ -117,8 +117,8 @@ function diverged(): HealthCase {
 function removed(by: string, { key, members }: PeerStatus): HealthCase {
   const isRetired = members.some((member) => member.key === key && member.retired === true);
   const { detail, headline, label } = {
-    ...t.situation.removed,
-    ...(isRetired && t.situation.retired),
+    ...t.health.removed,
+    ...(isRetired && t.health.retired),
   };
   return {
     kind: 'removed',
@@ -131,7 +131,7 @@ function removed(by: string, { key, members }: PeerStatus): HealthCase {
 }
 
 function alone(label: string, offline: readonly Person[]): HealthCase {
-  const detail = t.situation.alone(offlineNamesText(offline));
+  const detail = t.health.alone(offlineNamesText(offline));
   return {
     kind: 'alone',
     tone: 'waiting',
@@ -145,14 +145,14 @@ function alone(label: string, offline: readonly Person[]): HealthCase {
 
 function catchingUp(progress: Progress): HealthCase {
   const label = t.conversation.earlierLoading(Math.floor((progress.at / progress.target) * 100));
-  const detail = t.situation.goOn;
+  const detail = t.health.keepWriting;
   return { kind: 'catching-up', tone: 'busy', label, headline: label, detail, progress };
 }
 
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
   const isOnlyMember = others.length === 0;
   const { id, leader } = status;
-  const texts = t.situation.established;
+  const texts = t.health.established;
   const whoLeads = leader === null ? texts.nobody : texts.other(nameOf(status, leader));
   const order = leader === id ? texts.you : whoLeads;
   return {

@@ -36,7 +36,7 @@ import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, isOwnPerson, selectedGroup } from './selectors.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
-import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { PendingMessage } from '../../shared/view/pending-message.ts';
 
 /** All IPC events and the renderer's own. */
 export type ChatEvent =

@@ -10,9 +10,11 @@ import type { PeerStatus } from '../../shared/status/peer.ts';
 
 export function describeRole(status: PeerStatus): string {
   const { diverged, established, role } = status;
-  if (diverged) return t.hood.stopped;
+  if (diverged) return t.protocolPanel.stopped;
   if (role !== 'leader' && isLearner(status, status.key)) return t.browser.role;
-  return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
+  return role === 'leader' && !established
+    ? t.protocolPanel.provisionalLeader
+    : t.protocolPanel.roles[role];
 }
 
 /** “Ben (id 3)”, or “Ben” if all peer ids were assigned automatically. */
@@ -23,9 +25,9 @@ export function describePeer(status: PeerStatus, id: PeerId): string {
 /** Like {@link describePeer}, or “you” or “nobody”. */
 export function describeLeader(status: PeerStatus): string {
   const { id, leader } = status;
-  if (leader === null) return t.hood.nobody;
+  if (leader === null) return t.protocolPanel.nobody;
   if (leader !== id) return describePeer(status, leader);
-  return hasTypedIds(status) ? t.hood.youAre(id) : t.common.you;
+  return hasTypedIds(status) ? t.protocolPanel.youAre(id) : t.common.you;
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */

@@ -1,5 +1,5 @@
 /** Selectors for members, names and unread counts. Pure. */
-import { partnerOf } from '../../shared/direct.ts';
+import { partnerOf } from '../../shared/direct-partner.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
@@ -7,6 +7,7 @@ import {
   isFormerMember,
   isLive,
   type MemberDevice,
+  type MemberPerson,
   type PeerId,
   type PeerKey,
   type PersonKey,
@@ -69,7 +70,9 @@ export function shownColourOf({ app, status }: ChatState, who: PersonKey): numbe
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
 export function nameWithId(status: PeerStatus, id: PeerId): string {
   const name = sanitizeLine(memberWithId(status, id)?.name ?? '');
-  return name === '' || name === defaultNameOf(id) ? t.hood.unnamed(id) : t.hood.named(name, id);
+  return name === '' || name === defaultNameOf(id)
+    ? t.protocolPanel.unnamed(id)
+    : t.protocolPanel.named(name, id);
 }
 
 /** A member as shown in the People tab. */
@@ -108,7 +111,7 @@ export function readPositionOf(
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */
-export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberDevice | undefined {
+export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberPerson | undefined {
   const members = status?.members ?? [];
   const person = personOf(key, members);
   return personsOf(members).find((member) => member.key === person);

@@ -22,7 +22,7 @@ import type {
 } from '../../shared/model.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { PendingMessage } from '../../shared/view/pending-message.ts';
 
 /** The fixtures' wall clock: noon UTC on a weekday. */
 export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);

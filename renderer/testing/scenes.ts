@@ -346,7 +346,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'touch-hood': () => ({
     ...talk(14),
     app: appView({ settings: { ...appView().settings, protocol: true } }),
-    clicks: { names: [t.common.more, t.people.title, t.hood.title] },
+    clicks: { names: [t.common.more, t.people.title, t.protocolPanel.title] },
   }),
   'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),
   'touch-search': () => ({ ...talk(14), clicks: { names: [t.common.search] } }),

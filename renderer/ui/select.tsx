@@ -4,7 +4,7 @@ import { Select as Parts } from '@base-ui/react/select';
 import { Check, ChevronDown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { SheetBackdrop } from './touch/sheet-backdrop.tsx';
-import './menu.css';
+import './menu/menu.css';
 import './select.css';
 
 export function Select<Choice extends string | number>(props: {

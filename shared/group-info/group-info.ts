@@ -14,12 +14,12 @@ import { type InfoChange, type PictureFile, isInfoChangePermitted } from '../rec
 import {
   type Payload,
   payloadOf,
-  type PendingMessage,
+  type DecodedMessage,
   type SignatureCheck,
 } from '../record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import type { Roster } from '../record/roster.ts';
+import type { Roster } from '../record/roster/roster.ts';
 import type { DescriptionView, PinView } from '../status/group-info.ts';
 
 /** A pin may follow its message's deletion in the log, if the two were concurrent. This many deletions are remembered for that. */
@@ -166,7 +166,7 @@ export class GroupInfo {
 
   /** Like {@link applyPending}, for a decoded message whose signature is already verified. */
   trackDecoded(
-    { author, device = author, id, payload, sentAt }: PendingMessage,
+    { author, device = author, id, payload, sentAt }: DecodedMessage,
     rights: Pick<Rights, 'admins'>,
   ): void {
     const record = { id, device, by: author, at: sentAt };

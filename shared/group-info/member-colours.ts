@@ -1,7 +1,7 @@
 /** Assigns avatar colours in the order of admission, which is the same on every peer and never changes. */
 import type { PersonKey } from '../model.ts';
 import { MEMBER_COLOURS } from '../record/group-info-limits.ts';
-import type { Roster } from '../record/roster.ts';
+import type { Roster } from '../record/roster/roster.ts';
 
 /** Pending admissions come last, sorted by record id, because their arrival order differs between peers. */
 export function memberColoursOf(

@@ -22,7 +22,7 @@ const TEXTS: Readonly<Record<Language, Texts>> = { en: english, de: complete(ger
 /** `TEXTS`, or their wording for a browser. */
 let catalogues = TEXTS;
 
-/** The active catalogue: `t.invite.copied`, `t.situation.members(6, 2)`. */
+/** The active catalogue: `t.invite.copied`, `t.health.members(6, 2)`. */
 export let t: Texts = english;
 
 /** The language of `t`, also for screen readers. */

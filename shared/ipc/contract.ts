@@ -15,7 +15,7 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { NotificationLevel } from '../mute.ts';
-import type { PendingMessage } from '../record/payload.ts';
+import type { PendingMessage } from '../view/pending-message.ts';
 import type { GuestGreeting, InvitePreview, MailDelivery } from '../status/mailbox.ts';
 import type { FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';

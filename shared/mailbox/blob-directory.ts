@@ -5,7 +5,7 @@ import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
 import { type SignatureCheck, payloadOf } from '../record/payload.ts';
 import { BLOB_POINTER, FILE_SERVERS } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import type { Roster } from '../record/roster.ts';
+import type { Roster } from '../record/roster/roster.ts';
 import { retainableCopy } from './directory.ts';
 
 /** Any member can write a false pointer, so only this many are tried for one message. */

@@ -85,5 +85,6 @@ test('another member can publish a device’s first keys, but neither forge them
 test('removed and departed members have no devices', () => {
   const mail = directory();
   for (const id of [1, 2, 9]) mail.applyFinal(keys(id, id, id), rights);
-  expect(mail.devices(rights, new Set([keyOf(2)])).map(({ member }) => member.id)).toEqual([1]);
+  const isCurrentMember = (key) => rights.isMember(key) && key !== keyOf(2);
+  expect(mail.devices({ isCurrentMember }).map(({ member }) => member.id)).toEqual([1]);
 });

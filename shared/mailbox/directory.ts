@@ -10,7 +10,7 @@ import {
 import { type Payload, payloadOf } from '../record/payload.ts';
 import { MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import type { Roster, RosterChecks } from '../record/roster.ts';
+import type { Roster, RosterChecks } from '../record/roster/roster.ts';
 
 /** The most devices that an envelope is sealed for. */
 export const DEVICES_MAX = 150;
@@ -180,10 +180,10 @@ export class MailDirectory {
   }
 
   /** The members' devices in the order of their first keys, at most {@link DEVICES_MAX}. */
-  devices(rights: Rights, departed: ReadonlySet<PeerKey>): readonly MailDevice[] {
+  devices(roster: Pick<Roster, 'isCurrentMember'>): readonly MailDevice[] {
     return [...this.#devices.values()]
       .filter((device) => device !== null)
-      .filter(({ member: { key } }) => rights.isMember(key) && !departed.has(key))
+      .filter(({ member: { key } }) => roster.isCurrentMember(key))
       .slice(0, DEVICES_MAX);
   }
 

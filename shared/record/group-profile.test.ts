@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
 import { GroupProfile } from './group-profile.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
-import { Roster } from './roster.ts';
+import { Roster } from './roster/roster.ts';
 import { unsigned } from './testing/unsigned.ts';
 import { expect, test } from 'vitest';
 
@@ -74,10 +74,7 @@ test('a member cannot rename another member', () => {
 });
 
 test('a departure lasts until the member announces a name again', () => {
-  const state = new GroupProfile(
-    () => true,
-    () => roster,
-  );
+  const state = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   state.applyFinal(saying(1, 1, DEPARTURE, ''));
   state.applyFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);

@@ -1,14 +1,14 @@
 /**
- * What members have declared about a group: its name, their names, and their departures. Every peer, headless ones too,
+ * What members have declared about a group: its name, their names, and their apps' features. Every peer, headless ones too,
  * derives it from the control records (record.ts), so peers with the same final messages agree. Pending records apply
  * as well, so that a group without a quorum sees changes at once.
  */
 import type { Features, MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { type SignatureCheck, payloadOf } from './payload.ts';
-import { DEPARTURE, FEATURES } from './record-types.ts';
+import { FEATURES } from './record-types.ts';
 import { isControlRecord, recordTypeOf } from './record.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from './roster/roster.ts';
 
 type Persons = Pick<
   Roster,
@@ -32,7 +32,6 @@ export class GroupProfile {
   /** The last final name that each device has announced. */
   readonly #announced = new Map<PeerKey, string>();
   readonly #persons: () => Persons;
-  readonly #departed = new Set<PeerKey>();
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
   /** See {@link sinceOf} and {@link joinSeqOf}. */
@@ -47,10 +46,9 @@ export class GroupProfile {
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(message: Message & { readonly seq: Seq }): boolean {
-    if (this.#trackDeparture(message) || this.#trackFeatures(message)) return true;
+    if (this.#trackFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
-    this.#trackReturn(naming);
     const { name, device } = naming;
     if (this.#pending.get(device)?.id === naming.id) this.#pending.delete(device);
     if (device === null) this.#final.set(null, naming);
@@ -73,18 +71,12 @@ export class GroupProfile {
 
   /** Applies a pending message. Returns true if the state may have changed. */
   applyPending(message: Message): boolean {
-    if (this.#trackDeparture(message) || this.#trackFeatures(message)) return true;
+    if (this.#trackFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
-    this.#trackReturn(naming);
     this.#pending.delete(naming.device);
     this.#pending.set(naming.device, naming);
     return true;
-  }
-
-  /** Members who have left the group permanently. */
-  get departed(): ReadonlySet<PeerKey> {
-    return this.#departed;
   }
 
   /** Empty until a member names the group. */
@@ -141,19 +133,6 @@ export class GroupProfile {
     if (payload?.kind !== 'features' || !this.#hasValidSignature(message)) return false;
     this.#features.set(message.author, payload.features);
     return true;
-  }
-
-  #trackDeparture(message: Message): boolean {
-    if (recordTypeOf(message.body) !== DEPARTURE || payloadOf(message.body).kind !== 'departure')
-      return false;
-    if (this.#departed.has(message.author) || !this.#hasValidSignature(message)) return false;
-    this.#departed.add(message.author);
-    return true;
-  }
-
-  /** Announcing a name cancels a member's departure. */
-  #trackReturn({ device }: Naming): void {
-    if (device !== null) this.#departed.delete(device);
   }
 
   #namingIn(message: Message): Naming | null {

@@ -6,7 +6,7 @@ import type { BrowserPolicy, LearnerStatement } from './learner.ts';
 import { type SignatureCheck, type PayloadOfKind, verifiedPayloadOf } from './payload.ts';
 import { BROWSER_POLICY, LEARNER } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from './roster/roster.ts';
 
 type Rights = Pick<
   Roster,
@@ -97,7 +97,7 @@ export class LearnerDirectory {
   }
 
   /** True if a final record makes this key a learner. */
-  isFinal(key: PeerKey): boolean {
+  isFinalLearner(key: PeerKey): boolean {
     return this.#final.get(key)?.isLearner === true;
   }
 

@@ -85,16 +85,14 @@ import {
   type TopicAction,
 } from './topic.ts';
 
-/** A message that this peer holds and that is not final yet. */
-export interface PendingMessage {
+/** A message that is not final yet, as a peer reports it. */
+export interface DecodedMessage {
   readonly id: MessageId;
   readonly author: PersonKey;
   /** The signing device, if it is not the person's first. */
   readonly device?: PeerKey;
   /** The record's timestamp, usually from the author's hybrid clock (record/hybrid-clock.ts); milliseconds since 1970. */
   readonly sentAt: number;
-  /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
-  readonly signedAt?: number;
   readonly payload: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
   readonly provisionalSeq: number | null;
@@ -102,12 +100,6 @@ export interface PendingMessage {
   readonly after?: MessageId | null;
   /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */
   readonly isDetached?: true;
-  /** The message's topic; added by the app for the renderer. */
-  readonly topic?: TopicId;
-  /** When the message reached this computer, if long after it was written; also added by the app. */
-  readonly arrivedAt?: number;
-  /** The user read the message before this browser lost its log; added by the app. */
-  readonly isRead?: true;
 }
 
 export type Payload =
@@ -206,7 +198,7 @@ export function pendingMessageOf(
   provisionalSeq: number | null,
   hasEffect: SignatureCheck,
   personOf: (device: PeerKey) => PersonKey = (device) => device,
-): PendingMessage {
+): DecodedMessage {
   const { after, author, id, sentAt } = message;
   const payload = verifiedPayloadOf(message, hasEffect);
   const person = personOf(author);

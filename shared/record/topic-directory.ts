@@ -8,7 +8,7 @@ import { sanitizeLine } from '../util/sanitize-line.ts';
 import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
 import { TOPIC } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from './roster/roster.ts';
 import type { TopicAction } from './topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */

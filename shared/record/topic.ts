@@ -45,7 +45,7 @@ interface AuthoredRecord {
   readonly author: PersonKey;
   /** The id of the author's previous record; missing if unknown. */
   readonly after?: MessageId | null;
-  /** See `PendingMessage.device`. */
+  /** See `DecodedMessage.device`. */
   readonly device?: PeerKey;
 }
 

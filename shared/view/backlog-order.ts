@@ -5,7 +5,8 @@
 import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
-import { type Payload, payloadOf, type PendingMessage } from '../record/payload.ts';
+import { type Payload, payloadOf } from '../record/payload.ts';
+import type { PendingMessage } from './pending-message.ts';
 import { MinHeap } from '../util/min-heap.ts';
 
 export interface BacklogContext {

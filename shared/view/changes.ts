@@ -4,7 +4,8 @@
  */
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
-import type { Payload, PayloadOfKind, PendingMessage } from '../record/payload.ts';
+import type { Payload, PayloadOfKind } from '../record/payload.ts';
+import type { PendingMessage } from './pending-message.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
 

@@ -1,7 +1,7 @@
 /** The fold from log entries to rows: examples, and independence from batching. */
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
-import { Roster } from '../record/roster.ts';
+import { Roster } from '../record/roster/roster.ts';
 import { EMPTY_VIEW, type FoldChange, foldEntries, NO_VERDICTS, emptyViewAfter } from './fold.ts';
 import type { Row } from './row.ts';
 import {

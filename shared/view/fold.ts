@@ -14,7 +14,7 @@ import {
 } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
-import { type Verdicts, isRetiredAt, personAt } from '../record/verdicts.ts';
+import { type Verdicts, isRetiredAt, personAt } from '../record/roster/verdicts.ts';
 import { assertNever } from '../util/assert.ts';
 import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
@@ -144,14 +144,16 @@ function foldEntry(
   }
 }
 
+/** An entry whose author is the person who owns the signing device. Its signature no longer matches. */
+type PersonEntry = Omit<Entry, 'author'> & { readonly author: PersonKey };
+
 /** Whether the entry lies between its author's admission and removal. */
-function isMemberAt(members: Verdicts['members'], { author, seq }: Entry): boolean {
+function isMemberAt(members: Verdicts['members'], { author, seq }: PersonEntry): boolean {
   const [from, until] = members.get(author) ?? [Infinity, 0];
   return from <= seq && seq < until;
 }
 
-/** The entry with a person as its author, in place of a device. */
-function withPersonAsAuthor(entry: Entry, verdicts: Verdicts): Entry {
+function withPersonAsAuthor(entry: Entry, verdicts: Verdicts): PersonEntry {
   const author = personAt(verdicts, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
@@ -233,7 +235,7 @@ function foldMessage(
 /** A removal or retirement gets a row if it took effect, unless a person retires their own device. */
 function foldRemovalOrRetirement(
   state: BatchState,
-  entry: Entry,
+  entry: PersonEntry,
   payload: PayloadOfKind<'removal' | 'retirement'>,
   verdicts: Verdicts,
 ): Step {
@@ -249,7 +251,7 @@ function foldRemovalOrRetirement(
  * A new member can write before becoming a voter. So the admission produces the join row, which then precedes their
  * messages.
  */
-function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
+function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): Step {
   const known = state.people[who] ?? UNKNOWN_PERSON;
   if (known.hasJoined) return { state, change: null };
   state.people[who] = { ...known, isAdmitted: true };
@@ -257,7 +259,11 @@ function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
 }
 
 /** Adds a row if the mailbox is switched on or off. Replacing the relays adds no row. */
-function foldMailbox(state: BatchState, entry: Entry, payload: PayloadOfKind<'mailbox'>): Step {
+function foldMailbox(
+  state: BatchState,
+  entry: PersonEntry,
+  payload: PayloadOfKind<'mailbox'>,
+): Step {
   const isOn = payload.relays.length > 0;
   if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
   return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
@@ -265,7 +271,7 @@ function foldMailbox(state: BatchState, entry: Entry, payload: PayloadOfKind<'ma
 
 function foldInfo(
   state: BatchState,
-  entry: Entry,
+  entry: PersonEntry,
   payload: PayloadOfKind<'group-info'>,
   members: Verdicts['members'],
 ): Step {
@@ -285,7 +291,11 @@ function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): S
 }
 
 /** An unchanged name gets no row. */
-function foldName(state: BatchState, entry: Entry, payload: PayloadOfKind<'member-name'>): Step {
+function foldName(
+  state: BatchState,
+  entry: PersonEntry,
+  payload: PayloadOfKind<'member-name'>,
+): Step {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const was = known.name;
@@ -295,7 +305,7 @@ function foldName(state: BatchState, entry: Entry, payload: PayloadOfKind<'membe
     : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, entry: Entry, verdicts: Verdicts): Step {
+function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): Step {
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -326,7 +336,11 @@ function foldVoters(before: BatchState, entry: Entry, verdicts: Verdicts): Step 
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
-function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row, 'topic'>): Step {
+function withRow(
+  state: BatchState,
+  entry: PersonEntry,
+  content: RowContent & Pick<Row, 'topic'>,
+): Step {
   const { author, id, sentAt, seq } = entry;
   const rowIndex = state.rowCount + 1;
   const row: Row = {

@@ -1,6 +1,6 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
 import type { MessageId, PersonKey, Seq } from '../model.ts';
-import type { PendingMessage } from '../record/payload.ts';
+import type { PendingMessage } from './pending-message.ts';
 import { type Clocks, writtenAt } from './written-at.ts';
 
 /** A message delayed by more than this is late. */

@@ -1,6 +1,6 @@
 /** The order in which the messages that are not final are shown. Pure. */
 import type { PeerKey } from '../model.ts';
-import type { PendingMessage } from '../record/payload.ts';
+import type { PendingMessage } from './pending-message.ts';
 import type { PeerStatus } from '../status/peer.ts';
 import { orderDecodedBacklog } from './backlog-order.ts';
 

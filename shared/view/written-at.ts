@@ -1,6 +1,6 @@
 /** Corrects a message's timestamp for its author's clock skew. Pure. */
 import type { PeerKey } from '../model.ts';
-import type { PendingMessage } from '../record/payload.ts';
+import type { PendingMessage } from './pending-message.ts';
 
 /** The reference time, and the peers' offsets from it. */
 export interface Clocks {

@@ -6,7 +6,6 @@ import * as v from 'valibot';
 import type { WebContents } from 'electron';
 import { register } from 'node:module';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import type { PeerOpener } from '../../../main/groups/peer-handle/peer-handle.ts';
 import type {
   GroupSettings,
   SettingsContent,
@@ -309,7 +308,7 @@ function isInRange(name: string, value: number): boolean {
 }
 
 /** A stub node that is ready at once, unless it has to discover its group first. */
-const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
+const openPeer = async (options, onEvent) => {
   const checked = checkOptions(options);
   if (!checked.ok) return err(checked.error);
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });

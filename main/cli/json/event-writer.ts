@@ -3,7 +3,7 @@ import { assertNever } from '../../../shared/util/assert.ts';
 import type { MessageId, PeerError, Seq } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/verdicts.ts';
+import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/roster/verdicts.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
@@ -17,7 +17,7 @@ import { safeJson } from '../../export/json-writer.ts';
 import { type CorrelationId, refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { DecodedMessage } from '../../../shared/record/payload.ts';
 
 /** Entries per read for a `history` event: 16 MiB at most. */
 const HISTORY_CHUNK = 256;
@@ -176,7 +176,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   }
 }
 
-function provisionalLine(pending: PendingMessage): string {
+function provisionalLine(pending: DecodedMessage): string {
   const { author: person, device: author = person, id: message, isDetached, payload } = pending;
   const { text = null, ...others } = payloadFields(payload);
   return safeJson({

@@ -6,7 +6,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import {
   assignedTopicIn,
   type Payload,
-  type PendingMessage,
+  type DecodedMessage,
   verifiedPayloadOf,
 } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
@@ -83,7 +83,7 @@ export class EntryFormatter {
   }
 
   /** A member who changes name is identified by peer id, because the new name may already be on display. */
-  messageLine({ author, payload }: Pick<PendingMessage, 'author' | 'payload'>): string {
+  messageLine({ author, payload }: Pick<DecodedMessage, 'author' | 'payload'>): string {
     const id = this.#names.idOf(author);
     return payload.kind === 'member-name' && id !== undefined
       ? `-- peer ${id} is called ${printable(payload.name)}`

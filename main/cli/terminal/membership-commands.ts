@@ -1,6 +1,6 @@
 /** The terminal's commands for invites and members. */
 import { HOUR_MS } from '../../../shared/util/durations.ts';
-import type { InviteView, MemberDevice } from '../../../shared/model.ts';
+import type { InviteView, MemberDevice, MemberPerson } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
@@ -97,7 +97,7 @@ function validityOf({ isRevoked, until }: InviteView): string {
 async function changeMember(peer: Peer, nameOrId: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
-  const displayNameOf = ({ key, name }: MemberDevice): string => names.get(key) ?? name;
+  const displayNameOf = ({ key, name }: MemberPerson): string => names.get(key) ?? name;
   const found = personsOf(members).filter((person) => {
     const ids = devicesOf(person.key, members).map(({ id }) => String(id));
     return (

@@ -24,7 +24,7 @@ import { RecordVerifier } from '../../peer/record/verification.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { DecodedMessage } from '../../../shared/record/payload.ts';
 
 const status: PeerStatus = {
   id: 1,
@@ -136,7 +136,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function waiting(n: number): PendingMessage {
+function waiting(n: number): DecodedMessage {
   const payload = { kind: 'text', text: `text ${n}` } as const;
   return { id: idOf(n), author: keyOf(2), payload, sentAt: 0, provisionalSeq: null };
 }

@@ -1,7 +1,7 @@
 /** Prints the conversation: final entries, messages that stay pending for a while, and history. */
 import type { MessageId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf, type PendingMessage } from '../../../shared/record/payload.ts';
+import { payloadOf, type DecodedMessage } from '../../../shared/record/payload.ts';
 import { LIST } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
@@ -52,7 +52,7 @@ export class TerminalTranscript {
     }
   }
 
-  printPendingLater(message: PendingMessage): void {
+  printPendingLater(message: DecodedMessage): void {
     const { id } = message;
     if (this.#pending.has(id) || message.payload.kind === 'topic-assignment') return;
     const timer = setTimeout(() => {

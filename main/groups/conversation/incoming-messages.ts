@@ -2,7 +2,7 @@
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { MessageId, PersonKey, TopicId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mute.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import {
   type Correction,
   foldPending,

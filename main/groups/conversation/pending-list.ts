@@ -1,6 +1,6 @@
 /** The messages of a conversation that have no row yet: the pending and detached ones, and final ones until the projection has them. */
 import type { MessageId, Seq } from '../../../shared/model.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 

@@ -1,7 +1,7 @@
 /** Tracks which messages of one conversation are unread, final and pending ones, and counts them. `ReadState` persists the marks. */
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';

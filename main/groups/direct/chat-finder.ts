@@ -1,5 +1,5 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
-import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
+import { currentDevicesOf, partnerOf } from '../../../shared/direct-partner.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';

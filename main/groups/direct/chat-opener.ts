@@ -1,5 +1,5 @@
 /** Founds or joins the group behind a direct chat. It inherits the connection settings of the group that both people share. */
-import { currentDevicesOf } from '../../../shared/direct.ts';
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, NewIdentity } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';

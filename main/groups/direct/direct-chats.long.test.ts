@@ -1,4 +1,4 @@
-import { partnerOf } from '../../../shared/direct.ts';
+import { partnerOf } from '../../../shared/direct-partner.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';

@@ -4,7 +4,7 @@
  * If two people concurrently start a chat with each other, the chat with the lower id wins. The founder of the losing chat joins the
  * winning one without a prompt, resends their messages there, and leaves the losing chat.
  */
-import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct.ts';
+import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../shared/ipc/contract.ts';

@@ -27,7 +27,7 @@ import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
+import type { OpenPeerHandle, PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
@@ -42,7 +42,7 @@ export interface ReadyPeer {
 }
 
 export interface GroupOpenerDeps {
-  readonly openPeerHandle: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: OpenPeerHandle;
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
   /** The result lives as long as the attempt. */
@@ -181,6 +181,7 @@ export class GroupOpener {
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
+      (status) => this.#context.completeStatus(status),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peer = opened.value;

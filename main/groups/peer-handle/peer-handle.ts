@@ -1,7 +1,9 @@
 /** A peer as the group layer sees it. */
 import type { PeerError } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import type { openPeer, Peer } from '../../peer/assembly/peer.ts';
+import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
 
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */
 export interface PeerHandle extends Pick<
@@ -14,6 +16,9 @@ export interface PeerHandle extends Pick<
   readonly whenRunning: () => Promise<Peer>;
 }
 
-export type PeerOpener<Kind> = (
-  ...args: Parameters<typeof openPeer>
-) => Promise<Result<Kind, PeerError>>;
+/** A handle's status, whether it is asked for or emitted, has passed `completeStatus`. */
+export type OpenPeerHandle = (
+  options: PeerOptions,
+  onEvent: (event: PeerEvent) => void,
+  completeStatus?: (status: PeerStatus) => PeerStatus,
+) => Promise<Result<PeerHandle, PeerError>>;

@@ -8,11 +8,11 @@ import { endsGroup, type PeerError, type PeerId } from '../../../shared/model.ts
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import type { Peer, PeerTraceListener, StopMode } from '../../peer/assembly/peer.ts';
+import type { openPeer, Peer, PeerTraceListener, StopMode } from '../../peer/assembly/peer.ts';
 import { disconnectedStatus } from '../../peer/idle-status.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { sleep } from '../../util/clock.ts';
-import type { PeerOpener, PeerHandle } from './peer-handle.ts';
+import type { OpenPeerHandle, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer. */
 const RETRY_MS = 1_000;
@@ -21,18 +21,23 @@ const QUIET_TRIES = 10;
 
 /** Opens the peers of all groups, and suspends and resumes them together. */
 export class SuspendablePeers {
-  readonly #open: PeerOpener<Peer>;
+  readonly #open: typeof openPeer;
   /** The handles that are not closed. */
   readonly #peers = new Set<SuspendablePeer>();
 
-  constructor(open: PeerOpener<Peer>) {
+  constructor(open: typeof openPeer) {
     this.#open = open;
   }
 
-  readonly openPeerHandle: PeerOpener<PeerHandle> = async (options, onEvent) => {
+  readonly openPeerHandle: OpenPeerHandle = async (
+    options,
+    onEvent,
+    completeStatus = (status) => status,
+  ) => {
     let peer: SuspendablePeer | null = null;
     const emit = (event: PeerEvent): void => {
-      if (peer === null || !peer.suppressesEvent(event)) onEvent(event);
+      if (event.kind === 'status') onEvent({ ...event, status: completeStatus(event.status) });
+      else if (peer === null || !peer.suppressesEvent(event)) onEvent(event);
     };
     const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
@@ -41,6 +46,7 @@ export class SuspendablePeers {
     const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,
+      completeStatus,
       emit: onEvent,
       onClosed: () => this.#peers.delete(suspendable),
     });
@@ -68,6 +74,7 @@ interface Suspension {
 
 interface SuspendablePeerDeps {
   readonly reopen: () => Promise<Result<Peer, PeerError>>;
+  readonly completeStatus: (status: PeerStatus) => PeerStatus;
   /** Emits an event to the group. */
   readonly emit: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
@@ -125,7 +132,7 @@ class SuspendablePeer implements PeerHandle {
   }
 
   status(): PeerStatus {
-    const status = this.#peer.status();
+    const status = this.#deps.completeStatus(this.#peer.status());
     return this.#suspension === null ? status : disconnectedStatus(status);
   }
 

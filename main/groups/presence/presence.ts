@@ -15,7 +15,7 @@ import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { LastKnownMember } from '../settings/settings-schema.ts';

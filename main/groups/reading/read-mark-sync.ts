@@ -6,7 +6,8 @@ import { isFormerMember, type PeerId, type PeerKey, type Seq } from '../../../sh
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf, type PendingMessage } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { ReadMarks } from './read-state.ts';

@@ -1,6 +1,6 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';

@@ -105,9 +105,9 @@ export function groupProblemOf(
   diverged: boolean,
 ): string | null {
   const self = ownMemberOf(status);
-  if (self?.retired === true) return t.situation.retired.label;
-  if (self?.removed === true) return t.situation.removed.label;
-  if (diverged) return t.situation.diverged.label;
+  if (self?.retired === true) return t.health.retired.label;
+  if (self?.removed === true) return t.health.removed.label;
+  if (diverged) return t.health.diverged.label;
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;
   if (phase.kind !== 'ended') return null;

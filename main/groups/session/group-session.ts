@@ -10,7 +10,6 @@ import type {
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -22,7 +21,7 @@ import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type ReadyPeer } from '../opening/group-opener.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
+import type { OpenPeerHandle, PeerHandle } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from '../presence/clock-offsets.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from '../presence/trace-sharing.ts';
@@ -42,7 +41,7 @@ import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
 
 export interface GroupSessionDeps extends SessionContextDeps {
-  readonly openPeerHandle: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: OpenPeerHandle;
   readonly views: Pick<ViewClient, 'open'>;
   readonly logger: Logger;
   /** The URL of the site, which the user may change; null if there is none. */
@@ -122,11 +121,6 @@ export class GroupSession {
 
   get peerHandle(): PeerHandle | null {
     return this.#context.peerHandle;
-  }
-
-  /** The peer's current status, which may be newer than {@link lastStatus}. Null without a peer. */
-  currentStatus(): PeerStatus | null {
-    return this.peerHandle && this.#context.completeStatus(this.peerHandle.status());
   }
 
   /** Resolves once the peer has started or failed to. Opens the group if it is idle. */
@@ -237,8 +231,7 @@ export class GroupSession {
   /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
     this.#context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
-    if (this.phase.kind === 'open' && this.lastStatus !== null)
-      this.#events.onStatus(this.lastStatus);
+    if (this.openGroup !== null) this.#events.onStatus(this.openGroup.peer.status());
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */

@@ -66,15 +66,12 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onPolledStatus(polled: PeerStatus): void {
-    const context = this.#context;
-    if (this.#pollThrottle.shouldSend(context.completeStatus(polled), context.lastStatus))
-      this.onStatus(polled);
+    if (this.#pollThrottle.shouldSend(polled, this.#context.lastStatus)) this.onStatus(polled);
   }
 
-  onStatus(reported: PeerStatus): void {
+  onStatus(status: PeerStatus): void {
     const context = this.#context;
     const { mailboxSetup, presence, readTracker, turnedAway } = this.#parts;
-    const status = context.completeStatus(reported);
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
     context.setStatus(status);

@@ -1,7 +1,7 @@
 /** Exactly the messages that no other peer has are counted for the quit warning. */
 import type { PeerView } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { countUnreplicated, type ReplicationState } from './unreplicated.ts';

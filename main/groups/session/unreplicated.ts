@@ -2,7 +2,7 @@
 import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
 import type { Row } from '../../../shared/view/row.ts';

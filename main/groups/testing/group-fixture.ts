@@ -2,11 +2,10 @@
 import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import { err } from '../../../shared/util/result.ts';
-import type { Peer } from '../../peer/assembly/peer.ts';
+import type { openPeer } from '../../peer/assembly/peer.ts';
 import { accountName } from '../../platform/account-name.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
-import type { PeerOpener } from '../peer-handle/peer-handle.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { UserServices } from '../user-services.ts';
@@ -21,7 +20,7 @@ const later = async (): Promise<void> => undefined;
 type Given = Partial<GroupManagerDeps & WindowControllerDeps>;
 
 export function createGroupFixture(
-  open: PeerOpener<Peer>,
+  open: typeof openPeer,
   store: SettingsStore,
   given: Given = {},
 ): {

@@ -5,7 +5,6 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { must } from '../../../shared/util/assert.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface JoinedGroup {
@@ -24,7 +23,7 @@ export function joinedGroupOf(
 ): JoinedGroup | null {
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
-  const status = reported ?? must(session.currentStatus(), 'a peer has a status');
+  const status = reported ?? handle.status();
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 

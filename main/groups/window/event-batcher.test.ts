@@ -1,5 +1,5 @@
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { EventBatcher, FRAME_MS } from './event-batcher.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';

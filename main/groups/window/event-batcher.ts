@@ -5,7 +5,7 @@
  * events are merged, so a message is never reported final before it is reported accepted.
  */
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 
 /** One frame at 60 Hz. */

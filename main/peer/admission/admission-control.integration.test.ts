@@ -2,7 +2,7 @@ import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
 import { type Admission, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
 import { ADMISSION, REVOCATION } from '../../../shared/record/record-types.ts';
-import { Roster } from '../../../shared/record/roster.ts';
+import { Roster } from '../../../shared/record/roster/roster.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import { createIdentity, type Identity, verifySignature } from '../keys/identity.ts';

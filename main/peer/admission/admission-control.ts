@@ -16,7 +16,7 @@ import {
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
-import type { AdmissionProblem, Roster } from '../../../shared/record/roster.ts';
+import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
 import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';

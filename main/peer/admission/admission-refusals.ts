@@ -1,6 +1,6 @@
 /** The refusals with which a member answers a peer that it does not admit. */
 import { BROWSER_POLICY } from '../../../shared/record/record-types.ts';
-import type { AdmissionProblem } from '../../../shared/record/roster.ts';
+import type { AdmissionProblem } from '../../../shared/record/roster/roster.ts';
 import type { Refusal, RefusalCode } from '../network/connections.ts';
 
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */

@@ -185,7 +185,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     options,
     connections: () => network.connections,
     emit: lifecycle.emit,
-    isStopping: () => lifecycle.isClosingOrFailed,
+    isClosingOrFailed: () => lifecycle.isClosingOrFailed,
     hasValidSignature: group.hasValidSignature,
     isLearner: (key) => memberDescriber.isLearner(key),
     isOwnPerson: (key) => group.isOwnPerson(key),

@@ -5,7 +5,7 @@
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { Verdicts } from '../../../shared/record/roster.ts';
+import type { Verdicts } from '../../../shared/record/roster/roster.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';

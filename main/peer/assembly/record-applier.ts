@@ -114,7 +114,7 @@ export class RecordApplier {
   applyDetached(message: Message): void {
     const { history, lifecycle } = this.#deps;
     this.#applyUncommitted(message, 'detached');
-    lifecycle.emit({ kind: 'pending', message: history.toDetachedMessage(message) });
+    lifecycle.emit({ kind: 'pending', message: history.decodeDetached(message) });
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
@@ -170,7 +170,7 @@ export class RecordApplier {
       case 'mailed': {
         this.#applyUncommitted(event.message, 'pending');
         const provisionalSeq = event.kind === 'mailed' ? null : event.n;
-        const message = history.toPendingMessage(event.message, provisionalSeq);
+        const message = history.decodePending(event.message, provisionalSeq);
         lifecycle.emit({ kind: 'pending', message });
         return;
       }

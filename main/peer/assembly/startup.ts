@@ -46,18 +46,8 @@ export class Startup {
   }
 
   async start(): Promise<Result<null, PeerError>> {
-    const {
-      checkedOptions,
-      directories,
-      applier,
-      files,
-      group,
-      lifecycle,
-      metadata,
-      network,
-      options,
-      store,
-    } = this.#deps;
+    const { checkedOptions, applier, files, group, lifecycle, metadata, network, options, store } =
+      this.#deps;
     const { durable } = store.stored;
     // The identity is persisted before any peer sees it, since an id is bound to it for good. The address is persisted only
     // once listening has succeeded, or a mistyped one would break later starts.
@@ -69,7 +59,7 @@ export class Startup {
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
-    if (directories.profile.departed.has(group.self) && options.staysReadable !== true)
+    if (group.roster.departed.has(group.self) && options.staysReadable !== true)
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;

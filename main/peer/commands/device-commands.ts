@@ -14,7 +14,7 @@ import {
 import { displayNamesOf } from '../../../shared/names.ts';
 import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
-import type { InviteState } from '../../../shared/record/roster-state.ts';
+import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';

@@ -105,7 +105,7 @@ export class ListIndex implements MessageListener {
     const records = [...(this.#records.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(records.filter(isFinal), list) : [];
     const uncommitted = records.flatMap((record) =>
-      isFinal(record) ? [] : history.toPendingMessage(record, null),
+      isFinal(record) ? [] : history.decodePending(record, null),
     );
     const pending = foldPending(uncommitted).changes.get(message) ?? [];
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
@@ -143,7 +143,7 @@ export class ListIndex implements MessageListener {
 
   /** The committed additions by all devices of the list's author, to any message. */
   async #additionsTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
-    const devices = this.#deps.group.everyDeviceOf(list.author);
+    const devices = this.#deps.group.devicesOf(list.author);
     const read = await Promise.all(
       devices.map((additionsBy) =>
         this.#deps.history.read({ only: { additionsBy }, from: list.seq, to }),

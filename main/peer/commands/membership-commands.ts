@@ -30,7 +30,7 @@ import {
   REMOVAL,
   REVOCATION,
 } from '../../../shared/record/record-types.ts';
-import type { InviteState } from '../../../shared/record/roster-state.ts';
+import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -45,7 +45,7 @@ export const STILL_JOINING: PeerError = {
   fatal: false,
 };
 
-/** A member that became an admin by a fork can't remove or demote earlier admins: `shared/record/admins.ts`. */
+/** A member that became an admin by a fork can't remove or demote earlier admins: `shared/record/roster/admins.ts`. */
 const EARLIER_ADMIN_REJECTION = {
   reason: 'earlier-admin',
   message: 'they were an admin before the group went on, and you only stand in: ask another admin',
@@ -160,7 +160,7 @@ export class MembershipCommands {
     if (!group.roster.hasPersonOf(who)) return badCommand('there is no such member');
     if (!group.roster.mayRemoveOrDemote(group.self, who))
       return badCommand(EARLIER_ADMIN_REJECTION);
-    const devices = group.roster.devicesOf(who);
+    const devices = group.roster.unretiredDevicesOf(who);
     if (runner.replica?.canDecideWithout(...devices) !== true) {
       return badCommand({
         message:

@@ -49,7 +49,7 @@ export class OwnAdditions implements MessageListener {
 
   deleteWithAdditions(message: MessageId): Promise<SendOutcome> {
     const { group } = this.#deps;
-    const otherDevices = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
+    const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
     return otherDevices.length === 0
       ? this.#delete(message, ownDeletionOf(message))
       : this.#deleteAcrossDevices(otherDevices, message);

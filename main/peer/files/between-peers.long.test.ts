@@ -42,7 +42,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true, maxRetries: 3 });
 });
 
-function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): FileSharing {
+function filesOf(id: number, quota?: DiskQuota, life = { isClosingOrFailed: false }): FileSharing {
   const sendFrame = (to: number, _: number, content: Uint8Array): void => {
     const copy = Uint8Array.from(content);
     const frame = decodeFileFrame(copy) as FileFrame;
@@ -62,7 +62,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): F
   return new FileSharing({
     isLongTimeVoter: () => true,
     connections: () => links,
-    isStopping: () => life.isStopping,
+    isClosingOrFailed: () => life.isClosingOrFailed,
     isLearner: (key: string) => key === keyOf(LEARNER),
     isOwnPerson: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
@@ -288,7 +288,7 @@ describe('startup', () => {
     await start(1);
     const { pathAt } = await send(1, 10);
     await stop(1);
-    await filesOf(1, undefined, { isStopping: true }).load([]);
+    await filesOf(1, undefined, { isClosingOrFailed: true }).load([]);
     expect(statSync(pathAt(1)).size).toBe(10);
   });
 });

@@ -81,7 +81,7 @@ function filesIn({
   const files = new FileSharing({
     isLongTimeVoter: () => !areNewcomers,
     connections: () => links,
-    isStopping: () => false,
+    isClosingOrFailed: () => false,
     isLearner: () => false,
     isOwnPerson: () => false,
     onPicture: () => undefined,

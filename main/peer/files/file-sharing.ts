@@ -59,7 +59,7 @@ export interface FileSharingDeps {
   readonly connections: () => ConnectionManager | null;
   readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
-  readonly isStopping: () => boolean;
+  readonly isClosingOrFailed: () => boolean;
   readonly hasValidSignature: SignatureCheck;
   /** A learner (a non-voting member, such as a browser) may serve a file, but its copy never counts, because its storage can vanish. */
   readonly isLearner: (key: PeerKey) => boolean;
@@ -136,7 +136,7 @@ export class FileSharing implements QuotaTenant {
     // The reads also end early if the log store has failed or closed. The index is then incomplete, and opening the blob
     // store would remove every file that it lacks.
     await yieldToEventLoop();
-    if (this.#isStopping) return;
+    if (this.#hasEnded) return;
     this.#index.replacePictures(this.#pictures);
     const folder = files.join(this.#deps.options.data, BLOB_FOLDER);
     const sizesOf = (digest: string): readonly number[] =>
@@ -146,7 +146,7 @@ export class FileSharing implements QuotaTenant {
     // Signatures are checked only for files that are still missing.
     const missing = recent.filter(({ digest }) => blobs.holding(digest)?.isWhole !== true);
     await this.#inSlices(missing, (record) => this.#index.enableAutoDownload(record));
-    if (this.#isStopping) {
+    if (this.#hasEnded) {
       blobs.close();
       return;
     }
@@ -174,12 +174,12 @@ export class FileSharing implements QuotaTenant {
     );
   }
 
-  get #isStopping(): boolean {
-    return this.#isClosed || this.#deps.isStopping();
+  get #hasEnded(): boolean {
+    return this.#isClosed || this.#deps.isClosingOrFailed();
   }
 
   async #inSlices<Item>(items: readonly Item[], work: (item: Item) => void): Promise<void> {
-    for (let at = 0; at < items.length && !this.#isStopping; at += RECORDS_AT_ONCE) {
+    for (let at = 0; at < items.length && !this.#hasEnded; at += RECORDS_AT_ONCE) {
       for (const item of items.slice(at, at + RECORDS_AT_ONCE)) work(item);
       await yieldToEventLoop();
     }

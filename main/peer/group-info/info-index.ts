@@ -8,7 +8,7 @@ import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-export type InfoIndexDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
+export type InfoIndexDeps = Pick<ServiceParts, 'files' | 'group' | 'status'>;
 
 export class InfoIndex implements MessageListener, StatusExtension {
   readonly wantsTexts = false;
@@ -45,9 +45,9 @@ export class InfoIndex implements MessageListener, StatusExtension {
   }
 
   #currentPeople(): ReadonlySet<PersonKey> {
-    const { directories, group } = this.#deps;
+    const { group } = this.#deps;
     const devices = [...group.roster.admittedDevices.keys()];
-    const current = devices.filter((key) => directories.isCurrentMember(key));
+    const current = devices.filter((key) => group.roster.isCurrentMember(key));
     return new Set(current.map((key) => group.personOf(key)));
   }
 

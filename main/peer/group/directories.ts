@@ -1,14 +1,13 @@
 /** Applies each control record, pending or final, to the roster and to the directories: the state derived from control records. */
 import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../shared/mailbox/directory.ts';
-import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
-import type { Roster } from '../../../shared/record/roster.ts';
+import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './group-state.ts';
@@ -21,7 +20,7 @@ interface Directory {
 }
 
 export class Directories {
-  /** The names of the group and its members, their features, and who has left. */
+  /** The names of the group and its members, and their features. */
   readonly profile: GroupProfile;
   readonly topics: TopicDirectory;
   /** The group's relays, and its devices' mail keys. */
@@ -42,11 +41,6 @@ export class Directories {
     this.push = new PushDirectory(hasValidSignature);
     const { aliases, blobPointers, mail, profile, push, topics } = this;
     this.#all = [aliases, blobPointers, group.learners, mail, profile, push, topics];
-  }
-
-  /** Whether a device is admitted, and has neither been removed nor left. Pending records count. */
-  isCurrentMember(key: PeerKey): boolean {
-    return this.#group.roster.isMember(key) && !this.profile.departed.has(key);
   }
 
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */

@@ -5,7 +5,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
-import { Roster } from '../../../shared/record/roster.ts';
+import { Roster } from '../../../shared/record/roster/roster.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
 import { ForkEvidence } from '../admission/fork-evidence.ts';
@@ -134,12 +134,12 @@ export class GroupState {
 
   /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
   readonly wasNeverVoter = (key: PeerKey): boolean =>
-    (this.isOwnIdCommitted || this.learners.isFinal(this.self)) &&
+    (this.isOwnIdCommitted || this.learners.isFinalLearner(this.self)) &&
     !this.#deps.runner.wasEverVoter(key);
 
   /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
   readonly isStranger = (key: PeerKey): boolean =>
-    this.wasNeverVoter(key) && !this.learners.isFinal(key);
+    this.wasNeverVoter(key) && !this.learners.isFinalLearner(key);
 
   /** Whether `key` is in the newest voter set. */
   readonly hasVote = (who: PeerKey): boolean =>
@@ -166,7 +166,7 @@ export class GroupState {
     key === this.self ? this.person : this.roster.personOf(key);
 
   /** All devices that the owner of `key` has ever had. */
-  everyDeviceOf(key: PeerKey): readonly PeerKey[] {
+  devicesOf(key: PeerKey): readonly PeerKey[] {
     const { roster } = this;
     if (!roster.hasLinkedDevices || !roster.admittedDevices.has(key)) return [key];
     const person = roster.personOf(key);

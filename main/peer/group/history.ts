@@ -2,7 +2,7 @@
 import { type MessageId, type PersonKey, type Seq } from '../../../shared/model.ts';
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
 import { PICK } from '../../../shared/record/record-types.ts';
 import {
   isErased,
@@ -144,7 +144,7 @@ export class History {
   }
 
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */
-  pending(isWanted: (body: Uint8Array) => boolean = () => true): PendingMessage[] {
+  pending(isWanted: (body: Uint8Array) => boolean = () => true): DecodedMessage[] {
     const inspection = this.#deps.runner.replica?.inspect();
     if (inspection === undefined) return [];
     const found = uncommittedInReplica(inspection);
@@ -153,22 +153,20 @@ export class History {
     return [
       ...found
         .filter(({ body }) => isWanted(body))
-        .map((message) =>
-          this.toPendingMessage(message, inspection.provisionalPosition(message.id)),
-        ),
+        .map((message) => this.decodePending(message, inspection.provisionalPosition(message.id))),
       ...detached
         .filter(({ body }) => isWanted(body))
-        .map((message) => this.toDetachedMessage(message)),
+        .map((message) => this.decodeDetached(message)),
     ];
   }
 
   /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
-  toPendingMessage(message: Message, provisionalSeq: number | null): PendingMessage {
+  decodePending(message: Message, provisionalSeq: number | null): DecodedMessage {
     return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
   }
 
-  toDetachedMessage(message: Message): PendingMessage {
-    return { ...this.toPendingMessage(message, null), isDetached: true };
+  decodeDetached(message: Message): DecodedMessage {
+    return { ...this.decodePending(message, null), isDetached: true };
   }
 }
 

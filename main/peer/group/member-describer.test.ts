@@ -16,7 +16,13 @@ function olgas(
     admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, voucher: { sentAt } }]),
   );
   const personOf = (key: string) => key;
-  const roster = { admittedDevices, personOf, admins: new Set(), removed: new Map() };
+  const roster = {
+    admittedDevices,
+    personOf,
+    admins: new Set(),
+    removed: new Map(),
+    departed: new Set(),
+  };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
   const directories = new Directories(group);
   const memberDescriber = new MemberDescriber({

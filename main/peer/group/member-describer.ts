@@ -57,7 +57,7 @@ export class MemberDescriber {
       ...profile.seniorityOf(person),
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),
-      ...(profile.departed.has(key) && { departed: true as const }),
+      ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
       ...(!isConnected && online.isHeardByOthers(id) && { heard: true as const }),
     };

@@ -78,11 +78,6 @@ export class MailService {
     this.wake();
   }
 
-  /** Repeats the join request if the user has written a greeting since. */
-  postGreetings(): void {
-    void this.joiner?.requester.postIfDue();
-  }
-
   /** Sends the delayed join request and pushes now, because the browser may freeze a hidden tab before their timers fire. */
   onHidden(): void {
     void this.#joiner?.flush();

@@ -1,15 +1,25 @@
-/** Loads and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs nothing. */
-import type { PeerError } from '../../../shared/model.ts';
+/**
+ * Owns the mailbox's store, and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
+ * nothing. At startup it holds the replica back until the waiting mail is applied.
+ */
+import type { Timer } from '#platform/runtime';
+import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
+import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import { MAIL_FETCH_TIMEOUT_MS, type MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { must } from '../../../shared/util/assert.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
+import { mailboxStatusOf } from './mailbox-status.ts';
 import type { Pusher, PusherOwner } from './pusher.ts';
 import type { ServerCommands } from './server-commands.ts';
-import type { VoterCheckpoints } from './voter-checkpoints.ts';
+import { VoterCheckpoints } from './voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_TIMEOUT_MS = 2_000;
@@ -18,29 +28,32 @@ export interface MailboxDeps extends MailServiceDeps {
   readonly loadPusher: (owner: PusherOwner) => Promise<Pusher>;
 }
 
-interface MailSupervisorContext extends Omit<MailContext, 'mailStore' | 'relays' | 'pusher'> {
-  readonly checkpoints: VoterCheckpoints;
+interface MailSupervisorContext extends Pick<
+  MailContext,
+  'onChange' | 'subscription' | 'topology'
+> {
   readonly servers: ServerCommands;
 }
 
 export class MailSupervisor {
   readonly #deps: MailboxDeps;
   readonly #context: MailSupervisorContext;
+  readonly #checkpoints: VoterCheckpoints;
   #mailStore: MailStore | null = null;
   #service: MailService | null = null;
   #isSwitching = false;
   #isClosed = false;
   #switching: Promise<void> = Promise.resolve();
   #hasWithdrawn = false;
+  #hasAskedForRefill = false;
+  #backlogTimer: Timer | null = null;
+  /** See `MailboxStatus.isFetching`. */
+  #isFetching = false;
 
   constructor(deps: MailboxDeps, context: MailSupervisorContext) {
     this.#deps = deps;
     this.#context = context;
-  }
-
-  /** Null until it is first needed. */
-  get mailStore(): MailStore | null {
-    return this.#mailStore;
+    this.#checkpoints = new VoterCheckpoints(deps);
   }
 
   /** Null while the mailbox does not run. */
@@ -66,19 +79,77 @@ export class MailSupervisor {
     );
   }
 
-  get shouldRun(): boolean {
+  get #shouldRun(): boolean {
     const isJoining =
       (this.#mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
     return this.takesPart && (this.isOn || isJoining);
   }
 
-  async loadMailStore(): Promise<MailStore | null> {
+  async open(): Promise<boolean> {
+    const { group, invite, options, store } = this.#deps;
+    const inviteRelays = group.knownGroup === null ? (invite?.relays ?? []) : [];
+    const mayBeJoining =
+      group.knownGroup !== null &&
+      store.stored.group !== null &&
+      (store.stored.durable?.commitIndex ?? 0) === 0;
+    const isWanted =
+      options !== null &&
+      (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
+    const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
+    if (mailStore === null) return false;
+    if (invite !== null && inviteRelays.length > 0) {
+      mailStore.beginJoin(invite.ticket.invite.key, inviteRelays);
+      // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
+      await mailStore.save();
+    } else if (mayBeJoining) mailStore.rewind(wallNow());
+    this.#isFetching = this.isOn && this.takesPart;
+    this.#context.onChange();
+    void this.#startOrStop();
+    if (!this.#isFetching) return false;
+    this.#backlogTimer = setTimeout(() => this.#releaseReplica(), MAIL_FETCH_TIMEOUT_MS);
+    return true;
+  }
+
+  afterStart(): void {
+    this.#restoreCheckpoint();
+    if (this.#mailStore !== null) this.#context.servers.applyOptions(this.#mailStore);
+  }
+
+  /**
+   * Gives the stored checkpoint to the replica. A restarted replica forgets that it is behind a checkpoint (M6), and the relays may have
+   * lost the checkpoint's letter.
+   */
+  #restoreCheckpoint(): void {
+    const stored = this.#mailStore?.data.checkpoint ?? null;
+    if (stored === null) return;
+    const { by, hash, seq } = stored;
+    const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, segment: null };
+    const mail = { kind: 'checkpoint', ...checkpoint } as const;
+    this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
+  }
+
+  #onBacklogApplied(): void {
+    this.#releaseReplica();
+    if (!this.#isFetching || this.#mailStore?.hasReadRelay !== true) return;
+    this.#isFetching = false;
+    this.#context.onChange();
+  }
+
+  /** Ends the replica's wait for mail at startup. Called once the backlog is applied, or on timeout. */
+  #releaseReplica(): void {
+    if (this.#backlogTimer === null) return;
+    clearTimeout(this.#backlogTimer);
+    this.#backlogTimer = null;
+    this.#deps.runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'read' } });
+  }
+
+  async #loadMailStore(): Promise<MailStore | null> {
     const { folder, group, logger } = this.#deps;
     const { id } = group;
     if (this.#mailStore !== null || id === null) return this.#mailStore;
     const { MailStore } = await import('./mail-store.ts');
     const mailStore = await MailStore.load(folder, id, logger);
-    this.#context.checkpoints.trackStoredVoters();
+    this.#checkpoints.trackStoredVoters();
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
     this.#mailStore ??= mailStore;
@@ -99,10 +170,53 @@ export class MailSupervisor {
     lifecycle.emit({ kind: 'error', error: damage });
   }
 
-  /** Call when the group has changed. Wakes the service, or starts or stops it. */
-  wake(): void {
-    if (this.#service !== null && this.shouldRun) this.#service.wake();
-    else if (!this.#isSwitching) void this.startOrStop();
+  afterTurn(ready: Ready, hasStatusChanged: boolean): void {
+    const { committed, events, status } = ready;
+    if (this.#deps.directories.mail.isEmpty && this.#mailStore === null) return;
+    if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
+    for (const entry of committed)
+      if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
+    this.#mailStore?.trackTurn(ready, this.#deps.group.self);
+    if (status?.stale === true) this.#askForRefill();
+    if (this.#service !== null && this.#shouldRun) this.#service.wake();
+    else if (!this.#isSwitching) void this.#startOrStop();
+  }
+
+  /**
+   * Requests a refill, at most once per startup. Otherwise the other devices would not repost the lost records for days, because this
+   * peer's earlier receipt has acknowledged them.
+   */
+  #askForRefill(): void {
+    if (this.#mailStore === null || this.#hasAskedForRefill) return;
+    this.#hasAskedForRefill = true;
+    this.#mailStore.requireReceipt('refill');
+  }
+
+  async setOptedOut(isOut: boolean): Promise<void> {
+    const mailStore = await this.#loadMailStore();
+    if (mailStore === null || mailStore.data.isOut === isOut) return;
+    mailStore.updateSettings({ isOut });
+    await mailStore.save();
+    await this.#startOrStop();
+  }
+
+  readsSubscriptions(key: PeerKey): boolean {
+    const data = this.#mailStore?.data;
+    return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
+  }
+
+  deliveryReport(): DeliveryReport {
+    const machine = this.#mailStore?.machine;
+    if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
+    return machine.deliveryReport(this.#context.topology.view, wallNow());
+  }
+
+  statusWith(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
+    const { isOn, service, takesPart } = this;
+    const mailStore = this.#mailStore;
+    if (mailStore === null || !(isOn || this.#shouldRun)) return null;
+    const parts = { ...this.#deps, topology: this.#context.topology, mailStore, service };
+    return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, ...due });
   }
 
   setHidden(isHidden: boolean): void {
@@ -112,7 +226,7 @@ export class MailSupervisor {
   }
 
   /** Starts or stops the service. Calls are serialised. */
-  startOrStop(): Promise<void> {
+  #startOrStop(): Promise<void> {
     this.#isSwitching = true;
     const switching = this.#switching
       .then(() => this.#switchNow())
@@ -123,12 +237,12 @@ export class MailSupervisor {
   }
 
   async #switchNow(): Promise<void> {
-    const mailStore = this.isOn ? await this.loadMailStore() : this.#mailStore;
+    const mailStore = this.isOn ? await this.#loadMailStore() : this.#mailStore;
     if (mailStore === null || this.#isClosed) return;
     this.#context.servers.applyOptions(mailStore);
     if (!this.takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
-    while (!this.#isClosed && (this.#service !== null) !== this.shouldRun)
+    while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)
       await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
     this.#context.onChange();
   }
@@ -140,7 +254,8 @@ export class MailSupervisor {
   }
 
   async #start(mailStore: MailStore): Promise<void> {
-    const { onBacklogApplied, onChange, subscription, topology } = this.#context;
+    const { onChange, subscription, topology } = this.#context;
+    const onBacklogApplied = (): void => this.#onBacklogApplied();
     const [{ MailService }, relays, pusher] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
@@ -183,6 +298,7 @@ export class MailSupervisor {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    if (this.#backlogTimer !== null) clearTimeout(this.#backlogTimer);
     await this.#service?.close();
     await this.#mailStore?.save();
   }

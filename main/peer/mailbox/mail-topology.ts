@@ -56,9 +56,7 @@ export class MailTopology {
    */
   get #devicesWithKeys(): readonly MailDevice[] {
     const { directories, group } = this.#deps;
-    return directories.mail
-      .devices(group.roster, directories.profile.departed)
-      .filter(({ box }) => !isLowOrderKey(box));
+    return directories.mail.devices(group.roster).filter(({ box }) => !isLowOrderKey(box));
   }
 
   get others(): readonly MailDevice[] {
@@ -103,10 +101,10 @@ export class MailTopology {
 
   /** The other current members that mail can't reach, because they are not among {@link devices}. */
   get unreachable(): readonly PeerKey[] {
-    const { directories, group } = this.#deps;
+    const { group } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
     return [...group.roster.admittedDevices.keys()].filter(
-      (key) => !reachable.has(key) && directories.isCurrentMember(key),
+      (key) => !reachable.has(key) && group.roster.isCurrentMember(key),
     );
   }
 

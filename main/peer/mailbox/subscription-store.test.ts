@@ -5,9 +5,8 @@ import { expect, test, vi } from 'vitest';
 function device() {
   const [identity, data, removed] = [createIdentity(), { subscriptions: {} }, new Set()];
   const store = new PushSubscriptionStore({
-    group: { roster: { isMember: () => true, removed } },
+    group: { roster: { isMember: () => true, removed, departed: new Set() } },
     identity,
-    directories: { profile: { departed: new Set() } },
     mailStore: { data, scheduleSave: vi.fn() },
   });
   const sign = (subscription) =>

@@ -5,7 +5,6 @@ import { type SignedSubscription, subscriptionSignedBytes } from '../../../share
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { Directories } from '../group/directories.ts';
 import type { GroupState } from '../group/group-state.ts';
 import { type Identity, verifySignature } from '../keys/identity.ts';
 import type { MailStore } from './mail-store.ts';
@@ -13,7 +12,6 @@ import type { MailStore } from './mail-store.ts';
 export interface PushSubscriptionStoreDeps {
   readonly group: Pick<GroupState, 'roster'>;
   readonly identity: Identity;
-  readonly directories: Pick<Directories, 'profile'>;
   readonly mailStore: Pick<MailStore, 'scheduleSave' | 'data'>;
 }
 
@@ -55,10 +53,10 @@ export class PushSubscriptionStore {
 
   /** Forgets the subscriptions of former members. */
   prune(): void {
-    const { directories, group, mailStore } = this.#deps;
+    const { group, mailStore } = this.#deps;
     const { subscriptions } = mailStore.data;
     for (const owner of Object.keys(subscriptions))
-      if (group.roster.removed.has(owner) || directories.profile.departed.has(owner))
+      if (group.roster.removed.has(owner) || group.roster.departed.has(owner))
         Reflect.deleteProperty(subscriptions, owner);
   }
 }

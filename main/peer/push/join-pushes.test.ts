@@ -14,7 +14,7 @@ test('members who have opened the chat come before those who have not', () => {
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({
-    group: { roster: {}, self: keyOf(1), everyDeviceOf: () => [] },
+    group: { roster: {}, self: keyOf(1), devicesOf: () => [] },
     mail,
     status: { current: () => ({ members, groupName: '' }) },
     subscribers: {

@@ -59,7 +59,7 @@ export function createJoinPushes({
     );
     const names = windowNamesOf(status.current().members);
     const phones = [
-      ...[group.self, ...group.everyDeviceOf(group.self)].flatMap(willing),
+      ...[group.self, ...group.devicesOf(group.self)].flatMap(willing),
       ...others.flatMap(willing).filter(({ subscription }) => subscription.level === 'all'),
     ].map(({ device, subscription }) => ({ subscription, name: names.get(device) ?? '' }));
     return phones

@@ -57,8 +57,8 @@ export class Subscribers {
 
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
-    const { directories, mail, topology } = this.#deps;
-    if (!directories.isCurrentMember(key) || topology.isForbiddenBrowser(key)) return null;
+    const { directories, group, mail, topology } = this.#deps;
+    if (!group.roster.isCurrentMember(key) || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.fromJoinRequests.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
@@ -75,7 +75,7 @@ export class Subscribers {
     const { group, mail, readReceipts, records, status } = this.#deps;
     const person = group.personOf(key);
     const siblings = group
-      .everyDeviceOf(key)
+      .devicesOf(key)
       .filter((device) => device !== key && group.roster.isMember(device));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
     const { heads = [], seen = 0 } = mail.members[key] ?? {};

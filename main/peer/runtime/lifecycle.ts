@@ -8,7 +8,7 @@ import { Timeouts } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { PeerEvent } from '../peer-event.ts';
 
-export interface LifecycleDeps {
+export interface LifecycleOwner {
   readonly onEvent: (event: PeerEvent) => void;
   /** A fatal error was emitted: the peer must close. */
   readonly close: () => void;
@@ -19,7 +19,7 @@ export interface LifecycleDeps {
 export class Lifecycle {
   /** Cancelled when the peer closes. */
   readonly timeouts = new Timeouts();
-  readonly #deps: LifecycleDeps;
+  readonly #owner: LifecycleOwner;
   readonly #logger: Logger;
   #startError: PeerError | null = null;
   #isReadOnly = false;
@@ -28,9 +28,9 @@ export class Lifecycle {
   #isSilenced = false;
   #rollbackPromise: Epoch | null = null;
 
-  constructor(logger: Logger, deps: LifecycleDeps) {
+  constructor(logger: Logger, owner: LifecycleOwner) {
     this.#logger = logger;
-    this.#deps = deps;
+    this.#owner = owner;
   }
 
   /** The peer was removed from its group, and stays open for reading only. */
@@ -72,7 +72,7 @@ export class Lifecycle {
   /** Emits an event. Errors are dropped once the peer is closing, because callers treat the last error as the cause of the close. */
   readonly emit = (event: PeerEvent): void => {
     if (event.kind === 'error' && this.#isClosing) return;
-    if (!this.#isSilenced) this.#deps.onEvent(event);
+    if (!this.#isSilenced) this.#owner.onEvent(event);
   };
 
   /** Emits a fatal error and closes the peer. */
@@ -80,7 +80,7 @@ export class Lifecycle {
     if (this.#isClosing) return;
     this.#logger.error('peer-failed', { code: error.code, why: error.message });
     this.emit({ kind: 'error', error });
-    this.#deps.close();
+    this.#owner.close();
   }
 
   failStart(error: PeerError): void {
@@ -95,10 +95,10 @@ export class Lifecycle {
     if (this.#isClosing) return;
     this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });
-    this.#deps.close();
+    this.#owner.close();
   }
 
   stopAsRemoved(): void {
-    this.#deps.stopAsRemoved();
+    this.#owner.stopAsRemoved();
   }
 }

@@ -11,7 +11,7 @@ import type {
 } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
-import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
 import { hasTrait } from '../../../shared/record/record-types.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -32,7 +32,7 @@ export interface OutboxOwner {
   readonly onQueued: () => void;
   readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly onAccepted: (message: PendingMessage) => void;
+  readonly onAccepted: (message: DecodedMessage) => void;
 }
 
 export class Outbox {

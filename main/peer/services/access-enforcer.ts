@@ -97,7 +97,7 @@ export class AccessEnforcer {
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
-    const { directories, group, lifecycle, online, runner } = this.#deps;
+    const { group, lifecycle, online, runner } = this.#deps;
     this.#needsEnforcing = false;
     const { removed } = group.roster;
     if (removed.has(group.self)) {
@@ -109,7 +109,7 @@ export class AccessEnforcer {
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learnerEnforcer.enforce();
-    const former = new Set([...directories.profile.departed, ...removed.keys()]);
+    const former = new Set([...group.roster.departed, ...removed.keys()]);
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;

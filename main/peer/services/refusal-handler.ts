@@ -206,7 +206,7 @@ export class RefusalHandler {
   #bindingState(): BindingState {
     if (this.#deps.group.isOwnIdCommitted) return 'bound';
     const { key, members } = this.#deps.status.current();
-    if (this.#deps.group.learners.isFinal(key)) return 'unbound';
+    if (this.#deps.group.learners.isFinalLearner(key)) return 'unbound';
     return members.find((member) => member.key === key)?.voter === true ? 'unbound' : 'joining';
   }
 

@@ -4,8 +4,8 @@ import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
-import { MenuButton } from '../../ui/menu-button.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuButton } from '../../ui/menu/menu-button.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { CreateMenuItems } from './create-menu.tsx';
 
 /** `accept` and `capture` decide which picker the phone opens. */

@@ -2,8 +2,8 @@
 import { ChartBarBig, CircleCheck, Hand, Hash, ListChecks, Plus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { MenuButton } from '../../ui/menu-button.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuButton } from '../../ui/menu/menu-button.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 const ITEMS = [

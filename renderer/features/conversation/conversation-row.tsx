@@ -96,7 +96,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           seqAbove={seqAbove}
           delivery={delivery}
           arrivedAt={isOutOfOrder(row.sentAt, messageAboveAt) ? row.arrivedAt : undefined}
-          isLate={isOfOtherDay}
+          isOfOtherDay={isOfOtherDay}
           today={today}
           selfPerson={props.selfPerson}
           isLast={props.isLast}
@@ -151,8 +151,12 @@ function dayDividerFor(sentAt: number, newestAbove: number, today: number) {
 
 function UnreadDivider() {
   return (
-    <div className="divider divider-fresh" role="separator" aria-label={t.conversation.freshAloud}>
-      <span>{t.conversation.fresh}</span>
+    <div
+      className="divider divider-fresh"
+      role="separator"
+      aria-label={t.conversation.unreadDividerAloud}
+    >
+      <span>{t.conversation.unreadDivider}</span>
     </div>
   );
 }

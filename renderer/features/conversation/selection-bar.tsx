@@ -44,7 +44,7 @@ export function SelectionBar() {
   });
 
   return (
-    <section className="choice" aria-label={t.choice.title}>
+    <section className="choice" aria-label={t.selection.title}>
       <div className="selection-bar">
         <IconButton
           Icon={X}
@@ -52,7 +52,7 @@ export function SelectionBar() {
           title={t.composer.cancelHint}
           onClick={endSelection}
         />
-        <p role="status">{t.choice.chosen(chosen.length)}</p>
+        <p role="status">{t.selection.chosen(chosen.length)}</p>
         <ActionButton
           Icon={Copy}
           label={t.common.copy}
@@ -71,7 +71,7 @@ export function SelectionBar() {
           Icon={Trash2}
           label={t.message.delete}
           isEnabled={canDelete}
-          hint={isEmpty || canDelete ? undefined : t.choice.onlyOwn}
+          hint={isEmpty || canDelete ? undefined : t.selection.onlyOwn}
           onClick={() => setDeleting(true)}
         />
       </div>

@@ -1,7 +1,7 @@
 /** The button on a member's card that opens a direct chat with that member. */
 import { MessageCircle } from 'lucide-react';
 import { useId } from 'react';
-import { directObstacle } from '../../../shared/direct.ts';
+import { directObstacle } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';

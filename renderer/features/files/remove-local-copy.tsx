@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 
 /** Menu item, shown while any part of the file is stored locally. */
 export function RemoveLocalCopyItem(props: {

@@ -6,7 +6,7 @@ import { mayEditInfo, pinOf } from '../../store/group-info.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { useMessage } from '../message-text/quote.tsx';
 
 export function PinItem({ message }: { readonly message: MessageId }) {

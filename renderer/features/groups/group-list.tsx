@@ -166,17 +166,17 @@ function ArchivedGroups(props: {
       >
         <Archive size={18} aria-hidden />
         <span>
-          {t.marks.archived}{' '}
+          {t.groupMarks.archived}{' '}
           <span className="groups-archive-count">{t.count(props.groups.length)}</span>
         </span>
         <ChevronDown size={16} aria-hidden />
       </button>
       {isOpen && (
         <>
-          <ul className="groups-list" aria-label={t.marks.archived}>
+          <ul className="groups-list" aria-label={t.groupMarks.archived}>
             {props.groups.map(props.lineOf)}
           </ul>
-          <p className="groups-note">{t.marks.archiveHint}</p>
+          <p className="groups-note">{t.groupMarks.archiveHint}</p>
         </>
       )}
     </>
@@ -226,7 +226,7 @@ function GroupLine(props: {
               {muted && (
                 <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
               )}
-              {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
+              {group.isPinned && <Pin size={12} aria-label={t.groupMarks.pinned} />}
               {sentAt !== undefined && (
                 <time className="group-time">{formatBrief(sentAt, today)}</time>
               )}
@@ -251,7 +251,7 @@ function GroupLine(props: {
                 <span
                   className="group-unread group-marked"
                   role="img"
-                  aria-label={t.marks.markedUnread}
+                  aria-label={t.groupMarks.markedUnread}
                 />
               )}
             </span>

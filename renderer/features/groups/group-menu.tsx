@@ -24,14 +24,14 @@ import { isOnlyAdmin, otherMembersPresence, removerName } from '../../store/sele
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
-import { MenuButton } from '../../ui/menu-button.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
-import { Submenu } from '../../ui/submenu.tsx';
+import { MenuButton } from '../../ui/menu/menu-button.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
+import { Submenu } from '../../ui/menu/submenu.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { MarkItems, MuteMenu } from './mark-items.tsx';
-import '../../ui/menu.css';
+import '../../ui/menu/menu.css';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import type { NotificationLevel } from '../../../shared/mute.ts';
 

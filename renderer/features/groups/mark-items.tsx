@@ -15,8 +15,8 @@ import { MUTE_DURATIONS } from '../../../shared/mute.ts';
 import { isMuted, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatUntil } from '../../text/dates.ts';
-import { MenuItem } from '../../ui/menu-item.tsx';
-import { Submenu } from '../../ui/submenu.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
+import { Submenu } from '../../ui/menu/submenu.tsx';
 
 export function MarkItems({ group }: { readonly group: GroupCard }) {
   const { isArchived = false, isPinned = false, ref } = group;
@@ -26,17 +26,17 @@ export function MarkItems({ group }: { readonly group: GroupCard }) {
     <>
       <MenuItem
         Icon={isUnread ? MessageSquareCheck : MessageSquareDot}
-        label={isUnread ? t.marks.markRead : t.marks.markUnread}
+        label={isUnread ? t.groupMarks.markRead : t.groupMarks.markUnread}
         onClick={() => void markUnread({ group: ref, isOn: !isUnread })}
       />
       <MenuItem
         Icon={isPinned ? PinOff : Pin}
-        label={isPinned ? t.marks.unpin : t.marks.pin}
+        label={isPinned ? t.groupMarks.unpin : t.groupMarks.pin}
         onClick={() => void pinGroup({ group: ref, isOn: !isPinned })}
       />
       <MenuItem
         Icon={isArchived ? ArchiveRestore : Archive}
-        label={isArchived ? t.marks.unarchive : t.marks.archive}
+        label={isArchived ? t.groupMarks.unarchive : t.groupMarks.archive}
         onClick={() => void archiveGroup({ group: ref, isOn: !isArchived })}
       />
     </>

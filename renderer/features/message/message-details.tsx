@@ -44,28 +44,33 @@ export function MessageDetails(props: {
   const readers = readersOf({ presence, status }, message).map((who) => authorName(status, who));
   const delivery = useChat(useShallow((chat) => deliveryOf(chat, message)));
   return (
-    <Dialog title={t.about.title} onClose={onClose}>
+    <Dialog title={t.messageDetails.title} onClose={onClose}>
       <dl className="message-facts">
-        {delivery !== null && <Fact label={t.about.delivery}>{describeDelivery(delivery)}</Fact>}
-        <Fact label={t.about.written}>
+        {delivery !== null && (
+          <Fact label={t.messageDetails.delivery}>{describeDelivery(delivery)}</Fact>
+        )}
+        <Fact label={t.messageDetails.written}>
           <RichSentence
-            of={t.about.writtenAt(formatFull(sentAt), <bdi>{authorName(status, author)}</bdi>)}
+            of={t.messageDetails.writtenAt(
+              formatFull(sentAt),
+              <bdi>{authorName(status, author)}</bdi>,
+            )}
           />
         </Fact>
-        <Fact label={t.about.number}>
-          {seq === null ? explainMissingNumber(status) : t.about.numberIs(seq)}
+        <Fact label={t.messageDetails.number}>
+          {seq === null ? explainMissingNumber(status) : t.messageDetails.numberIs(seq)}
         </Fact>
-        {seq !== null && <Fact label={t.about.final}>{describeFinal(details)}</Fact>}
+        {seq !== null && <Fact label={t.messageDetails.final}>{describeFinal(details)}</Fact>}
         <MessageHolders message={message} />
         {content.kind === 'text' && content.file !== undefined && (
           <FileHolders digest={content.file.digest} isReduced={content.reduced !== undefined} />
         )}
-        {readers.length > 0 && <Fact label={t.about.readBy}>{t.and(readers)}</Fact>}
+        {readers.length > 0 && <Fact label={t.messageDetails.readBy}>{t.and(readers)}</Fact>}
       </dl>
       {inspects && (
         <Button onClick={() => void openInspector({ message: id })}>
           <Eye size={16} aria-hidden />
-          {t.about.watch}
+          {t.messageDetails.watch}
         </Button>
       )}
       {earlier.length > 0 && <EarlierTexts versions={earlier} />}
@@ -94,13 +99,15 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
     .every(({ key }) => storedBy.includes(key));
   return (
     <>
-      <Fact label={t.about.storedBy}>
-        {isComplete ? holders : <RichSentence of={t.about.asFarAsHeard(holders)} />}
+      <Fact label={t.messageDetails.storedBy}>
+        {isComplete ? holders : <RichSentence of={t.messageDetails.asFarAsHeard(holders)} />}
       </Fact>
-      {leftFor.length > 0 && <Fact label={t.about.leftFor}>{deviceNames(status, leftFor)}</Fact>}
+      {leftFor.length > 0 && (
+        <Fact label={t.messageDetails.leftFor}>{deviceNames(status, leftFor)}</Fact>
+      )}
       {lacking.length > 0 && (
-        <Fact label={t.about.notYetBy}>
-          <RichSentence of={t.about.asFarAsHeard(deviceNames(status, lacking))} />
+        <Fact label={t.messageDetails.notYetBy}>
+          <RichSentence of={t.messageDetails.asFarAsHeard(deviceNames(status, lacking))} />
         </Fact>
       )}
     </>
@@ -121,14 +128,14 @@ function FileHolders(props: { readonly digest: string; readonly isReduced: boole
     <>
       <Fact label={t.delivery.holders}>
         <RichSentence
-          of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
+          of={t.messageDetails.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
         {note !== null && canSendToGroup(status) && <p>{note}</p>}
         {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge}</p>}
       </Fact>
       {awaitedBy.length > 0 && (
         <Fact label={t.delivery.awaitedBy}>
-          <RichSentence of={t.about.asFarAsHeard(deviceNames(status, awaitedBy))} />
+          <RichSentence of={t.messageDetails.asFarAsHeard(deviceNames(status, awaitedBy))} />
         </Fact>
       )}
     </>
@@ -145,7 +152,7 @@ function explainFile({ isUndelivered, mail }: FileState, isReduced: boolean): st
 
 function explainMissingNumber(status: PeerStatus | null): string {
   if (status === null || !canSendToGroup(status)) return t.states.unsendable.long;
-  return t.about.noNumber(awaitedVoters(status));
+  return t.messageDetails.noNumber(awaitedVoters(status));
 }
 
 function deviceNames(status: PeerStatus | null, keys: readonly PeerKey[]): string {
@@ -154,8 +161,8 @@ function deviceNames(status: PeerStatus | null, keys: readonly PeerKey[]): strin
 
 function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion[] }) {
   return (
-    <section aria-label={t.about.earlierTexts}>
-      <h3 className="section-title">{t.about.saidBefore}</h3>
+    <section aria-label={t.messageDetails.earlierTexts}>
+      <h3 className="section-title">{t.messageDetails.saidBefore}</h3>
       <ol className="versions">
         {versions.map((version, index) => (
           // Versions are append-only, so the index is a stable key.
@@ -175,5 +182,7 @@ function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion
 function describeFinal(details: Details | null): string {
   if (details === null) return '…';
   const { finalAt } = details;
-  return finalAt === null ? t.about.finalEarlier : t.about.finalSince(formatFull(finalAt));
+  return finalAt === null
+    ? t.messageDetails.finalEarlier
+    : t.messageDetails.finalSince(formatFull(finalAt));
 }

@@ -50,7 +50,7 @@ type MessageLineProps = MessageRow &
     readonly name: string;
     readonly colour: number;
     /** The message was written on another day than that of the divider above it. */
-    readonly isLate: boolean;
+    readonly isOfOtherDay: boolean;
     /** Start of the current day. It also changes with the time zone, which re-renders the times. */
     readonly today: number;
     readonly selfPerson: PersonKey;
@@ -69,8 +69,9 @@ type MessageLineProps = MessageRow &
   };
 
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
-  const { author, columns, showsAuthor, id, isLate, name, selfPerson, sentAt, seq, state } = props;
-  const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
+  const { author, columns, showsAuthor, id, isOfOtherDay, name, selfPerson, sentAt, seq, state } =
+    props;
+  const time = isOfOtherDay ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
   const { isHoveredOrFocused, ...handlers } = useHoverOrFocus(id);
   const words = describeState(props);

@@ -50,9 +50,9 @@ import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.t
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
-import { Submenu } from '../../ui/submenu.tsx';
+import { Submenu } from '../../ui/menu/submenu.tsx';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
@@ -66,7 +66,7 @@ import { usePlainWords } from '../../ui/touch/use-plain-words.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
 import { MessageDetails } from './message-details.tsx';
-import '../../ui/menu.css';
+import '../../ui/menu/menu.css';
 
 /** A virtual anchor at the position of a click. */
 interface VirtualAnchor {

@@ -20,7 +20,7 @@ export function SelectionCheckbox(props: {
     <input
       type="checkbox"
       className="selection-checkbox"
-      aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(content)))}
+      aria-label={t.selection.message(props.written, messagePreviewOf(messageSummaryOf(content)))}
       checked={isChosen}
       tabIndex={props.isLast ? 0 : -1}
       onChange={({ nativeEvent }) => toggleSelected(id, isWithShift(nativeEvent))}

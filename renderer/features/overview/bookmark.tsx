@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import './bookmark.css';
 
 export function BookmarkItem({ message }: { readonly message: MessageId }) {

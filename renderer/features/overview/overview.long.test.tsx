@@ -76,19 +76,19 @@ test('a timed mute keeps the level for afterwards, and leaves the title alone me
 
 test('an archived group is folded away, and does not count in the title', async () => {
   show({ isArchived: true, unread: 3 });
-  const archive = await button(`${t.marks.archived} 1`);
+  const archive = await button(`${t.groupMarks.archived} 1`);
   expect(screen.queryByRole('button', { name: /^Choir/ })).toBeNull();
   expect(document.title).toBe(t.groups.windowTitle(0));
   await userEvent.click(archive);
-  await chooseFor(/^Choir/, t.marks.unarchive);
+  await chooseFor(/^Choir/, t.groupMarks.unarchive);
   expect(asked('archiveGroup')).toEqual([{ group: 'choir', isOn: false }]);
 });
 
 test('a group marked as unread has a dot, counts in the title, and can be marked as read', async () => {
   show({ isMarkedUnread: true });
-  await screen.findByRole('img', { name: t.marks.markedUnread });
+  await screen.findByRole('img', { name: t.groupMarks.markedUnread });
   expect(document.title).toBe(t.groups.windowTitle(1));
-  await chooseFor(/^Choir/, t.marks.markRead);
+  await chooseFor(/^Choir/, t.groupMarks.markRead);
   expect(asked('markUnread')).toEqual([{ group: 'choir', isOn: false }]);
 });
 

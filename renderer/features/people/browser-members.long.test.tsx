@@ -34,8 +34,8 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   // Its words would wrap the line below the name.
   expect(marked[0]?.textContent).not.toContain(t.browser.mark);
   expect(marked.map((row) => row.dataset['peer'])).toEqual(['2']);
-  await userEvent.click(screen.getByRole('tab', { name: t.hood.title }));
-  const quorum = within(screen.getByRole('region', { name: t.hood.quorum }));
+  await userEvent.click(screen.getByRole('tab', { name: t.protocolPanel.title }));
+  const quorum = within(screen.getByRole('region', { name: t.protocolPanel.quorum }));
   expect(quorum.getAllByRole('listitem')).toHaveLength(2);
 });
 
@@ -47,7 +47,7 @@ test('a member who has just been active by mail was last seen then, and is not o
   renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
   const others = await screen.findByRole('list', { name: t.people.others });
   expect(others.textContent).toContain(`id 2 · ${t.people.lastSeen.justNow}`);
-  await screen.findAllByText(t.situation.members(3, 1));
+  await screen.findAllByText(t.health.members(3, 1));
 });
 
 test('the status panel explains the role to a learner', async () => {

@@ -1,7 +1,7 @@
 /** A member's profile: how they joined, their last message, their verification state, and admin actions. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
+import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import {
@@ -73,7 +73,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
 
 /** A member who has lost their device joins again as a new person. An admin can then remove the earlier one, which frees the name. */
 function ReplacePrompt(props: {
-  readonly member: MemberDevice;
+  readonly member: MemberPerson;
   readonly onReplace: (earlier: PersonKey) => void;
 }) {
   const { member, onReplace } = props;
@@ -92,7 +92,7 @@ function ReplacePrompt(props: {
   );
 }
 
-function Facts({ member, name }: { readonly member: MemberDevice; readonly name: string }) {
+function Facts({ member, name }: { readonly member: MemberPerson; readonly name: string }) {
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(key));

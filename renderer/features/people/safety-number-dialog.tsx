@@ -22,26 +22,26 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
 
   if (safetyNumber === null) return null;
   return (
-    <Dialog title={t.comparing.title} onClose={onClose}>
-      <p>{t.comparing.body}</p>
-      <ol className="safety-number mono" aria-label={t.comparing.digits}>
+    <Dialog title={t.safetyNumber.title} onClose={onClose}>
+      <p>{t.safetyNumber.body}</p>
+      <ol className="safety-number mono" aria-label={t.safetyNumber.digits}>
         {safetyNumber.digits.map((digits, at) => (
           // The key includes the index, since two groups of digits may be equal.
           <li key={`${at} ${digits}`}>{digits}</li>
         ))}
       </ol>
       <div>
-        <p className="field-label">{t.comparing.inWords}</p>
+        <p className="field-label">{t.safetyNumber.inWords}</p>
         <p className="safety-number-words" lang="en">
           {safetyNumber.words.join(' ')}
         </p>
       </div>
       {result === 'done' ? (
-        <p role="status">{t.comparing.done}</p>
+        <p role="status">{t.safetyNumber.done}</p>
       ) : (
         <>
-          <p>{t.comparing.different}</p>
-          {result === 'changed' && <p role="alert">{t.comparing.changed}</p>}
+          <p>{t.safetyNumber.different}</p>
+          {result === 'changed' && <p role="alert">{t.safetyNumber.changed}</p>}
           <div className="dialog-actions">
             <Button
               look="primary"
@@ -51,7 +51,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
                 )
               }
             >
-              {t.comparing.isSame}
+              {t.safetyNumber.isSame}
             </Button>
           </div>
         </>

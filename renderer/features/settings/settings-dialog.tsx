@@ -130,7 +130,7 @@ function TechnicalSettings() {
     </details>
   ) : (
     <fieldset className="settings-part">
-      <legend className="section-title">{t.hood.title}</legend>
+      <legend className="section-title">{t.protocolPanel.title}</legend>
       {sharing}
     </fieldset>
   );

@@ -23,7 +23,7 @@ test('a lost network is reported while the sockets still look open, and until it
   const isShownAfter = async (event) => {
     act(() => void window.dispatchEvent(new Event(event)));
     await act(() => vi.advanceTimersByTimeAsync(5_000));
-    return screen.queryByText(t.situation.noConnection) !== null;
+    return screen.queryByText(t.health.noConnection) !== null;
   };
   expect([await isShownAfter('offline'), await isShownAfter('online')]).toEqual([true, false]);
 });

@@ -41,7 +41,7 @@ export function ConnectionNotice() {
   if (!useDelayedValue(isCutOff, (next) => (next ? SHOWN_AFTER_MS : 0), false)) return null;
   return (
     <NoticeBanner kind="no-connection" Icon={WifiOff} className="host-gone" role="status">
-      {isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}
+      {isHostGone ? <HostGone /> : <p>{t.health.noConnection}</p>}
     </NoticeBanner>
   );
 }

@@ -52,7 +52,7 @@ export function DetailsPanel(props: {
           </Tabs.Tab>
           {hasProtocolTab && (
             <Tabs.Tab className="tab" value="hood">
-              {t.hood.title}
+              {t.protocolPanel.title}
             </Tabs.Tab>
           )}
         </Tabs.List>

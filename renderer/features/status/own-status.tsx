@@ -28,8 +28,8 @@ export function OwnStatus() {
         <StatusRow name={t.status.you}>
           <bdi>{describePeer(status, status.id)}</bdi>
         </StatusRow>
-        <StatusRow name={t.hood.role}>{describeRole(status)}</StatusRow>
-        <StatusRow name={t.hood.leader}>
+        <StatusRow name={t.protocolPanel.role}>{describeRole(status)}</StatusRow>
+        <StatusRow name={t.protocolPanel.leader}>
           <bdi>{describeLeader(status)}</bdi>
         </StatusRow>
         {address !== null && (
@@ -40,7 +40,7 @@ export function OwnStatus() {
       </dl>
       {isLearner(status, status.key) && <p className="details-note">{t.browser.explained}</p>}
       {lacksQuorum && hasTypedIds(status) && (
-        <p className="details-note">{t.hood.noQuorum(connected.length, members.length)}</p>
+        <p className="details-note">{t.protocolPanel.noQuorum(connected.length, members.length)}</p>
       )}
       {takeover !== '' && <p className="details-note">{takeover}</p>}
     </section>

@@ -33,7 +33,7 @@ export function UnderTheHood() {
       {inspects && (
         <Button onClick={() => void openInspector({ message: null })}>
           <Eye size={16} aria-hidden />
-          {t.hood.watch}
+          {t.protocolPanel.watch}
         </Button>
       )}
     </>
@@ -44,8 +44,8 @@ function ElectionRowsToggle() {
   const [, choose] = useSettings();
   return (
     <ToggleField
-      label={t.hood.showProtocol}
-      hint={t.hood.showProtocolHint}
+      label={t.protocolPanel.showProtocol}
+      hint={t.protocolPanel.showProtocolHint}
       checked={useElectionRows()}
       onChange={(isOn) => choose({ protocol: isOn, hidesElections: !isOn })}
     />
@@ -69,12 +69,16 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const wanted = new Set(quorum.wanted);
   const oneIsEnough = quorum.anyOneOf.length > 0;
   return (
-    <Section name={t.hood.quorum}>
+    <Section name={t.protocolPanel.quorum}>
       <ul className="dots" data-quorum={quorum.isQuorum}>
         {quorum.members.map((id) => {
           const state = there.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
-          const needed = oneIsEnough ? t.hood.isNeeded : t.hood.isOneNeeded;
-          const words = { there: t.hood.isThere, needed, absent: t.hood.isAbsent }[state];
+          const needed = oneIsEnough ? t.protocolPanel.isNeeded : t.protocolPanel.isOneNeeded;
+          const words = {
+            there: t.protocolPanel.isThere,
+            needed,
+            absent: t.protocolPanel.isAbsent,
+          }[state];
           return (
             <li
               key={id}
@@ -89,7 +93,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
         })}
       </ul>
       <p className="details-note">
-        {t.hood.connected(
+        {t.protocolPanel.connected(
           quorum.connected.length,
           quorum.members.length,
           describeNeed(quorum, status),
@@ -100,25 +104,25 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
 }
 
 function describeNeed({ members, voterSets }: QuorumView, status: PeerStatus): string {
-  if (voterSets.length > 1) return t.hood.neededOfBoth;
+  if (voterSets.length > 1) return t.protocolPanel.neededOfBoth;
   const needed = Math.floor(members.length / 2) + 1;
-  if (members.length % 2 === 1) return t.hood.needed(needed);
-  return t.hood.neededOr(needed, needed - 1, nameWithId(status, Math.max(...members)));
+  if (members.length % 2 === 1) return t.protocolPanel.needed(needed);
+  return t.protocolPanel.neededOr(needed, needed - 1, nameWithId(status, Math.max(...members)));
 }
 
 function Facts({ status }: { readonly status: PeerStatus }) {
   const [number, epochLeader] = status.epoch;
   return (
     <dl className="facts">
-      <StatusRow name={t.hood.epoch}>
-        <span className="mono" title={t.hood.ledBy(nameWithId(status, epochLeader))}>
+      <StatusRow name={t.protocolPanel.epoch}>
+        <span className="mono" title={t.protocolPanel.ledBy(nameWithId(status, epochLeader))}>
           {t.count(number)}
         </span>
       </StatusRow>
-      <StatusRow name={t.hood.lastNumber}>
+      <StatusRow name={t.protocolPanel.lastNumber}>
         <span className="mono">{t.count(status.commit)}</span>
       </StatusRow>
-      <StatusRow name={t.hood.messagesWaiting}>
+      <StatusRow name={t.protocolPanel.messagesWaiting}>
         <span className="mono">{t.count(status.pending)}</span>
       </StatusRow>
     </dl>
@@ -134,18 +138,20 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
   if (status.commit === 0) return null;
   return (
-    <Section name={t.hood.fingerprint}>
+    <Section name={t.protocolPanel.fingerprint}>
       <div className="fingerprint">
         <p className="mono" title={status.hash}>
           <span className="fingerprint-hash">
             {inGroupsOfFive(status.hash.slice(0, SHORT_HASH))}
           </span>{' '}
-          <span className="fingerprint-at">{t.hood.fingerprintAt(status.commit)}</span>
+          <span className="fingerprint-at">{t.protocolPanel.fingerprintAt(status.commit)}</span>
         </p>
         <IconButton
           Icon={copied === text ? Check : Copy}
           size={16}
-          label={copied === text ? t.hood.fingerprintCopied : t.hood.copyFingerprint}
+          label={
+            copied === text ? t.protocolPanel.fingerprintCopied : t.protocolPanel.copyFingerprint
+          }
           title={t.common.copy}
           onClick={() => {
             void copyText({ text: `${status.hash} at #${status.commit}` }).then((isDone) =>
@@ -154,7 +160,7 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
           }}
         />
       </div>
-      <p className="details-note">{t.hood.fingerprintHint}</p>
+      <p className="details-note">{t.protocolPanel.fingerprintHint}</p>
     </Section>
   );
 }
@@ -167,7 +173,7 @@ function inGroupsOfFive(hash: string): string {
 function Connections({ status }: { readonly status: PeerStatus }) {
   if (status.peers.length === 0) return null;
   return (
-    <Section name={t.hood.connections}>
+    <Section name={t.protocolPanel.connections}>
       <dl className="facts">
         {status.peers.map((peer) => (
           <StatusRow key={peer.id} name={nameWithId(status, peer.id)}>
@@ -180,8 +186,8 @@ function Connections({ status }: { readonly status: PeerStatus }) {
 }
 
 function describeLatency({ connected, rttMs, suspected }: PeerView): ReactNode {
-  if (!connected) return t.hood.notConnected;
-  if (suspected) return t.hood.silent;
-  if (rttMs === null) return t.hood.isConnected;
+  if (!connected) return t.protocolPanel.notConnected;
+  if (suspected) return t.protocolPanel.silent;
+  if (rttMs === null) return t.protocolPanel.isConnected;
   return <span className="mono">{rttMs < 1 ? '< 1 ms' : `${t.count(Math.round(rttMs))} ms`}</span>;
 }

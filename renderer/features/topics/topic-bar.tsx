@@ -11,8 +11,8 @@ import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { hasHiddenDraft, mayManage, unreadByTopic, topicsIn } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { MenuButton } from '../../ui/menu-button.tsx';
-import { MenuItem } from '../../ui/menu-item.tsx';
+import { MenuButton } from '../../ui/menu/menu-button.tsx';
+import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import './topic-bar.css';
 
 export function TopicBar() {

@@ -7,7 +7,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage, topicById, topicsIn } from '../../store/topics.ts';
-import { Submenu } from '../../ui/submenu.tsx';
+import { Submenu } from '../../ui/menu/submenu.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 

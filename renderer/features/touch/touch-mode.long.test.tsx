@@ -255,7 +255,7 @@ describe('a browser', () => {
     const requests = onTouchScreen();
     await openPeople();
     await screen.findByRole('tab', { name: t.people.title });
-    expect(screen.queryByRole('tab', { name: t.hood.title })).toBeNull();
+    expect(screen.queryByRole('tab', { name: t.protocolPanel.title })).toBeNull();
     await openAdvanced();
     await userEvent.click(screen.getByRole('checkbox', { name: t.touch.showDetails }));
     expect(requests('saveSettings')).toMatchObject([{ protocol: true }]);
@@ -264,7 +264,7 @@ describe('a browser', () => {
   test('shows role and leader only under the hood', async () => {
     onTouchScreen(BROWSER_CAPABILITIES, sceneOf('touch-hood'));
     await openPeople();
-    const hood = await screen.findByRole('tab', { name: t.hood.title });
+    const hood = await screen.findByRole('tab', { name: t.protocolPanel.title });
     expect(screen.queryByRole('region', { name: t.status.title })).toBeNull();
     expect(screen.queryByText(t.people.leads)).toBeNull();
     await userEvent.click(hood);

@@ -13,7 +13,7 @@ import {
 } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
 /** Rows per page, and per `loadRows` request. */
 export const PAGE_SIZE = 100;

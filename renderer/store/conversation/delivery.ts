@@ -1,5 +1,5 @@
 /** Derives the delivery state of one of the user's messages from peer connections, the mailbox and read receipts. Pure. */
-import { partnerOf } from '../../../shared/direct.ts';
+import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';

@@ -3,7 +3,7 @@
  * records arrive. It looks for breaks in the chain of each record's `after` link to its predecessor. Pure.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
 /**
  * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/joining/welcome.ts) omits

@@ -36,7 +36,7 @@ export function selectedMessages(state: ChatState): readonly TextRow[] {
 export function createSelectionActions(store: StateStore): SelectionActions {
   const change = (selection: MessageSelection | null): void =>
     store.apply({ kind: 'selection-changed', selection });
-  const reportLimit = (): void => store.showWarning(t.choice.most(SELECTION_MAX));
+  const reportLimit = (): void => store.showWarning(t.selection.most(SELECTION_MAX));
 
   function add(messages: readonly MessageId[], last: MessageId): void {
     const chosen = selectedMessages(store.getState()).map(({ id }) => id);

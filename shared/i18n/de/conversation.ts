@@ -17,8 +17,8 @@ export const conversation = {
     earlierLoading: (percent) =>
       `Frühere Nachrichten werden geladen …${percent > 0 ? ` ${percent} %` : ''}`,
     toLatest: 'Zur neuesten Nachricht',
-    fresh: 'Neu',
-    freshAloud: 'Neu, seit du nachgesehen hast',
+    unreadDivider: 'Neu',
+    unreadDividerAloud: 'Neu, seit du nachgesehen hast',
     news: (messages: number) => `${messages} neue Nachrichten`,
     notCopied:
       'Das ist zu viel zum Kopieren. „Exportieren …“ im Menü der Gruppe speichert die ganze Unterhaltung.',
@@ -125,7 +125,7 @@ export const conversation = {
       }),
   },
 
-  choice: {
+  selection: {
     title: 'Ausgewählte Nachrichten',
     message: (written: string, text: string) => `${written}: ${text}`,
     chosen: (messages: number) =>
@@ -170,7 +170,7 @@ export const conversation = {
     showAgain: 'Wieder anzeigen',
   },
 
-  about: {
+  messageDetails: {
     title: 'Über diese Nachricht',
     written: 'Geschrieben',
     writtenAt: <Part>(time: string, author: Part) =>

@@ -71,7 +71,7 @@ export const group = {
     dismiss: 'Ausblenden',
   },
 
-  comparing: {
+  safetyNumber: {
     title: 'Sind sie es wirklich?',
     body: 'Alle in der Gruppe sehen hier denselben Code. Lest ihn euch vor, am Telefon oder nebeneinander. Ist er gleich, dann sind alle die, für die ihr sie haltet.',
     digits: 'Der Code in Ziffern',
@@ -160,11 +160,11 @@ export const group = {
     },
   },
 
-  situation: {
+  health: {
     members: (people: number, online: number) =>
       `${count(people)} ${plural(people, { one: 'Mitglied', other: 'Mitglieder' })}${online > 1 ? `, ${count(online)} online` : ''}`,
     noConnection: 'Keine Verbindung. Nachrichten gehen raus, sobald Lockstep offen und online ist.',
-    goOn: 'Schreib einfach weiter.',
+    keepWriting: 'Schreib einfach weiter.',
     diverged: {
       label: 'Hier angehalten',
       headline: 'Die Unterhaltung auf diesem Computer weicht von der eurer Gruppe ab.',

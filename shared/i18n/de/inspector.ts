@@ -33,7 +33,7 @@ export const inspector = {
     fileName: 'lockstep-aufnahme.jsonl',
   },
 
-  hood: {
+  protocolPanel: {
     title: 'Unter der Haube',
     watch: 'Dem Protokoll zusehen',
     showProtocol: 'Wahlen im Chat zeigen',

@@ -4,7 +4,7 @@ import { grammarOf } from '../grammar.ts';
 const { and, count } = grammarOf('de');
 
 export const overview = {
-  marks: {
+  groupMarks: {
     markUnread: 'Als ungelesen markieren',
     markRead: 'Als gelesen markieren',
     markedUnread: 'als ungelesen markiert',

@@ -17,8 +17,8 @@ export const conversation = {
     earlierLoading: (percent: number) =>
       `Loading earlier messages…${percent > 0 ? ` ${percent}%` : ''}`,
     toLatest: 'Jump to latest',
-    fresh: 'New',
-    freshAloud: 'New since you looked',
+    unreadDivider: 'New',
+    unreadDividerAloud: 'New since you looked',
     news: (messages: number) => `${messages} new messages`,
     notCopied:
       'That is too much to copy. “Export…” in the group’s menu saves the whole conversation.',
@@ -125,7 +125,7 @@ export const conversation = {
   },
 
   /** Multi-selection of messages. */
-  choice: {
+  selection: {
     title: 'Selected messages',
     /** The checkbox's accessible name. */
     message: (written: string, text: string) => `${written}: ${text}`,
@@ -173,7 +173,7 @@ export const conversation = {
     showAgain: 'Show again',
   },
 
-  about: {
+  messageDetails: {
     title: 'About this message',
     written: 'Written',
     writtenAt: <Part>(time: string, author: Part) =>

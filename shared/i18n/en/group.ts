@@ -75,7 +75,7 @@ export const group = {
   },
 
   /** Key verification: all members see the same code if they hold each other's true keys. */
-  comparing: {
+  safetyNumber: {
     title: 'Is it really them?',
     body: 'Everybody in the group sees the same code here. Read it to each other, on the phone or side by side. If it is the same, everybody is who they seem to be.',
     digits: 'The code in digits',
@@ -170,12 +170,12 @@ export const group = {
   },
 
   /** The group's status. */
-  situation: {
+  health: {
     /** `online` includes the user, who alone is not worth a mention. */
     members: (people: number, online: number) =>
       `${count(people)} ${plural(people, { one: 'member', other: 'members' })}${online > 1 ? `, ${count(online)} online` : ''}`,
     noConnection: 'No connection. Messages go out once Lockstep is open and online.',
-    goOn: 'You can go on writing.',
+    keepWriting: 'You can go on writing.',
     diverged: {
       label: 'Stopped here',
       headline: 'The conversation on this computer differs from the group’s.',

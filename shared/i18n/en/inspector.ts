@@ -32,7 +32,7 @@ export const inspector = {
     fileName: 'lockstep-recording.jsonl',
   },
 
-  hood: {
+  protocolPanel: {
     title: 'Under the hood',
     watch: 'Watch the protocol',
     showProtocol: 'Show elections in the chat',

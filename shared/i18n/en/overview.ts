@@ -4,7 +4,7 @@ import { grammarOf } from '../grammar.ts';
 const { and, count } = grammarOf('en-GB');
 
 export const overview = {
-  marks: {
+  groupMarks: {
     markUnread: 'Mark as unread',
     markRead: 'Mark as read',
     markedUnread: 'marked as unread',

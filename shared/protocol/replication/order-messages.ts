@@ -56,7 +56,7 @@ export function orderabilityOf(s: ReplicaState, message: Message): Orderability 
   // Without a quorum, an uncommitted log entry also gets a provisional position. All its predecessors are here.
   if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'orderable';
   if (after === log.headOf(author) || (after !== null && log.has(after))) return 'orderable';
-  if (after !== null && precedes(s, after)) return 'orderable';
+  if (after !== null && isPredecessorOrdered(s, after)) return 'orderable';
   if (log.first !== 1) return 'unknown';
   return after === null ? 'orderable' : 'lacks-predecessor';
 }
@@ -65,7 +65,7 @@ export function orderabilityOf(s: ReplicaState, message: Message): Orderability 
  * True if this predecessor, which is not in the log, lets its author's next message be ordered. An established leader
  * needs it in the log, a provisional leader needs it to have a position, and a follower only has to hold it.
  */
-function precedes({ role, pending, ordering }: ReplicaState, id: MessageId): boolean {
+function isPredecessorOrdered({ role, pending, ordering }: ReplicaState, id: MessageId): boolean {
   if (role.kind === 'leading') return false;
   return role.kind === 'leading-provisionally' ? ordering.positions.has(id) : pending.has(id);
 }
@@ -106,7 +106,7 @@ function lookUpSubmissions(s: ReplicaState, submissions: readonly Submission[]):
 export function orderAttached(s: ReplicaState, message: Message): void {
   const { id, after } = message;
   const sub = { message, from: s.self.id, n: null };
-  if (after !== null && s.pending.has(after) && !precedes(s, after)) {
+  if (after !== null && s.pending.has(after) && !isPredecessorOrdered(s, after)) {
     defer(s, sub, after);
     return;
   }
@@ -138,12 +138,12 @@ export function orderDeferredFor(s: ReplicaState, entries: readonly Entry[]): vo
 export function orderByRole(s: ReplicaState, sub: Submission): void {
   const { role } = s;
   const { message } = sub;
-  if (role.kind === 'leading') sequence(s, role, message);
+  if (role.kind === 'leading') appendMessage(s, role, message);
   else if (role.kind === 'leading-provisionally') orderProvisionally(s, role, message);
-  else if (role.kind === 'following-provisionally') keep(s, sub);
+  else if (role.kind === 'following-provisionally') keepPending(s, message, sub.n);
 }
 
-function sequence(s: ReplicaState, role: Leading, message: Message): void {
+function appendMessage(s: ReplicaState, role: Leading, message: Message): void {
   const { id, author, after, sentAt, body } = message;
   appendAsLeader(s, role, { kind: 'message', id, author, after, sentAt, body });
 }
@@ -159,16 +159,16 @@ function orderProvisionally(s: ReplicaState, role: LeadingProvisionally, message
   }
 }
 
-function keep(s: ReplicaState, sub: Submission): void {
-  keepPending(s, sub.message, sub.n);
-}
-
-export function keepPending(s: ReplicaState, message: Message, position: number | null): void {
+export function keepPending(
+  s: ReplicaState,
+  message: Message,
+  provisionalSeq: number | null,
+): void {
   if (!s.pending.has(message.id) && !s.log.has(message.id)) {
     s.pending.add(message, true);
     write(s, { kind: 'add-pending', messages: [message], at: 'back' });
   }
-  if (position === null) return;
-  setProvisionalPosition(s, message.id, position);
-  emit(s, { kind: 'provisional', message, n: position });
+  if (provisionalSeq === null) return;
+  setProvisionalPosition(s, message.id, provisionalSeq);
+  emit(s, { kind: 'provisional', message, n: provisionalSeq });
 }

@@ -22,7 +22,7 @@ export function checkRoster(
     check(roster.hasPersonOf(person) || !roster.isMember(key), 'removal: a device has stayed');
     const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
     check(person === key || isWilling, 'consent: a device was claimed');
-    for (const device of person === key ? roster.devicesOf(key) : []) {
+    for (const device of person === key ? roster.unretiredDevicesOf(key) : []) {
       check(!listed.has(device) && roster.personOf(device) === key, 'persons: a device is in two');
       listed.add(device);
     }

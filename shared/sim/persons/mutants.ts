@@ -3,17 +3,17 @@ import type { SourceEdit } from '../mutants/mutant.ts';
 
 export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'link-makes-a-person': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'invite.device === undefined ? who : this.personOf(invite.maker)',
     replace: 'who',
   },
   'person-is-the-maker': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'who : this.personOf(invite.maker)',
     replace: 'who : invite.maker',
   },
   'last-admission-counts': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'if (this.admittedDevices.has(who)) return;',
     replace: '',
   },
@@ -28,62 +28,62 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'writeTerms(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
   },
   'removal-spares-linked-devices': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'of [person, ...(this.linked.get(person) ?? [])]) this',
     replace: 'of [person]) this',
   },
   'removed-person-links': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: "if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';",
     replace: 'if (!this.hasPersonOf(invite.maker)) return null;',
   },
   'anybody-retires': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq)',
     replace: 'true',
   },
   'only-admins-retire': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq)',
     replace: 'this.mayRemove(by, device, seq)',
   },
   'retired-device-acts': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'if (!this.isMember(message.author)) return;',
     replace: 'if (!this.hasPersonOf(message.author)) return;',
   },
   'retired-device-invites': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: ' || !this.isMakerEntitled(invite)) return',
     replace: ') return',
   },
   'retirement-ends-recovery': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: ' && !isRecordedRecovery(invite)',
     replace: '',
   },
   'unrecorded-recovery-outlives': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: "device === 'recovery' && nonce !== null",
     replace: "device === 'recovery'",
   },
   'only-the-maker-revokes': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'this.personOf(invite.maker) === author',
     replace: 'invite.maker === by.author',
   },
   'rights-stay-on-the-first-device': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'this.adminRights.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq)',
     replace: 'this.adminRights.mayRemoveOrDemote(by, this.personOf(who), seq)',
   },
   'appointment-is-for-a-device': {
-    file: '../record/roster-state.ts',
+    file: '../record/roster/roster-state.ts',
     find: 'this.adminRights.appoint(author, person, seq)',
     replace: 'this.adminRights.appoint(author, who, seq)',
   },
   'one-device-leaves-for-all': {
-    file: '../record/roster.ts',
+    file: '../record/roster/roster.ts',
     find: 'this.#deviceOnlyDepartures.add(seq)',
     replace: 'return',
   },
@@ -103,7 +103,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'hasValidSignature',
   },
   'person-depends-on-later-entries': {
-    file: '../record/verdicts.ts',
+    file: '../record/roster/verdicts.ts',
     find: 'span !== undefined && span.from <= seq',
     replace: 'span !== undefined',
   },

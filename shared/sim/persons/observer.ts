@@ -3,7 +3,7 @@ import type { MessageId, PeerKey } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
 import { GroupProfile } from '../../record/group-profile.ts';
 import { isControlRecord } from '../../record/record.ts';
-import { Roster } from '../../record/roster.ts';
+import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';
 import { foldEntries, emptyViewAfter } from '../../view/fold.ts';
 import { leaverIn, type Row } from '../../view/row.ts';

@@ -10,7 +10,7 @@ import { ComposerHint } from '../../../renderer/features/composer/composer-hint.
 import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
-import { MenuItem } from '../../../renderer/ui/menu-item.tsx';
+import { MenuItem } from '../../../renderer/ui/menu/menu-item.tsx';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { pageTexts } from '../i18n/texts.ts';
 

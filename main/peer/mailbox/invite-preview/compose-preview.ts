@@ -2,7 +2,7 @@
 import type { Seq } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import type { InviteState } from '../../../../shared/record/roster-state.ts';
+import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import type { Intro, InvitePreview, InvitePreviewPin } from '../../../../shared/status/mailbox.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import { type LogScope, RecordIndex } from '../joining/record-index.ts';

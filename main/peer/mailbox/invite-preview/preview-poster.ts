@@ -2,7 +2,7 @@
 import { isEmptyInvitePreview } from '../../../../shared/mailbox/invite-preview.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import type { InviteState } from '../../../../shared/record/roster-state.ts';
+import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';

@@ -1,4 +1,4 @@
-/** When a joining peer rings the inviter's phone. */
+/** When a joining peer sends the join push to the inviter’s phone. */
 import { MailMachine } from '../../../../shared/mailbox/machine.ts';
 import { freshState } from '../../../../shared/mailbox/state.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
@@ -29,9 +29,9 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
   const data = { ...freshState(0), joining: { relays, requestedAt, ...joining } };
   const machine = new MailMachine(data);
   machine.setHidden(isPageHidden);
-  const [ring, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
+  const [send, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
-    joinPushes: { ring },
+    joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
     stage: { kind: 'invited', invite: { groupId: new Uint8Array(32), relays, ticket } },
     keys: mailIdentityOf(createIdentity()),
@@ -57,67 +57,67 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
     listener.synced(relay);
     await vi.advanceTimersByTimeAsync(0);
   };
-  return { joiner, read, ring };
+  return { joiner, read, send };
 }
 
-test('a flush waits for the invite preview, and rings', async () => {
-  const { joiner, read, ring } = guest();
-  const ringsAtEnd = joiner.flush().then(() => ring.mock.calls.length);
+test('a flush waits for the invite preview, and sends the push', async () => {
+  const { joiner, read, send } = guest();
+  const sentAtEnd = joiner.flush().then(() => send.mock.calls.length);
   await read('a');
   await read('b', dated);
-  expect(await ringsAtEnd).toBe(1);
+  expect(await sentAtEnd).toBe(1);
 });
 
 test('a flush ends if no relay has an invite preview', async () => {
-  const { joiner, read, ring } = guest();
+  const { joiner, read, send } = guest();
   await Promise.all([joiner.flush(), read('a').then(() => read('b'))]);
-  expect(ring).not.toHaveBeenCalled();
+  expect(send).not.toHaveBeenCalled();
 });
 
-test('a page that was hidden before its mailbox started rings at once', async () => {
-  const { read, ring } = guest({ isPageHidden: true });
+test('a page that was hidden before its mailbox started pushes at once', async () => {
+  const { read, send } = guest({ isPageHidden: true });
   await read('a', dated);
-  expect(ring).toHaveBeenCalledOnce();
+  expect(send).toHaveBeenCalledOnce();
 });
 
-test('a relay that is slow to list the other guests delays the ring only briefly', async () => {
-  const { read, ring } = guest({ answering: ['a'], isPageHidden: true });
+test('a relay that is slow to list the other guests delays the push only briefly', async () => {
+  const { read, send } = guest({ answering: ['a'], isPageHidden: true });
   await read('a', dated);
-  expect(ring).not.toHaveBeenCalled();
+  expect(send).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(1_500);
-  expect(ring).toHaveBeenCalledOnce();
+  expect(send).toHaveBeenCalledOnce();
 });
 
 test('an open page gives the members time to answer', async () => {
-  const { joiner, read, ring } = guest();
+  const { joiner, read, send } = guest();
   await read('a', dated);
   joiner.trackUnanswered(true);
   await vi.advanceTimersByTimeAsync(6_000);
-  expect(ring).not.toHaveBeenCalled();
+  expect(send).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(2_000);
-  expect(ring).toHaveBeenCalledOnce();
+  expect(send).toHaveBeenCalledOnce();
 });
 
-test('a request of an earlier run rings only once the relays have shown no welcome', async () => {
-  const { joiner, read, ring } = guest({ requestedAt: Date.now() });
+test('a request of an earlier run pushes only once the relays have shown no welcome', async () => {
+  const { joiner, read, send } = guest({ requestedAt: Date.now() });
   await read('a', dated);
   await joiner.flush();
-  expect(ring).not.toHaveBeenCalled();
+  expect(send).not.toHaveBeenCalled();
   joiner.trackUnanswered(true);
   await joiner.flush();
-  expect(ring).toHaveBeenCalledOnce();
+  expect(send).toHaveBeenCalledOnce();
 });
 
 test.each([
   [1, 0],
   [3, 1],
-])('a guest who returns after %i days rings %i more times', async (days, rings) => {
-  const { joiner, read, ring } = guest({
+])('a guest who returns after %i days pushes %i more times', async (days, pushes) => {
+  const { joiner, read, send } = guest({
     requestedAt: Date.now() - days * DAY_MS,
     notified: ['Ada'],
   });
   await read('a', dated);
   joiner.trackUnanswered(true);
   await joiner.flush();
-  expect(ring).toHaveBeenCalledTimes(rings);
+  expect(send).toHaveBeenCalledTimes(pushes);
 });

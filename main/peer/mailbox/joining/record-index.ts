@@ -12,7 +12,7 @@ import {
 } from '../../../../shared/record/payload.ts';
 import { LIST, PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import type { Verdicts } from '../../../../shared/record/verdicts.ts';
+import type { Verdicts } from '../../../../shared/record/roster/verdicts.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
   contentAfterChanges,
@@ -208,7 +208,7 @@ export class RecordIndex {
   ): readonly Step[] {
     const { history } = this.#deps;
     if (!isEntry(record)) {
-      const { changes } = foldPending([history.toPendingMessage(record, null)]);
+      const { changes } = foldPending([history.decodePending(record, null)]);
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
     const { changes } = foldEntries(

@@ -1,5 +1,5 @@
 /** Admin rights, including in a group that has forked. */
-import { keyOf } from '../protocol/testing/entries.ts';
+import { keyOf } from '../../protocol/testing/entries.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import { expect, test } from 'vitest';
 

@@ -1,16 +1,16 @@
 /**
- * `npx node bench/mail-lively.ts` (after `npm run build`): two headless peers that never connect talk through three local
+ * `npx node bench/mail/lively.ts` (after `npm run build`): two headless peers that never connect talk through three local
  * relays. Each answers 4 s after it has read the other's line. Prints how long the lines took.
  */
-import './set-up.ts';
+import '../set-up.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '../e2e/free-port.ts';
-import { Cluster } from '../e2e/processes/cluster.ts';
-import { reads } from '../e2e/processes/fixtures/mailbox.ts';
-import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
-import { assert } from '../shared/util/assert.ts';
-import { percentilesOf } from './measure.ts';
-import { untilBothHaveMailKeys } from './mail.ts';
+import { freePort } from '../../e2e/free-port.ts';
+import { Cluster } from '../../e2e/processes/cluster.ts';
+import { reads } from '../../e2e/processes/fixtures/mailbox.ts';
+import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { assert } from '../../shared/util/assert.ts';
+import { percentilesOf } from '../measure.ts';
+import { untilBothHaveMailKeys } from './mail-keys.ts';
 
 const LINES = 60;
 const ANSWER_MS = 4_000;

@@ -2,8 +2,8 @@
 import { Menu } from '@base-ui/react/menu';
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { SheetBackdrop } from './touch/sheet-backdrop.tsx';
-import { useIsTouch } from './touch/touch-context.ts';
+import { SheetBackdrop } from '../touch/sheet-backdrop.tsx';
+import { useIsTouch } from '../touch/touch-context.ts';
 import './menu.css';
 
 export function Submenu(props: {

@@ -1,5 +1,5 @@
 /** The roster's verdicts on final records, as plain data: the fold needs them, and may run on another thread. */
-import type { ForkPoint, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { ForkPoint, MessageId, PeerKey, PersonKey, Seq } from '../../model.ts';
 
 /** A device's time in the group: the seq of its admission, and that of its retirement or Infinity. */
 export interface DeviceSpan {

@@ -1,14 +1,20 @@
 /** Direct chats: finds the other person, and decides whether a chat with a member can begin. Pure. */
 import { FEATURE, hasFeature } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
-import { isCurrentMember, isMember, type MemberDevice, type PersonKey } from './model.ts';
+import {
+  isCurrentMember,
+  isMember,
+  type MemberDevice,
+  type MemberPerson,
+  type PersonKey,
+} from './model.ts';
 import { devicesOf, personsOf, personKeyOf } from './persons.ts';
 import type { PeerStatus } from './status/peer.ts';
 
 /** The other person in a direct chat, also after leaving it; null until one has joined. */
 export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
-): MemberDevice | null {
+): MemberPerson | null {
   const self = personKeyOf(chat);
   return personsOf(chat.members).find((person) => person.key !== self && isMember(person)) ?? null;
 }

@@ -1,15 +1,15 @@
 /**
- * `npx node bench/mail-at-start.ts` (after `npm run build`): the time from starting the app until a message that waits in the
+ * `npx node bench/mail/at-start.ts` (after `npm run build`): the time from starting the app until a message that waits in the
  * mailbox is on screen, with no other member online. Three local relays answer; then one of them stalls.
  */
-import './set-up.ts';
-import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
-import { Cluster } from '../e2e/processes/cluster.ts';
-import { leaves } from '../e2e/processes/fixtures/mailbox.ts';
-import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
-import { must } from '../shared/util/assert.ts';
-import { percentilesOf } from './measure.ts';
-import { untilBothHaveMailKeys } from './mail.ts';
+import '../set-up.ts';
+import { type AppDriver, AppLauncher } from '../../e2e/app/electron-app.ts';
+import { Cluster } from '../../e2e/processes/cluster.ts';
+import { leaves } from '../../e2e/processes/fixtures/mailbox.ts';
+import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { must } from '../../shared/util/assert.ts';
+import { percentilesOf } from '../measure.ts';
+import { untilBothHaveMailKeys } from './mail-keys.ts';
 
 const STARTS = 3;
 const AUTHOR = 11;

@@ -6,7 +6,7 @@
  * rights once an admin of a lower rank joins the fork, and cannot act against such an admin. A fork therefore grants no
  * permanent rights while the group still has an admin.
  */
-import type { ForkPoint, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { ForkPoint, PeerKey, PersonKey, Seq } from '../../model.ts';
 
 /** The rank of a member who has never been an admin. */
 const NO_RANK = Infinity;

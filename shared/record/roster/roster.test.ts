@@ -1,17 +1,17 @@
 /** Group membership as derived from membership records. */
-import type { PeerKey } from '../model.ts';
-import { keyOf, messageOf } from '../protocol/testing/entries.ts';
-import type { Message } from '../protocol/types.ts';
+import type { PeerKey } from '../../model.ts';
+import { keyOf, messageOf } from '../../protocol/testing/entries.ts';
+import type { Message } from '../../protocol/types.ts';
 import {
   encodeAdmission,
   encodeAppointment,
   encodeInvite,
   encodeKey,
   type Invite,
-} from './membership.ts';
-import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from './record-types.ts';
+} from '../membership.ts';
+import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from '../record-types.ts';
 import { Roster } from './roster.ts';
-import { unsigned } from './testing/unsigned.ts';
+import { unsigned } from '../testing/unsigned.ts';
 import { expect, test } from 'vitest';
 
 const [ada, ben, cleo, dan, eve] = [1, 2, 3, 4, 5].map(keyOf) as [

@@ -5,28 +5,21 @@
  * Pending records apply provisionally, so that admissions and removals take effect without a quorum. They are
  * re-evaluated in log order when they become final.
  */
-import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
-import type { Message, MessageId } from '../protocol/types.ts';
+import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../../model.ts';
+import type { Message, MessageId } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
-import type { DirectTerms } from './direct.ts';
-import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
-import { type SignatureCheck, payloadOf } from './payload.ts';
-import {
-  APPOINTMENT,
-  DEPARTURE,
-  DIRECT,
-  INVITE,
-  MEMBER_NAME,
-  DEVICE_INVITE,
-  RETIREMENT,
-} from './record-types.ts';
+import { Departures } from './departures.ts';
+import type { DirectTerms } from '../direct.ts';
+import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
+import { type SignatureCheck, payloadOf } from '../payload.ts';
+import { APPOINTMENT, DIRECT, INVITE, DEVICE_INVITE, RETIREMENT } from '../record-types.ts';
 import {
   isAdmission,
   isRemovalOrRetirement,
   isServerChoice,
   needsAdmin,
   recordTypeOf,
-} from './record.ts';
+} from '../record.ts';
 import {
   type AdmissionProblem,
   type AdmittedDevice,
@@ -69,8 +62,8 @@ export class Roster {
   readonly #devices = new Map<PeerKey, DeviceSpan>();
   /** The seqs of departures whose person is still a member on another device. */
   readonly #deviceOnlyDepartures = new Set<Seq>();
-  /** The devices that have left by a final record, and have not come back. */
-  readonly #departed = new Set<PeerKey>();
+  /** By the final records alone, and by all records in their order of arrival. */
+  readonly #departures: { readonly final: Departures; readonly current: Departures };
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
@@ -83,6 +76,11 @@ export class Roster {
   ) {
     this.#checks = checks;
     this.#forks = new ForkHistory(forks);
+    const { hasValidSignature } = checks;
+    this.#departures = {
+      final: new Departures(hasValidSignature),
+      current: new Departures(hasValidSignature),
+    };
     const founders = founder === null ? [] : [founder];
     for (const key of founders) this.#membershipSpans.set(key, [1, Infinity]);
     this.#final = new RosterState({
@@ -102,7 +100,8 @@ export class Roster {
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(message: Message & { readonly seq: Seq }): boolean {
     if (needsAdmin(message.body)) this.#applyAdminRecord(message);
-    this.#applyDeparture(message);
+    if (this.#departures.final.apply(message) === 'left') this.#trackDeviceOnlyDeparture(message);
+    if (this.#departures.current.apply(message) !== null) return true;
     if (!this.#isMembershipRecord(message)) return false;
     this.#applyTo(this.#final, message, message.seq);
     this.#applyMembershipSpan(message);
@@ -129,22 +128,10 @@ export class Roster {
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
-  /**
-   * Tracks departures; a later name record cancels a device's departure. Unlike `GroupProfile`, this ignores pending records, and does not
-   * ignore a second departure of the same device.
-   */
-  #applyDeparture(message: Message & { readonly seq: Seq }): void {
-    const { author, body, seq } = message;
-    const isReturn = recordTypeOf(body) === MEMBER_NAME && this.#departed.has(author);
-    if (!isReturn && recordTypeOf(body) !== DEPARTURE) return;
-    if (payloadOf(body).kind === 'opaque' || !this.#checks.hasValidSignature(message)) return;
-    if (isReturn) {
-      this.#departed.delete(author);
-      return;
-    }
-    this.#departed.add(author);
-    const devices = this.#final.devicesOf(this.#final.personOf(author));
-    if (devices.some((device) => !this.#departed.has(device))) this.#deviceOnlyDepartures.add(seq);
+  #trackDeviceOnlyDeparture({ author, seq }: Message & { readonly seq: Seq }): void {
+    const devices = this.#final.unretiredDevicesOf(this.#final.personOf(author));
+    const { keys } = this.#departures.final;
+    if (devices.some((device) => !keys.has(device))) this.#deviceOnlyDepartures.add(seq);
   }
 
   /** Whether a member is an admin at `seq`, which must be the latest final seq. */
@@ -175,6 +162,7 @@ export class Roster {
 
   /** Applies a pending message. Returns true if the state may have changed. */
   applyPending(message: Message): boolean {
+    if (this.#departures.current.apply(message) !== null) return true;
     if (!this.#isMembershipRecord(message) || this.#pending.has(message.id)) return false;
     this.#pending.set(message.id, message);
     if (this.#withPending !== null) this.#applyTo(this.#withPending, message, null);
@@ -271,8 +259,19 @@ export class Roster {
     return true;
   }
 
+  /** Whether a device is admitted, and not removed. It may have left. Pending records count. */
   isMember(who: PeerKey): boolean {
     return this.#current.isMember(who);
+  }
+
+  /** Like {@link isMember}, but false for a device that has left. */
+  isCurrentMember(who: PeerKey): boolean {
+    return this.isMember(who) && !this.departed.has(who);
+  }
+
+  /** The devices that have left. Pending records count. */
+  get departed(): ReadonlySet<PeerKey> {
+    return this.#departures.current.keys;
   }
 
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
@@ -284,8 +283,8 @@ export class Roster {
   }
 
   /** The person's devices that are not retired or removed, the oldest first. */
-  devicesOf(person: PersonKey): readonly PeerKey[] {
-    return this.#current.devicesOf(person);
+  unretiredDevicesOf(person: PersonKey): readonly PeerKey[] {
+    return this.#current.unretiredDevicesOf(person);
   }
 
   /** Whether this device's person is a member, even if all their devices are retired. */

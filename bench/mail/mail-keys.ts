@@ -1,6 +1,6 @@
 /** Set-up that the mailbox's benchmarks share. */
-import type { Cluster } from '../e2e/processes/cluster.ts';
-import { mailboxOf } from '../e2e/processes/fixtures/mailbox.ts';
+import type { Cluster } from '../../e2e/processes/cluster.ts';
+import { mailboxOf } from '../../e2e/processes/fixtures/mailbox.ts';
 
 export async function untilBothHaveMailKeys(cluster: Cluster): Promise<void> {
   await cluster.allStatus(

@@ -4,14 +4,14 @@
  * A person is a branch in the tree of invites. A key that came with a device invite belongs to the person of that
  * invite's maker; any other key is a new person. A key's first valid admission counts, so no device changes its person.
  */
-import type { InviteKey, PeerKey, PersonKey, Seq } from '../model.ts';
-import type { Message } from '../protocol/types.ts';
+import type { InviteKey, PeerKey, PersonKey, Seq } from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
-import { decodeDirectTerms, type DirectTerms } from './direct.ts';
-import type { Admission, Appointment, Invite, MadeInvite } from './membership.ts';
-import { payloadOf } from './payload.ts';
-import { DIRECT, REMOVAL } from './record-types.ts';
-import { decodeRecord, recordTypeOf } from './record.ts';
+import { decodeDirectTerms, type DirectTerms } from '../direct.ts';
+import type { Admission, Appointment, Invite, MadeInvite } from '../membership.ts';
+import { payloadOf } from '../payload.ts';
+import { DIRECT, REMOVAL } from '../record-types.ts';
+import { decodeRecord, recordTypeOf } from '../record.ts';
 
 /** A device's admission, as recorded in the log. */
 export interface AdmittedDevice {
@@ -100,7 +100,7 @@ export class RosterState {
   /** The current devices of the admins. */
   get admins(): ReadonlySet<PeerKey> {
     this.#admins ??= new Set(
-      [...this.adminRights.all(PENDING_SEQ)].flatMap((who) => this.devicesOf(who)),
+      [...this.adminRights.all(PENDING_SEQ)].flatMap((who) => this.unretiredDevicesOf(who)),
     );
     return this.#admins;
   }
@@ -115,7 +115,7 @@ export class RosterState {
   }
 
   /** The person's devices that are not retired or removed. */
-  devicesOf(person: PersonKey): readonly PeerKey[] {
+  unretiredDevicesOf(person: PersonKey): readonly PeerKey[] {
     return [person, ...(this.linked.get(person) ?? [])].filter((key) => !this.removed.has(key));
   }
 

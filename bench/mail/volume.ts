@@ -1,21 +1,25 @@
 /**
- * `npx node bench/mailbox.ts`: what a day of 300 messages in a group of 40 puts on the relays, and the time to open 500
+ * `npx node bench/mail/volume.ts`: what a day of 300 messages in a group of 40 puts on the relays, and the time to open 500
  * envelopes. The planner, the letters and the sealing are the product's; time and the members' visits are a model: each
  * message is written in a visit of its own, alone and without a quorum. The visitor reads the mail, and posts its receipt
  * before it writes.
  */
-import './set-up.ts';
-import { envelopeCapacity, Sealer } from '../main/peer/sealing/envelope.ts';
-import { fragmentsOf, LETTER_OVERHEAD, LetterAssembler } from '../main/peer/mailbox/fragments.ts';
-import { mailIdentityOf } from '../main/peer/sealing/mail-identity.ts';
-import { createIdentity } from '../main/peer/keys/identity.ts';
-import { RecordWriter } from '../main/peer/record/record-writer.ts';
-import { assert, must } from '../shared/util/assert.ts';
-import { encodeLetter } from '../shared/mailbox/letter.ts';
-import { ackRangesOf, type Planned, selectMail } from '../shared/mailbox/select-records.ts';
-import type { Message } from '../shared/protocol/types.ts';
-import { TEXT } from '../shared/record/record-types.ts';
-import { shortKeyOf } from '../shared/short-key.ts';
+import '../set-up.ts';
+import { envelopeCapacity, Sealer } from '../../main/peer/sealing/envelope.ts';
+import {
+  fragmentsOf,
+  LETTER_OVERHEAD,
+  LetterAssembler,
+} from '../../main/peer/mailbox/fragments.ts';
+import { mailIdentityOf } from '../../main/peer/sealing/mail-identity.ts';
+import { createIdentity } from '../../main/peer/keys/identity.ts';
+import { RecordWriter } from '../../main/peer/record/record-writer.ts';
+import { assert, must } from '../../shared/util/assert.ts';
+import { encodeLetter } from '../../shared/mailbox/letter.ts';
+import { ackRangesOf, type Planned, selectMail } from '../../shared/mailbox/select-records.ts';
+import type { Message } from '../../shared/protocol/types.ts';
+import { TEXT } from '../../shared/record/record-types.ts';
+import { shortKeyOf } from '../../shared/short-key.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];

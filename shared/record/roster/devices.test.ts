@@ -1,7 +1,7 @@
 /** Persons with several devices in the roster, for the cases that the simulation (shared/sim/persons) does not name. */
-import { keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { bodyOf, type Intent, inviteBy, verify } from '../sim/persons/intents.ts';
-import { devicePathBetween, isPathTo } from './device-deletion.ts';
+import { keyOf, messageOf } from '../../protocol/testing/entries.ts';
+import { bodyOf, type Intent, inviteBy, verify } from '../../sim/persons/intents.ts';
+import { devicePathBetween, isPathTo } from '../device-deletion.ts';
 import { Roster } from './roster.ts';
 import { expect, test } from 'vitest';
 
@@ -50,11 +50,11 @@ test('of two devices that retire each other the first in the log stays, also whe
   const [first, second] = [retires(ben, phone), retires(phone, ben)];
   const roster = rosterWith([links(ben, phone)]);
   roster.applyPending(second);
-  expect(roster.devicesOf(ben)).toEqual([phone]);
+  expect(roster.unretiredDevicesOf(ben)).toEqual([phone]);
   expect(roster.applyFinalElsewhere(first)).toBe(true);
-  expect(roster.devicesOf(ben)).toEqual([ben]);
+  expect(roster.unretiredDevicesOf(ben)).toEqual([ben]);
   for (const record of [first, second]) roster.applyFinal(record);
-  expect(roster.devicesOf(ben)).toEqual([ben]);
+  expect(roster.unretiredDevicesOf(ben)).toEqual([ben]);
 });
 
 test('an admitter can not claim a device, and a device that two people have invited belongs to the first', () => {
@@ -64,11 +64,11 @@ test('an admitter can not claim a device, and a device that two people have invi
     admits(ben, phone, invite(ada, 'link')),
     links(ben, phone),
   ]);
-  expect([roster.devicesOf(ada), roster.devicesOf(ben), roster.isMember(tablet)]).toEqual([
-    [ada, phone],
-    [ben],
-    false,
-  ]);
+  expect([
+    roster.unretiredDevicesOf(ada),
+    roster.unretiredDevicesOf(ben),
+    roster.isMember(tablet),
+  ]).toEqual([[ada, phone], [ben], false]);
 });
 
 test('a retirement ends the invites by and for a device, but not its recorded recovery invite, which a removal ends', () => {

@@ -1,7 +1,7 @@
 /** A button with an icon that opens a menu. */
 import { Menu } from '@base-ui/react/menu';
 import { type ReactNode, useRef, useState } from 'react';
-import { SheetBackdrop } from './touch/sheet-backdrop.tsx';
+import { SheetBackdrop } from '../touch/sheet-backdrop.tsx';
 import './menu.css';
 
 export function MenuButton(props: {

@@ -1,0 +1,26 @@
+/** Which devices have left the group. A device leaves by a departure record, and returns by a later name record. */
+import type { PeerKey } from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
+import { payloadOf, type SignatureCheck } from '../payload.ts';
+import { DEPARTURE, MEMBER_NAME } from '../record-types.ts';
+import { recordTypeOf } from '../record.ts';
+
+export class Departures {
+  readonly keys = new Set<PeerKey>();
+  readonly #hasValidSignature: SignatureCheck;
+
+  constructor(hasValidSignature: SignatureCheck) {
+    this.#hasValidSignature = hasValidSignature;
+  }
+
+  /** Returns what the message's author has done by it; null if it is any other record, or is not valid. */
+  apply(message: Message): 'left' | 'returned' | null {
+    const { author, body } = message;
+    const isReturn = recordTypeOf(body) === MEMBER_NAME && this.keys.has(author);
+    if (!isReturn && recordTypeOf(body) !== DEPARTURE) return null;
+    if (payloadOf(body).kind === 'opaque' || !this.#hasValidSignature(message)) return null;
+    if (isReturn) this.keys.delete(author);
+    else this.keys.add(author);
+    return isReturn ? 'returned' : 'left';
+  }
+}
