@@ -112,7 +112,7 @@ export interface PeerView {
   readonly id: PeerId;
   /** The public key of the peer that currently uses this id. */
   readonly key: PeerKey;
-  /** Traffic flows in both directions. */
+  /** A connection is open, and traffic flows in both directions. */
   readonly connected: boolean;
   readonly suspected: boolean;
   /** Suspicion level of the phi accrual detector. */

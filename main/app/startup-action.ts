@@ -61,7 +61,7 @@ async function showFirstScreen(options: StartupActionOptions, line: AppCommandLi
   const { id: _own, invite: _offered, ...overrides } = prefillFrom(line);
   if (requested !== undefined) {
     controller.select(requested.ref);
-    await manager.get(requested.ref)?.opener.reopen({ ...overrides, seeds: line.seeds });
+    await manager.get(requested.ref)?.reopen({ ...overrides, seeds: line.seeds });
     return;
   }
   const outcome = startsOrJoins(line) ? await startOrJoin(controller, line) : null;

@@ -10,13 +10,13 @@ import { PICTURE_BYTES_MAX } from '../../shared/record/group-info-limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
-import type { MessageContext } from '../peer/commands/message-commands.ts';
+import type { MessagePlacement } from '../peer/commands/message-commands.ts';
 import { badCommand } from '../peer/command-errors.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
 
 /** The text and options that accompany a file. */
-interface FileMessageOptions extends MessageContext {
+interface FileMessageOptions extends MessagePlacement {
   readonly text: string;
   /** Do not strip location metadata from a photo or video. */
   readonly isUnchanged?: boolean;

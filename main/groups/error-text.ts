@@ -7,6 +7,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
 import { PINS_MAX } from '../../shared/record/group-info-limits.ts';
 import { err, type Result } from '../../shared/util/result.ts';
+import { UnreadableFileError } from '../peer/files/complete-file.ts';
 import { hasDhtAddress } from '../util/addresses.ts';
 
 /** The text for a warning from a running peer. */
@@ -71,6 +72,12 @@ export function rejectionText({ code, reason }: PeerError): string {
 /** Replaces the message of a rejected command's error with the text for the user. */
 export function localised<Value>(outcome: Result<Value, PeerError>): Result<Value, PeerError> {
   return outcome.ok ? outcome : err({ ...outcome.error, message: rejectionText(outcome.error) });
+}
+
+/** The text for an exception from reading or writing a file. The system's own messages stay as they are. */
+export function fileErrorText(error: unknown): string {
+  if (!(error instanceof UnreadableFileError)) return (error as Error).message;
+  return error.reason === 'damaged' ? t.errors.fileDamaged : t.files.notHere;
 }
 
 /** A rejection by the app itself, rather than by the peer. `message` is worded for the user. */

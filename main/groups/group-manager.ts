@@ -24,7 +24,7 @@ export interface GroupListener {
   readonly onGroupsChanged?: () => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
-  /** A new group could not be opened; `session.opener.failure` has the reason. */
+  /** A new group could not be opened; `session.openFailure` has the reason. */
   readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved?: (ref: GroupRef) => void;
@@ -129,8 +129,8 @@ export class GroupManager {
 
   async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const session = this.#listed.get(ref);
-    if (!this.#isShutDown && session?.opener.isIdle === true)
-      await withTimeout(session.opener.open(opening), OPEN_SLOT_MS);
+    if (!this.#isShutDown && session?.isIdle === true)
+      await withTimeout(session.open(opening), OPEN_SLOT_MS);
   }
 
   /**
@@ -145,9 +145,9 @@ export class GroupManager {
     if (this.#isShutDown) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
     const session = this.#createSession(ref);
     this.#unlisted.add(session);
-    let opened = await session.opener.open(opening);
+    let opened = await session.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
-      opened = await session.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
+      opened = await session.open({ ...opening, profile: { ...opening.profile, port: 0 } });
     }
     this.#unlisted.delete(session);
     if (!opened.ok) return opened;
@@ -163,10 +163,10 @@ export class GroupManager {
   renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
     const session = this.get(join.ref);
     if (session?.phase.kind !== 'joining') return null;
-    return session.opener.stopPeer().then(() => {
+    return session.stopPeer().then(() => {
       if (this.#isShutDown || this.get(join.ref) === null) return ok(null);
       this.#deps.store.saveJoin(join);
-      return session.opener.open(resumeJoinParams(join));
+      return session.open(resumeJoinParams(join));
     });
   }
 
@@ -190,7 +190,7 @@ export class GroupManager {
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
-    await session.opener.stopPeer(mode);
+    await session.stopPeer(mode);
     this.#unlisted.delete(session);
   }
 
@@ -230,7 +230,7 @@ export class GroupManager {
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
-    await Promise.all(all.map((session) => session.opener.stopPeer()));
+    await Promise.all(all.map((session) => session.stopPeer()));
   }
 
   #createSession(ref: GroupRef): GroupSession {

@@ -2,7 +2,7 @@
  * Begins joins and stores them, so that they resume after a restart. Two rules prevent a double membership: the user has one join
  * for each group, and a join request that may be in the mailbox keeps its key.
  */
-import type { FormError, GroupRef, NewIdentity } from '../../shared/ipc/contract.ts';
+import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
 import { isByMail, type JoinRoute, joinRouteOf, storedRouteOf } from './attempt/join-route.ts';
 import { joinParams } from './attempt/open-params.ts';
@@ -17,7 +17,7 @@ export interface JoinsDeps {
 
 export interface NewJoin {
   readonly ref: GroupRef;
-  readonly requested: NewIdentity;
+  readonly requested: RequestedProfile;
   readonly route: JoinRoute;
 }
 

@@ -132,7 +132,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   /** Removes the card of a group that has refused a device link. */
   onOpenFailed(session: GroupSession): void {
-    const { failure } = session.opener;
+    const failure = session.openFailure;
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
     void this.#manager.removeAndStop(session);

@@ -82,7 +82,7 @@ export class Timeouts {
     this.#pending.add(runtime.unref(timer));
   }
 
-  /** Cancels the pending ones, and ignores later ones. */
+  /** Cancels the pending timeouts, and ignores those that are set later. */
   close(): void {
     this.#isClosed = true;
     for (const timer of this.#pending) clearTimeout(timer);

@@ -1,7 +1,7 @@
 /** A message has the same row while it is pending and once it is final. */
 import { messageOf } from '../../shared/protocol/testing/entries.ts';
 import { encodeEdit } from '../../shared/record/contents.ts';
-import { pendingMessageOf } from '../../shared/record/payload.ts';
+import { decodedMessageOf } from '../../shared/record/payload.ts';
 import { EDIT, TEXT } from '../../shared/record/record-types.ts';
 import { ERASED } from '../../shared/record/record.ts';
 import { unsigned } from '../../shared/record/testing/unsigned.ts';
@@ -26,7 +26,7 @@ test.each([
   ['an act that only a newer version knows', 127, nothing, []],
 ])('%s', (_, type, content, kinds) => {
   const message = { ...messageOf(1, 2), body: unsigned(type, content) };
-  const waiting = foldPending([pendingMessageOf(message, null, hasValidSignature)]);
+  const waiting = foldPending([decodedMessageOf(message, null, hasValidSignature)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
   const { changes } = foldEntries(EMPTY_VIEW, story([1], message), hasValidSignature);
   // The first row is the founding of the group.

@@ -26,7 +26,7 @@ import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
-import type { draftTarget, joinForm, newIdentity, settings, startForm } from './schemas.ts';
+import type { draftTarget, joinForm, requestedProfile, settings, startForm } from './schemas.ts';
 
 export type * from '../view/results.ts';
 
@@ -63,7 +63,7 @@ export interface PeerProfile {
 }
 
 /** The fields that starting and joining have in common. */
-export type NewIdentity = Inferred<typeof newIdentity>;
+export type RequestedProfile = Inferred<typeof requestedProfile>;
 
 /** Starting a group. */
 export type StartForm = Inferred<typeof startForm>;
@@ -76,7 +76,7 @@ export type JoinForm = Inferred<typeof joinForm>;
 
 /** The state of the start screen. */
 export interface StartView {
-  readonly proposed: NewIdentity;
+  readonly proposed: RequestedProfile;
   /** Invite that came from outside the app (a `lockstep://` link); empty if none. */
   readonly invite: string;
   /** The invite was found on the clipboard at the app's first start. */

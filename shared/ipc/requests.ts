@@ -132,6 +132,8 @@ export const TURNED_AWAY_REQUESTS = {
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
+  /** Restricts the conversation to one topic; null shows all. */
+  showTopic: inGroup({ topic: v.nullable(topic) }, done),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
   setNotificationLevel: inGroup(
     {
@@ -160,8 +162,6 @@ export const READ_STATE_REQUESTS = {
   ),
   /** While joining: the user has read the other guests' greetings up to the time `until`. */
   markGreetingsRead: inGroup({ until: integer(0, Number.MAX_SAFE_INTEGER) }, done),
-  /** Restricts the conversation to one topic; null shows all. */
-  showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 

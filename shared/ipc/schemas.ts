@@ -41,7 +41,7 @@ export function listOf<Item extends v.GenericSchema>(item: Item, max: number) {
   return v.pipe(v.array(item), v.maxLength(max), v.readonly());
 }
 
-export const newIdentity = v.strictObject({
+export const requestedProfile = v.strictObject({
   /** Null lets the app choose the id. */
   id: v.nullable(integer(1, PEER_ID_MAX)),
   name: line,
@@ -50,13 +50,13 @@ export const newIdentity = v.strictObject({
 });
 
 export const startForm = v.strictObject({
-  ...newIdentity.entries,
+  ...requestedProfile.entries,
   /** The group's name; empty if it has none yet. */
   groupName: line,
 });
 
 export const joinForm = v.strictObject({
-  ...newIdentity.entries,
+  ...requestedProfile.entries,
   /** `host:port` or `id:host:port`; empty when an invite is given. */
   seed: line,
   /** Invite link; empty when a seed is given. */

@@ -181,7 +181,7 @@ test('a voter set reported by a voter is trusted only while that voter is a memb
   };
   tell(1);
   expect(isAnswered()).toBe(true);
-  replica.step(now, { kind: 'former', keys: new Set([voter.key]) });
+  replica.step(now, { kind: 'former-members', keys: new Set([voter.key]) });
   expect(isAnswered()).toBe(false);
   tell(2);
   expect(isAnswered()).toBe(false);

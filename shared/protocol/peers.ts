@@ -83,7 +83,7 @@ export class PeerState {
   }
 
   /** `isConnected` and `isTransportOpen` both hold. The status calls this `connected`. */
-  get isReachable(): boolean {
+  get isConnectedAndOpen(): boolean {
     return this.isTransportOpen && this.isConnected;
   }
 

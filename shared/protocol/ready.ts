@@ -74,7 +74,7 @@ export type Input =
   /** The connection closed. `refused`: a redial was refused too, so the peer is no longer listening. */
   | { readonly kind: 'link-down'; readonly peer: PeerId; readonly refused: boolean }
   /** A dial to this peer has failed at each of its addresses. */
-  | { readonly kind: 'unreached'; readonly peer: PeerId }
+  | { readonly kind: 'dial-failed'; readonly peer: PeerId }
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
@@ -103,7 +103,7 @@ export type Input =
   /** `by` refuses this peer's connections because their histories have diverged. */
   | { readonly kind: 'refused-as-diverged'; readonly by: PeerId }
   /** All members that have left permanently or were removed. Their votes are no longer awaited. */
-  | { readonly kind: 'former'; readonly keys: ReadonlySet<PeerKey> }
+  | { readonly kind: 'former-members'; readonly keys: ReadonlySet<PeerKey> }
   /** All learners, whenever they have changed. */
   | { readonly kind: 'learners'; readonly learners: readonly Learner[] }
   /** Starts a graceful leave, which ends with a `left` event. */

@@ -250,7 +250,7 @@ function dispatch(s: ReplicaState, input: Input): void {
       onPeerDisconnected(s, input.peer, input.refused);
       checkAttempt(s);
       break;
-    case 'unreached':
+    case 'dial-failed':
       onUnreached(s, input.peer);
       break;
     case 'bytes':
@@ -285,7 +285,7 @@ function dispatch(s: ReplicaState, input: Input): void {
       if (peer !== undefined && isTrustedPeer(s, peer)) onDiverged(s, input.by, s.commitIndex);
       break;
     }
-    case 'former':
+    case 'former-members':
       onFormer(s, input.keys);
       break;
     case 'learners':
@@ -401,7 +401,7 @@ function affectsRole(input: Input): boolean {
     case 'tick':
     case 'link-up':
     case 'link-down':
-    case 'unreached':
+    case 'dial-failed':
     case 'leave':
     case 'rename':
     case 'moved':

@@ -83,7 +83,7 @@ function viewOf(peer: PeerState, now: number): PeerView {
   return {
     id: peer.id,
     key: peer.key,
-    connected: peer.isReachable,
+    connected: peer.isConnectedAndOpen,
     suspected: peer.suspected,
     phi: Math.round(Math.min(peer.detector.phi(now), 99) * 100) / 100,
     rttMs: peer.rttMs,

@@ -192,15 +192,15 @@ export function verifiedPayloadOf(message: Message, hasValidSignature: Signature
   return payload.kind === 'text' ? { ...payload, isUnsigned: true } : OPAQUE;
 }
 
-/** A pending message in the form in which the peer reports it. */
-export function pendingMessageOf(
+/** A message in the form in which the peer reports it. */
+export function decodedMessageOf(
   message: Message,
   provisionalSeq: number | null,
-  hasEffect: SignatureCheck,
+  hasValidSignature: SignatureCheck,
   personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): DecodedMessage {
   const { after, author, id, sentAt } = message;
-  const payload = verifiedPayloadOf(message, hasEffect);
+  const payload = verifiedPayloadOf(message, hasValidSignature);
   const person = personOf(author);
   return {
     id,

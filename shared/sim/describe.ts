@@ -20,7 +20,7 @@ export function describeInput(input: Input): string {
       return `link with ${input.peer.id}, promised ${describeEpoch(input.peer.promised)}, nonce ${input.peer.nonce}`;
     case 'link-down':
       return `lost the link with ${input.peer}${input.refused ? ', which is gone' : ''}`;
-    case 'unreached':
+    case 'dial-failed':
       return `does not reach ${input.peer}`;
     case 'mail':
       return `reads mail: ${input.mail.kind}`;
@@ -39,7 +39,7 @@ export function describeInput(input: Input): string {
       return input.kind;
     case 'learners':
       return `knows ${input.learners.length} learners`;
-    case 'former':
+    case 'former-members':
       return `${input.keys.size} have left for good`;
     case 'refused-as-diverged':
       return `is told by ${input.by} that it differs`;

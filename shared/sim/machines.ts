@@ -318,7 +318,7 @@ export abstract class SimCluster {
     this.give(host, { kind: 'tick', wall: this.wall(host) });
     // If a machine is up but its process is not running, a dial to it is refused at once.
     for (const { id, machineUp, running } of this.hosts) {
-      if (machineUp && !running) this.give(host, { kind: 'unreached', peer: id });
+      if (machineUp && !running) this.give(host, { kind: 'dial-failed', peer: id });
     }
     this.drain(host);
   }
@@ -409,7 +409,7 @@ export abstract class SimCluster {
     for (const pair of this.network.pairsOf(host)) {
       if (isRemoved(host, pair.otherEnd(host).self.key)) this.network.refuse(pair, host, 'REMOVED');
     }
-    this.give(host, { kind: 'former', keys: formerMembersAt(host) });
+    this.give(host, { kind: 'former-members', keys: formerMembersAt(host) });
   }
 
   /** Steps the replica with one input, without processing its output. */

@@ -287,10 +287,10 @@ export class Narrator {
   ): void {
     const { at, peer, after, cells } = event;
     if (after !== null && before !== undefined) {
-      const gone = messagesIn(snapshotEntriesBetween(before.log, after, Infinity));
+      const gone = numberedMessagesIn(snapshotEntriesBetween(before.log, after, Infinity));
       if (gone.length > 0) this.#add({ at, kind: 'withdrew', peer, messages: gone });
     }
-    const messages = messagesIn(cells.filter(({ epoch }) => epoch[1] === peer));
+    const messages = numberedMessagesIn(cells.filter(({ epoch }) => epoch[1] === peer));
     if (before?.doing !== 'leads' || messages.length === 0) return;
     this.#add({ at, kind: 'numbered', peer, messages });
   }
@@ -307,7 +307,7 @@ export class Narrator {
       if (content.kind !== 'voters') continue;
       this.#add({ at, kind: 'voters-changed', peer, voters: content.voters });
     }
-    const messages = messagesIn(cells);
+    const messages = numberedMessagesIn(cells);
     if (messages.length === 0) return;
     const voters = isLeader ? (status?.voters ?? []) : [];
     const holders = voters.filter(
@@ -427,7 +427,7 @@ export class Narrator {
         if (isQuiet || this.#isTraced(from)) break;
         const news = content.cells.filter((cell) => !this.#numbered.has(keyOf(cell)));
         for (const cell of news) this.#numbered.add(keyOf(cell));
-        const messages = messagesIn(news);
+        const messages = numberedMessagesIn(news);
         if (messages.length === 0) break;
         this.#add({ at, kind: 'numbered', peer: from, messages });
         break;
@@ -448,7 +448,7 @@ export class Narrator {
         this.#stored.set(`${from} ${to}`, content.seq);
         break;
       case 'entries': {
-        const messages = messagesIn(content.cells);
+        const messages = numberedMessagesIn(content.cells);
         if (messages.length > 0) {
           this.#add({ at, kind: 'caught-up', peer: to, from, messages });
         }
@@ -499,7 +499,7 @@ function keyOf({ epoch, seq }: TracedEntry): string {
 }
 
 /** The chat messages among these entries. */
-export function messagesIn(cells: readonly TracedEntry[]): NumberedMessage[] {
+export function numberedMessagesIn(cells: readonly TracedEntry[]): NumberedMessage[] {
   return cells.flatMap(({ seq, content }) =>
     content.kind === 'message' ? [{ seq, text: content.message.text }] : [],
   );

@@ -8,7 +8,7 @@ import type { TracedEntry, PeerTraceEvent, TracedStatus, TracedMessage } from '.
 export type PeerActivity = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
 
 /** A peer's log at one instant. */
-export interface LogSnapshot {
+export interface TracedLog {
   /** Shared with later snapshots, which may append: only the first `length` entries are valid. */
   readonly cells: readonly TracedEntry[];
   readonly length: number;
@@ -32,7 +32,7 @@ export interface PeerSnapshot {
   readonly at: number;
   readonly doing: PeerActivity;
   readonly status: TracedStatus | null;
-  readonly log: LogSnapshot;
+  readonly log: TracedLog;
   readonly waiting: readonly TracedPendingMessage[];
   /** The peer's side of a network partition. */
   readonly side: number;
@@ -154,11 +154,11 @@ function activityOf(status: TracedStatus | null): PeerActivity {
 }
 
 /** The number of the last entry; 0 if there is none. */
-export function lastSeqOf({ cells, length }: LogSnapshot): Seq {
+export function lastSeqOf({ cells, length }: TracedLog): Seq {
   return cells[length - 1]?.seq ?? 0;
 }
 
-function cut(log: LogSnapshot, after: Seq): LogSnapshot {
+function cut(log: TracedLog, after: Seq): TracedLog {
   const first = log.cells[0]?.seq ?? 1;
   const length = Math.max(0, Math.min(log.length, after - first + 1));
   return { ...log, length, stored: Math.min(log.stored, after) };
@@ -167,7 +167,7 @@ function cut(log: LogSnapshot, after: Seq): LogSnapshot {
 /**
  * Copy on write: the array is shared with earlier snapshots, and copied only if truncated entries would be overwritten.
  */
-function append(log: LogSnapshot, more: readonly TracedEntry[]): LogSnapshot {
+function append(log: TracedLog, more: readonly TracedEntry[]): TracedLog {
   if (more.length === 0) return log;
   const isEnd = log.length === log.cells.length;
   const cells = isEnd ? (log.cells as TracedEntry[]) : log.cells.slice(0, log.length);
@@ -176,13 +176,13 @@ function append(log: LogSnapshot, more: readonly TracedEntry[]): LogSnapshot {
 }
 
 /** The entries that are valid in this snapshot. */
-export function snapshotEntries({ cells, length }: LogSnapshot): readonly TracedEntry[] {
+export function snapshotEntries({ cells, length }: TracedLog): readonly TracedEntry[] {
   return length === cells.length ? cells : cells.slice(0, length);
 }
 
 /** Whether the entry is in memory only, persisted, or final. */
 export function entryStateIn(
-  { final, stored }: LogSnapshot,
+  { final, stored }: TracedLog,
   seq: Seq,
 ): 'final' | 'stored' | 'queued' {
   if (seq <= final) return 'final';
@@ -191,7 +191,7 @@ export function entryStateIn(
 
 /** The entries with numbers in (`after`, `upTo`]. */
 export function snapshotEntriesBetween(
-  log: LogSnapshot,
+  log: TracedLog,
   after: Seq,
   upTo: Seq,
 ): readonly TracedEntry[] {

@@ -9,6 +9,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
+import { fileErrorText } from '../../groups/error-text.ts';
 import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
@@ -51,7 +52,7 @@ export async function writeTo(path: string, chunks: Chunks): Promise<Result<true
     if (error instanceof ExportInterrupted) {
       return err({ code: 'NOT_READY', message: t.export.interrupted, fatal: false });
     }
-    const message = t.export.failed(path, (error as Error).message);
+    const message = t.export.failed(path, fileErrorText(error));
     return err({ code: 'DISK', message, fatal: false });
   }
 }

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
@@ -125,7 +125,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
       const hasEffect = (message: Message): boolean =>
         signatures.isSignedByAuthor(message) &&
         (!needsAdmin(message.body) || admins.has(message.author));
-      return messages.map((message) => pendingMessageOf(message, null, hasEffect));
+      return messages.map((message) => decodedMessageOf(message, null, hasEffect));
     },
     ...(metadata?.stale && { stale: metadata.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),

@@ -5,7 +5,7 @@ import { idOf, keyOf, messageOf } from '../../../shared/protocol/testing/entries
 import type { Message } from '../../../shared/protocol/types.ts';
 import { DEPARTURE, TEXT } from '../../../shared/record/record-types.ts';
 import { ERASED } from '../../../shared/record/record.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
   answers,
@@ -53,7 +53,7 @@ test.each<[string, Message, object]>([
     quit: () => undefined,
     fork: () => false,
   });
-  machine.show({ kind: 'pending', message: pendingMessageOf(said, 3, () => true) });
+  machine.show({ kind: 'pending', message: decodedMessageOf(said, 3, () => true) });
   const by = { author: keyOf(1), person: keyOf(1) };
   const waits = { event: 'provisional', message: idOf(2), ...by, n: 3, text: null };
   expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });

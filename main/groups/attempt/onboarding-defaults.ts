@@ -1,11 +1,11 @@
 /** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
 import { network } from '#platform/network';
-import type { NewIdentity } from '../../../shared/ipc/contract.ts';
+import type { RequestedProfile } from '../../../shared/ipc/contract.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 
 /** Form values that are known before the user types. */
-export interface Prefill extends Partial<NewIdentity> {
+export interface Prefill extends Partial<RequestedProfile> {
   /** The invite link that the app was launched with or found on the clipboard. */
   readonly invite?: string;
   /** The invite link came from the clipboard. */
@@ -15,11 +15,11 @@ export interface Prefill extends Partial<NewIdentity> {
 /** The app listens on all interfaces, because the other members are on other computers. */
 export const ALL_INTERFACES = '0.0.0.0';
 
-export async function proposeIdentity(
+export async function proposeProfile(
   groups: readonly GroupSettings[],
   prefill: Prefill,
   accountName: () => string,
-): Promise<NewIdentity> {
+): Promise<RequestedProfile> {
   const host = prefill.host ?? ALL_INTERFACES;
   const taken = new Set(groups.map((group) => group.port));
   return {

@@ -7,7 +7,7 @@ import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import type {
   PeerProfile,
   JoiningPhase,
-  NewIdentity,
+  RequestedProfile,
   StartForm,
 } from '../../../shared/ipc/contract.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
@@ -59,7 +59,7 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
   };
 }
 
-export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams {
+export function joinParams(requested: RequestedProfile, route: JoinRoute): OpenParams {
   const seeds = [...route.seeds, ...(route.link?.seeds ?? [])];
   return {
     route,

@@ -129,7 +129,7 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     session: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
     const early = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
-    const earlyAuthor = session.opener.prefill?.name ?? '';
+    const earlyAuthor = session.prefill?.name ?? '';
     return { ...this.#draftsOnCard(session.ref), ...(early.length > 0 && { early, earlyAuthor }) };
   }
 

@@ -7,7 +7,7 @@ import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsChange } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
@@ -120,7 +120,7 @@ export class Conversation {
    * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
    * closed.
    */
-  async begin(pending: readonly PendingMessage[]): Promise<void> {
+  async begin(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
@@ -143,7 +143,7 @@ export class Conversation {
       if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
-          this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#deps.personOf)),
+          this.#registerArrival(decodedMessageOf(entry, null, () => true, this.#deps.personOf)),
         );
     }
     const last = entries.at(-1);
@@ -155,7 +155,7 @@ export class Conversation {
   /**
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
-  addPending(incoming: PendingMessage): PendingMessage | null {
+  addPending(incoming: DecodedMessage): PendingMessage | null {
     const known = this.#pending.get(incoming.id);
     if (
       known !== undefined &&
@@ -176,7 +176,7 @@ export class Conversation {
   }
 
   /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
-  #applyPendingDeletions(pending: readonly PendingMessage[]): void {
+  #applyPendingDeletions(pending: readonly DecodedMessage[]): void {
     const deletions = pending.flatMap(({ author, payload }) =>
       payload.kind === 'deletion' ? [{ ...payload, author }] : [],
     );
@@ -184,7 +184,7 @@ export class Conversation {
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
-  #registerArrival(message: PendingMessage): PendingMessage {
+  #registerArrival(message: DecodedMessage): PendingMessage {
     const { payload } = message;
     const topic = topicOf(
       this.#topicAssignments,
@@ -200,7 +200,7 @@ export class Conversation {
   }
 
   /** Like `#registerArrival`, for a message received since the group was opened: only then is its arrival time known. */
-  #registerLiveArrival(message: PendingMessage): PendingMessage {
+  #registerLiveArrival(message: DecodedMessage): PendingMessage {
     const { clocks, selfPerson } = this.#deps;
     const arrivedAt = message.author === selfPerson ? undefined : lateArrival(message, clocks());
     const arrived = this.#registerArrival(message);
@@ -222,7 +222,7 @@ export class Conversation {
   }
 
   /** Corrects `sentAt` for the author's clock skew. */
-  #withCorrectedTime(message: PendingMessage): PendingMessage {
+  #withCorrectedTime(message: DecodedMessage): PendingMessage {
     const sentAt = writtenAt(message, this.#deps.clocks());
     return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
   }

@@ -1,6 +1,6 @@
 /** Which messages are marked as having arrived late. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { decodedMessageOf } from '../../../shared/record/payload.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
@@ -79,7 +79,7 @@ test.each<[string, Story, number | undefined]>([
   const expected = hours === undefined ? undefined : WRITTEN + hours * HOUR;
   if (waitsAt !== undefined) {
     now = WRITTEN + waitsAt * HOUR;
-    const shown = conversation.addPending(pendingMessageOf(log[2] as never, 1, () => true));
+    const shown = conversation.addPending(decodedMessageOf(log[2] as never, 1, () => true));
     expect(shown?.arrivedAt).toBe(expected);
   }
   [final, now] = [3, WRITTEN + finalAt * HOUR];

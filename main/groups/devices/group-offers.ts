@@ -7,7 +7,11 @@ import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { rankedForDelivery, personCountOf, revokeDeviceInvites } from '../user/joined-group.ts';
+import {
+  rankedForDelivery,
+  personCountOf,
+  revokeDeviceInvites,
+} from '../user/membership-snapshot.ts';
 import { invitedDevicesIn } from './device-list.ts';
 import {
   type DeviceNote,

@@ -9,12 +9,16 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { allJoinedGroups, rankedForDelivery, type JoinedGroup } from '../user/joined-group.ts';
+import {
+  allMembershipSnapshots,
+  rankedForDelivery,
+  type MembershipSnapshot,
+} from '../user/membership-snapshot.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
-  readonly carrier: JoinedGroup;
+  readonly carrier: MembershipSnapshot;
   readonly person: PersonKey;
 }
 
@@ -48,15 +52,15 @@ export interface ChatFinderDeps {
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
   /** The open groups, excluding direct chats. */
-  readonly groups: readonly JoinedGroup[];
-  readonly chats: readonly JoinedGroup[];
+  readonly groups: readonly MembershipSnapshot[];
+  readonly chats: readonly MembershipSnapshot[];
   /** The invitations of people who are still members. */
   readonly received: readonly ReceivedInvitation[];
   readonly #deps: ChatFinderDeps;
 
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
-    const running = allJoinedGroups(deps.manager);
+    const running = allMembershipSnapshots(deps.manager);
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
@@ -94,7 +98,7 @@ export class ChatFinder {
    * Whether the chat is with `contact`, by the partner's alias or by the addressee in the chat's first record. That record is trusted only
    * on the founder's own devices, and only if no thief of a device could have written it or used the invite.
    */
-  #isWith({ session, origin, peer, status }: JoinedGroup, contact: Contact): boolean {
+  #isWith({ session, origin, peer, status }: MembershipSnapshot, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
@@ -133,7 +137,7 @@ export class ChatFinder {
   }
 
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
-  addresseeOf({ peer, status }: JoinedGroup): Contact | null {
+  addresseeOf({ peer, status }: MembershipSnapshot): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== personKeyOf(status)) return null;
     const carrier = this.groups.find(({ origin }) => origin === hexOf(terms.group));
@@ -164,7 +168,7 @@ export class ChatFinder {
   }
 
   /** The other person of a chat (its invitation's addressee or sender), in the group where the chat began. */
-  initialContactOf(chat: JoinedGroup): Contact | null {
+  initialContactOf(chat: MembershipSnapshot): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
@@ -176,7 +180,7 @@ export class ChatFinder {
    * The chat's partner as a contact in up to two groups: the group where the chat began, and the shared group most likely to deliver a
    * note. The first is included whenever it is known, because in other groups the partner may lack the alias that identifies the user.
    */
-  partnersIn(chat: JoinedGroup): readonly Contact[] {
+  partnersIn(chat: MembershipSnapshot): readonly Contact[] {
     const initial = this.initialContactOf(chat);
     const best = contactsIn(rankedForDelivery(this.groups)).find((contact) =>
       this.#isWith(chat, contact),
@@ -203,7 +207,7 @@ export class ChatFinder {
 }
 
 /** A chat's state; null once the other person has left. */
-export function chatStateOf({ status }: JoinedGroup): DirectChatState | null {
+export function chatStateOf({ status }: MembershipSnapshot): DirectChatState | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
@@ -214,7 +218,7 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
-export function isOrphan(chat: JoinedGroup): boolean {
+export function isOrphan(chat: MembershipSnapshot): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some(
     (member) => member.key === direct?.founder && !isFormerMember(member),
@@ -227,7 +231,7 @@ export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
   return currentDevicesOf(person, carrier.status).map(({ key }) => key);
 }
 
-function contactsIn(groups: readonly JoinedGroup[]): readonly Contact[] {
+function contactsIn(groups: readonly MembershipSnapshot[]): readonly Contact[] {
   return groups.flatMap((carrier) =>
     personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
   );

@@ -1,7 +1,7 @@
 /** Founds or joins the group behind a direct chat. It inherits the connection settings of the group that both people share. */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupRef, NewIdentity } from '../../../shared/ipc/contract.ts';
+import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
@@ -15,7 +15,7 @@ import { startParams } from '../attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type JoinedGroup, joinedGroupOf } from '../user/joined-group.ts';
+import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
 
@@ -24,7 +24,7 @@ export interface ChatOpenerDeps {
   readonly settingsStore: SettingsStore;
 }
 
-export function nameOf(person: PersonKey, status: PeerStatus): string {
+export function personNameOf(person: PersonKey, status: PeerStatus): string {
   return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
 }
 
@@ -38,7 +38,7 @@ export async function createDirectChat(
   const anywhere = carrier.status.anywhere !== 'off';
   const opened = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!opened.ok) return notReady(opened.error.message);
-  const chat = joinedGroupOf(manager.get(ref));
+  const chat = membershipSnapshotOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
   if (!(await beginChat(chat, contact))) {
     await manager.leavePermanently(chat.session);
@@ -52,7 +52,10 @@ export async function createDirectChat(
 }
 
 /** Copies the shared group's mailbox servers to the new group, and makes it a direct chat. False if a record was refused. */
-async function beginChat({ peer }: JoinedGroup, { person, carrier }: Contact): Promise<boolean> {
+async function beginChat(
+  { peer }: MembershipSnapshot,
+  { person, carrier }: Contact,
+): Promise<boolean> {
   const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
@@ -62,7 +65,7 @@ async function beginChat({ peer }: JoinedGroup, { person, carrier }: Contact): P
     if (servers !== undefined && !(await peer.mailbox.servers.chooseFileServers({ servers })).ok)
       return false;
   }
-  const name = nameOf(person, carrier.status);
+  const name = personNameOf(person, carrier.status);
   return (await peer.direct.begin({ group: bytesOfHex(carrier.origin), person, name })).ok;
 }
 
@@ -75,7 +78,7 @@ export async function joinChat(
   if (!parsed.ok) return notReady(t.invitation.damaged);
   const hasOptedOut = carrier.status.mailbox?.state === 'opted-out';
   // The names in a link are not authenticated.
-  const name = nameOf(person, carrier.status);
+  const name = personNameOf(person, carrier.status);
   const invite = formatInvite({
     ...parsed.value,
     name,
@@ -90,7 +93,10 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn({ session, status }: JoinedGroup, settingsStore: SettingsStore): NewIdentity {
+function identityIn(
+  { session, status }: MembershipSnapshot,
+  settingsStore: SettingsStore,
+): RequestedProfile {
   const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
-  return { id: null, name: nameOf(personKeyOf(status), status), host, port: 0 };
+  return { id: null, name: personNameOf(personKeyOf(status), status), host, port: 0 };
 }

@@ -8,7 +8,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
-import type { JoinedGroup } from '../user/joined-group.ts';
+import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
 import { type ChatFinder, type Contact, deviceKeysOf, chatStateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
@@ -43,19 +43,23 @@ export class DirectInbox {
   }
 
   /** Stores the user's response to an invitation, and marks it as due for their other devices. */
-  answer(carrier: JoinedGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
+  answer(
+    carrier: MembershipSnapshot,
+    invitation: ChatInvitation,
+    state: 'ignored' | 'closed',
+  ): void {
     invitation.state = state;
     this.#directStore.inboxOf(carrier.origin).told = [];
   }
 
-  setBlocked(carrier: JoinedGroup, person: PersonKey, isOn: boolean): void {
+  setBlocked(carrier: MembershipSnapshot, person: PersonKey, isOn: boolean): void {
     const inbox = this.#directStore.inboxOf(carrier.origin);
     applyBlock(inbox, { person, isOn, at: timestampAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
-  async notifyOwnDevices(carrier: JoinedGroup): Promise<void> {
+  async notifyOwnDevices(carrier: MembershipSnapshot): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
     const chatsInState = (state: ChatInvitation['state']): string[] =>
@@ -72,7 +76,7 @@ export class DirectInbox {
   }
 
   #onNote(
-    carrier: JoinedGroup,
+    carrier: MembershipSnapshot,
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
     const { origin, status } = carrier;

@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type JoinedGroup, joinedGroupOf } from '../user/joined-group.ts';
+import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
@@ -21,13 +21,13 @@ export class DirectPushes {
   }
 
   notifyInvited(
-    chat: JoinedGroup,
-    carrier: JoinedGroup,
+    chat: MembershipSnapshot,
+    carrier: MembershipSnapshot,
     devices: readonly PeerKey[],
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = joinedGroupOf(chat.session);
+      const now = membershipSnapshotOf(chat.session);
       return now !== null && chatStateOf(now) === 'inviting';
     };
     for (const device of devices) {

@@ -23,7 +23,7 @@ import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { type JoinedGroup, joinedGroupOf } from '../user/joined-group.ts';
+import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   ChatFinder,
@@ -34,7 +34,7 @@ import {
   type ReceivedInvitation,
   chatStateOf,
 } from './chat-finder.ts';
-import { createDirectChat, joinChat, nameOf } from './chat-opener.ts';
+import { createDirectChat, joinChat, personNameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_INTERVAL_MS } from './direct-pushes.ts';
@@ -109,7 +109,7 @@ export class DirectService {
 
   openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
-      const carrier = finder.groups.find((active) => active.session.ref === group);
+      const carrier = finder.groups.find(({ session }) => session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       const contact = { carrier, person: who };
       const [known] = finder.chatsWith(contact);
@@ -138,7 +138,7 @@ export class DirectService {
 
   unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
     return this.#command((finder) => {
-      const carrier = finder.groups.find((active) => active.session.ref === group);
+      const carrier = finder.groups.find(({ session }) => session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       for (const blocked of finder.blocksOn({ carrier, person: who })) {
         this.#inbox.setBlocked(blocked.carrier, blocked.person, false);
@@ -168,7 +168,7 @@ export class DirectService {
 
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
-    const chat = joinedGroupOf(session);
+    const chat = membershipSnapshotOf(session);
     if (chat === null || chatStateOf(chat) !== 'joined') return;
     for (const partner of this.#finder().partnersIn(chat))
       await sendNote(
@@ -204,7 +204,7 @@ export class DirectService {
     const host = { ...this.#deps.capabilities, servesPage };
     const obstacle = directObstacle(carrier.status, person, host);
     if (obstacle !== null)
-      return notReady(t.direct.obstacles[obstacle](nameOf(person, carrier.status)));
+      return notReady(t.direct.obstacles[obstacle](personNameOf(person, carrier.status)));
     return createDirectChat(this.#deps, contact);
   }
 
@@ -241,7 +241,7 @@ export class DirectService {
    * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
    * wins the tie-break: then joins that chat, or merges into it.
    */
-  async #advanceInvitation(chat: JoinedGroup, finder: ChatFinder): Promise<void> {
+  async #advanceInvitation(chat: MembershipSnapshot, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
@@ -249,7 +249,7 @@ export class DirectService {
       ({ origin, state }) =>
         state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (preferred !== undefined) return this.#merge(chat, joinedGroupOf(preferred.session));
+    if (preferred !== undefined) return this.#merge(chat, membershipSnapshotOf(preferred.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((received) => finder.isUsable(received));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
@@ -259,7 +259,7 @@ export class DirectService {
 
   /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
   async #invite(
-    chat: JoinedGroup,
+    chat: MembershipSnapshot,
     { person, carrier }: Contact,
     {
       finder,
@@ -319,7 +319,7 @@ export class DirectService {
   }
 
   /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
-  async #addAliases(chat: JoinedGroup, finder: ChatFinder): Promise<void> {
+  async #addAliases(chat: MembershipSnapshot, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
@@ -330,7 +330,7 @@ export class DirectService {
   }
 
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
-  async #merge(from: JoinedGroup, to: JoinedGroup | null): Promise<void> {
+  async #merge(from: MembershipSnapshot, to: MembershipSnapshot | null): Promise<void> {
     if (to === null) return;
     const { drafts, windows } = this.#deps;
     const { ref } = from.session;
@@ -338,7 +338,7 @@ export class DirectService {
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);
-    const now = joinedGroupOf(from.session);
+    const now = membershipSnapshotOf(from.session);
     if (!isMoved || windows.isShown(ref) || now === null || chatStateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
@@ -396,7 +396,7 @@ export class DirectService {
     const [sender, now] = [`${carrier.origin} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_INTERVAL_MS) return;
     this.#notifiedAt.set(sender, now);
-    this.#deps.notifier.onChatInvitation(carrier.session.ref, nameOf(person, carrier.status));
+    this.#deps.notifier.onChatInvitation(carrier.session.ref, personNameOf(person, carrier.status));
   }
 
   #updateView(): void {
@@ -414,7 +414,7 @@ export class DirectService {
 function aliasesFor(
   chat: string,
   selfPerson: PersonKey,
-  groups: readonly JoinedGroup[],
+  groups: readonly MembershipSnapshot[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
@@ -422,7 +422,7 @@ function aliasesFor(
 }
 
 function sendNote(
-  { peer }: JoinedGroup,
+  { peer }: MembershipSnapshot,
   note: DirectNote,
   devices: readonly string[],
 ): Promise<string | null> {

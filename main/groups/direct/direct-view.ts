@@ -2,7 +2,7 @@
 import type { ChatFace, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { ChatFinder, Contact, ReceivedInvitation } from './chat-finder.ts';
-import { nameOf } from './chat-opener.ts';
+import { personNameOf } from './chat-opener.ts';
 
 export function directViewOf(finder: ChatFinder): DirectView {
   const chats = new Map<string, DirectChatView>();
@@ -41,7 +41,7 @@ function viewOf(chat: string, contact: Contact): DirectChatView {
 function faceOf({ person, carrier: { status } }: Contact): ChatFace {
   const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
   return {
-    name: nameOf(person, status),
+    name: personNameOf(person, status),
     colour,
     ...(picture?.isHere === true && { picture: picture.message }),
   };

@@ -9,7 +9,7 @@ import { sha256 } from '../../peer/keys/identity.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
-import type { JoinedGroup } from '../user/joined-group.ts';
+import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
 import { type ChatFinder, deviceKeysOf, isOpeningOrJoining } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { SentChatInvitation } from './direct-store.ts';
@@ -17,8 +17,8 @@ import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(
-  chat: JoinedGroup,
-  carrier: JoinedGroup,
+  chat: MembershipSnapshot,
+  carrier: MembershipSnapshot,
   sent: SentChatInvitation,
 ): Promise<void> {
   const { openGroup } = chat.session;
@@ -43,7 +43,10 @@ export async function sendFirstTexts(
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function isHandedOff({ peer }: JoinedGroup, { firstTexts }: SentChatInvitation): boolean {
+export function isHandedOff(
+  { peer }: MembershipSnapshot,
+  { firstTexts }: SentChatInvitation,
+): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();
@@ -68,7 +71,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
 }
 
 export async function deleteFirstTexts(
-  { peer }: JoinedGroup,
+  { peer }: MembershipSnapshot,
   { firstTexts }: SentChatInvitation,
 ): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });

@@ -83,7 +83,7 @@ async function quit(): Promise<void> {
 }
 
 async function draftIn(topic: string | null) {
-  await manager.get(group)?.readTracker.state.showTopic({ topic });
+  await manager.get(group)?.showTopic({ topic });
   const snapshot = await controller.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.draftTarget];
 }

@@ -12,7 +12,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 import type { FileImport } from '../../peer/files/import.ts';
 import type { Conversation } from '../conversation/conversation.ts';
-import { localised, notReady } from '../error-text.ts';
+import { fileErrorText, localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
@@ -176,6 +176,6 @@ async function catchingDiskErrors<Value>(
   try {
     return await work();
   } catch (error) {
-    return notReady(t.files.notCopied((error as Error).message));
+    return notReady(t.files.notCopied(fileErrorText(error)));
   }
 }

@@ -16,13 +16,7 @@ import type { ForkRequest, ReadPosition } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
 import { isByMail, joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
-import type { Prefill } from '../attempt/onboarding-defaults.ts';
-import {
-  type OpenParams,
-  prefillOf,
-  type ReopenOverrides,
-  reopenParams,
-} from '../attempt/open-params.ts';
+import { type OpenParams, type ReopenOverrides, reopenParams } from '../attempt/open-params.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
@@ -94,16 +88,6 @@ export class GroupOpener {
   /** Why a new group could not be opened, for the form to show; otherwise null. */
   get failure(): OpenFailure | null {
     return this.#failure;
-  }
-
-  /** No attempt has been made yet. */
-  get isIdle(): boolean {
-    return this.#context.attempt === null && this.#context.phase.kind === 'opening';
-  }
-
-  /** The current attempt's form values, to prefill the form again. */
-  get prefill(): Prefill | null {
-    return this.#context.attempt === null ? null : prefillOf(this.#context.attempt.params);
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */

@@ -31,7 +31,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   readonly #deps: MessageListingsDeps;
   #version = 0;
   #changeCount = 0;
-  /** An answer has been given, and nothing has changed since. */
+  /** The last query's result is still current. */
   #isCurrent = false;
 
   constructor(deps: MessageListingsDeps) {

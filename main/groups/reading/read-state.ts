@@ -1,5 +1,5 @@
 /**
- * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
+ * The user's read state in one group: read positions and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
@@ -114,12 +114,6 @@ export class ReadState {
     const isAllRead =
       conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
     if (isAllRead && conversation === this.#context.conversation) this.markRead({ seq });
-  }
-
-  async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#context.updateSettings({ topic: topic ?? undefined });
-    await this.#context.conversation?.show(topic);
-    return null;
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {

@@ -10,7 +10,7 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { allJoinedGroups, type JoinedGroup } from '../user/joined-group.ts';
+import { allMembershipSnapshots, type MembershipSnapshot } from '../user/membership-snapshot.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -159,17 +159,17 @@ export class RecoveryService {
       if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
       this.#recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
-      await session.opener.reopen();
+      await session.reopen();
       return rekeyed;
     });
   }
 
-  #joinedGroups(): readonly JoinedGroup[] {
-    return allJoinedGroups(this.#deps.manager);
+  #joinedGroups(): readonly MembershipSnapshot[] {
+    return allMembershipSnapshots(this.#deps.manager);
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #restorableIds(all: readonly JoinedGroup[]): ReadonlySet<string> {
+  #restorableIds(all: readonly MembershipSnapshot[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
     const { file } = this.#recoveryStore.data;
     if (file === null) return new Set();
@@ -210,7 +210,7 @@ export class RecoveryService {
     const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
-    const namesOf = (groups: readonly JoinedGroup[]): string[] =>
+    const namesOf = (groups: readonly MembershipSnapshot[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
     const view: RecoveryView = {

@@ -11,15 +11,19 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/util/result.ts';
+import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { Prefill } from '../attempt/onboarding-defaults.ts';
+import { type OpenParams, prefillOf, type ReopenOverrides } from '../attempt/open-params.ts';
 import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
 import { EarlyMessages } from '../drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type ReadyPeer } from '../opening/group-opener.ts';
+import type { OpenFailure } from '../opening/open-failure.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
 import type { OpenPeerHandle, PeerHandle } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from '../presence/clock-offsets.ts';
@@ -49,14 +53,13 @@ export interface GroupSessionDeps extends SessionContextDeps {
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly relayProvider?: MailboxSetupDeps['provider'];
-  /** A new group could not be opened: see {@link GroupOpener.failure}. */
+  /** A new group could not be opened: see {@link GroupSession.openFailure}. */
   readonly onOpenFailed: () => void;
 }
 
 /** A stored group, or one that is being started or joined. */
 export class GroupSession {
   readonly ref: GroupRef;
-  readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
   readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
@@ -70,6 +73,7 @@ export class GroupSession {
   readonly #context: SessionContext;
   readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
+  readonly #opener: GroupOpener;
 
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
     this.ref = ref;
@@ -103,8 +107,8 @@ export class GroupSession {
       readPosition: () => this.readTracker.receipts.position,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
-    this.opener = new GroupOpener(context, openerDeps, this.#events);
-    this.reachability = new ReachabilityRequests(context, this.opener);
+    this.#opener = new GroupOpener(context, openerDeps, this.#events);
+    this.reachability = new ReachabilityRequests(context, this.#opener);
   }
 
   get phase(): SessionContext['phase'] {
@@ -123,9 +127,37 @@ export class GroupSession {
     return this.#context.peerHandle;
   }
 
+  /** Why a new group could not be opened, for the form to show; otherwise null. */
+  get openFailure(): OpenFailure | null {
+    return this.#opener.failure;
+  }
+
+  /** The form values with which the group is being opened. */
+  get prefill(): Prefill | null {
+    const { attempt } = this.#context;
+    return attempt === null ? null : prefillOf(attempt.params);
+  }
+
+  /** No attempt to open the group has been made yet. */
+  get isIdle(): boolean {
+    return this.#context.attempt === null && this.phase.kind === 'opening';
+  }
+
+  open(params: OpenParams): Promise<Result<null, FormError>> {
+    return this.#opener.open(params);
+  }
+
+  reopen(overrides?: ReopenOverrides): Promise<Result<null, FormError>> {
+    return this.#opener.reopen(overrides);
+  }
+
+  stopPeer(mode?: StopMode): Promise<void> {
+    return this.#opener.stopPeer(mode);
+  }
+
   /** Resolves once the peer has started or failed to. Opens the group if it is idle. */
   async whenStarted(): Promise<void> {
-    await (this.opener.isIdle ? this.opener.reopen() : this.#context.attempt?.started);
+    await (this.isIdle ? this.reopen() : this.#context.attempt?.started);
   }
 
   get isAllRead(): boolean {
@@ -184,7 +216,7 @@ export class GroupSession {
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,
       route: this.#context.attempt?.params.route ?? null,
-      error: this.opener.failure?.error ?? null,
+      error: this.openFailure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
     });
@@ -215,11 +247,17 @@ export class GroupSession {
   }
 
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
-    return this.opener.fork(how);
+    return this.#opener.fork(how);
   }
 
   reopenGroup(): Promise<Result<null, FormError>> {
-    return this.opener.reopen();
+    return this.#opener.reopen();
+  }
+
+  async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
+    this.#context.updateSettings({ topic: topic ?? undefined });
+    await this.#context.conversation?.show(topic);
+    return null;
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {

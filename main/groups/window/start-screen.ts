@@ -6,7 +6,7 @@ import type {
   GroupRef,
   InviteLinkInfo,
   JoinForm,
-  NewIdentity,
+  RequestedProfile,
   StartForm,
   StartView,
 } from '../../../shared/ipc/contract.ts';
@@ -16,7 +16,7 @@ import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { isByMail, type JoinRoute, joinRouteOf } from '../attempt/join-route.ts';
-import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../attempt/onboarding-defaults.ts';
+import { ALL_INTERFACES, type Prefill, proposeProfile } from '../attempt/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
@@ -94,7 +94,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * unless it goes by mail: the next command line decides.
    */
   async joinFromCommandLine(
-    requested: NewIdentity,
+    requested: RequestedProfile,
     route: JoinRoute,
   ): Promise<Result<null, FormError>> {
     if (this.#showMailJoin(route)) return ok(null);
@@ -107,7 +107,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'joining') return null;
     session.earlyMessages.write([]);
-    if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
+    if (this.#window.selected === ref) this.showForm(session.prefill ?? {});
     await this.#deps.manager.removeAndStop(session);
     return null;
   }
@@ -182,21 +182,21 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Returns to the form after a failed join, with the error at its field. */
   backToForm(session: GroupSession): void {
-    const { failure } = session.opener;
+    const failure = session.openFailure;
     if (failure !== null) this.showForm(failure.prefill, failure.error);
     void this.#deps.manager.removeAndStop(session);
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
-  async propose(): Promise<NewIdentity> {
+  async propose(): Promise<RequestedProfile> {
     const { accountName, store } = this.#deps;
-    const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
+    const proposed = await proposeProfile(store.groups(), this.#prefill, accountName);
     this.#view = { ...this.#view, proposed };
     this.#window.onGroupsChanged();
     return proposed;
   }
 
-  #join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+  #join(requested: RequestedProfile, route: JoinRoute): Promise<Result<null, FormError>> {
     const renewed = renewMailJoin(this.#deps, { requested, route });
     if (renewed === null)
       return this.#openAndSelect(requested.port, (ref, isAnyPort) =>
@@ -245,7 +245,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const session = this.#deps.manager.findByInvite(text ?? '');
     if (session === null) return false;
     this.#window.select(session.ref);
-    if (!session.hasConnectedPeer) await session.opener.reopen({ seeds: link?.seeds ?? [] });
+    if (!session.hasConnectedPeer) await session.reopen({ seeds: link?.seeds ?? [] });
     return true;
   }
 }

@@ -224,7 +224,7 @@ export class WindowController
     const { store, manager } = this.#deps;
     const session = ref === null ? null : manager.get(ref);
     if ((ref !== null && session === null) || manager.isShutDown) return;
-    if (session !== null && session.opener.failure !== null) {
+    if (session !== null && session.openFailure !== null) {
       this.startScreen.backToForm(session);
       return;
     }
@@ -258,7 +258,7 @@ export class WindowController
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
-    await this.#deps.manager.get(ref)?.readTracker.state.showTopic({ topic: null });
+    await this.#deps.manager.get(ref)?.showTopic({ topic: null });
     this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
   }
 

@@ -217,7 +217,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const reduced = new ReducedPictures({
     ...services,
     additions,
-    reachesAllDevices: (message) => mailbox.carriesFile(message),
+    reachesAllDevices: (message) => mailbox.reachesAllDevices(message),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
   const pushSender = new LazyPushSender({ ...services, transport });

@@ -52,7 +52,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       }
       runner.queueAndSchedule({ kind: 'link-down', peer, refused });
     },
-    onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'unreached', peer }),
+    onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'dial-failed', peer }),
     onActivity: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
     onMessage: (from, frame, key) => onProtocolMessage(deps, from, key, frame),
     onEphemeral: (from, frame) => onEphemeral(deps, from, frame),

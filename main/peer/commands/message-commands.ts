@@ -68,13 +68,13 @@ export interface MessageCommandsDeps extends Pick<
   readonly topics: TopicCommands;
 }
 
-export interface MessageContext {
+export interface MessagePlacement {
   /** The message that this one replies to. */
   readonly replyTo?: MessageId | undefined;
   readonly topic?: TopicRef | undefined;
 }
 
-interface NewText extends MessageContext {
+interface NewText extends MessagePlacement {
   readonly text: string;
 }
 
@@ -121,7 +121,10 @@ export class MessageCommands {
   }
 
   /** A message's topic is a separate record that precedes it. Enqueues that record if the message is valid. */
-  #enqueueTopicAssignmentFor(encoded: EncodeResult, topic: MessageContext['topic']): EncodeResult {
+  #enqueueTopicAssignmentFor(
+    encoded: EncodeResult,
+    topic: MessagePlacement['topic'],
+  ): EncodeResult {
     const assigned = encoded.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : encoded;
     return assigned.ok ? encoded : assigned;
   }

@@ -1,6 +1,19 @@
 /** Read access to a fully downloaded file. */
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+
+const UNREADABLE = {
+  incomplete: 'Not all of this file is here yet.',
+  damaged: 'The file is damaged on this computer. It is fetched again from somebody who has it.',
+};
+
+export class UnreadableFileError extends Error {
+  readonly reason: keyof typeof UNREADABLE;
+
+  constructor(reason: keyof typeof UNREADABLE) {
+    super(UNREADABLE[reason]);
+    this.reason = reason;
+  }
+}
 
 export interface CompleteFile {
   readonly size: number;
@@ -12,7 +25,7 @@ export interface CompleteFile {
 export async function* streamChunks({ read, size }: CompleteFile): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < size;) {
     const bytes = await read(at, FILE_CHUNK_BYTES);
-    if (bytes.length === 0) throw new Error(t.files.notHere);
+    if (bytes.length === 0) throw new UnreadableFileError('incomplete');
     at += bytes.length;
     yield bytes;
   }

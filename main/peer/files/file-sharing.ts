@@ -5,7 +5,6 @@
 import { files } from '#platform/files';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -19,6 +18,7 @@ import type { Logger } from '../../util/logger.ts';
 import type { ConnectionManager } from '../network/connection-manager.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { BlobStore, type BlobStoreListener } from './blob-store.ts';
+import { UnreadableFileError } from './complete-file.ts';
 import { FileChangeThrottle } from './change-throttle.ts';
 import {
   DEFAULT_QUOTA_BYTES,
@@ -511,7 +511,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   #throwIfDamaged(digest: string): void {
-    if (this.#index.files.get(digest)?.isDamaged === true) throw new Error(t.errors.fileDamaged);
+    if (this.#index.files.get(digest)?.isDamaged === true) throw new UnreadableFileError('damaged');
   }
 
   /** Whether the disk has space for a file of this size. */

@@ -2,7 +2,7 @@
 import { type MessageId, type PersonKey, type Seq } from '../../../shared/model.ts';
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { type DecodedMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import { PICK } from '../../../shared/record/record-types.ts';
 import {
   isErased,
@@ -162,7 +162,7 @@ export class History {
 
   /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
   decodePending(message: Message, provisionalSeq: number | null): DecodedMessage {
-    return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
+    return decodedMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
   }
 
   decodeDetached(message: Message): DecodedMessage {

@@ -73,7 +73,7 @@ export interface MailContext {
   readonly onBacklogApplied: () => void;
 }
 
-interface Scheduler {
+interface MailPartsOwner {
   /** There may be something to do. */
   readonly wake: () => void;
   /** The inbox is full, and must not wait for the next refresh. */
@@ -112,7 +112,7 @@ export interface MailParts extends AdmissionParts {
 export function assembleMail(
   deps: MailServiceDeps,
   context: MailContext,
-  { joiner, onInboxFull, wake }: Scheduler,
+  { joiner, onInboxFull, wake }: MailPartsOwner,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
   const { onChange, relays, pusher, mailStore, topology } = context;

@@ -84,6 +84,10 @@ export class MailService {
     this.#context.pusher.onHidden();
   }
 
+  postGreetings(): void {
+    void this.#joiner?.requester.postIfDue();
+  }
+
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */
   renewSubscription(): void {
     const subscription = this.#context.subscription();

@@ -45,7 +45,7 @@ export class Mailbox implements StatusExtension {
   }
 
   /** See `FileServerTransfers.reachesAllDevices`. */
-  async carriesFile(message: MessageId): Promise<boolean> {
+  async reachesAllDevices(message: MessageId): Promise<boolean> {
     return (await this.#supervisor.service?.transfers.reachesAllDevices(message)) === true;
   }
 
@@ -62,7 +62,7 @@ export class Mailbox implements StatusExtension {
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    void this.#supervisor.service?.joiner?.requester.postIfDue();
+    this.#supervisor.service?.postGreetings();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */

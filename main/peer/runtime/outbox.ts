@@ -11,7 +11,7 @@ import type {
 } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
-import { type DecodedMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import { hasTrait } from '../../../shared/record/record-types.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -124,7 +124,7 @@ export class Outbox {
     const request = this.#submitted.get(id);
     if (request === undefined) return;
     this.#submitted.delete(id);
-    const pending = pendingMessageOf(message, null, () => true, this.#owner.personOf);
+    const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     request.settle(ok(id));
     if (request.isAutomatic !== true) this.#owner.onAccepted(pending);
     this.#notifyIfDrained();

@@ -113,7 +113,7 @@ export class AccessEnforcer {
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;
-    runner.queueAndSchedule({ kind: 'former', keys: former });
+    runner.queueAndSchedule({ kind: 'former-members', keys: former });
   }
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */

@@ -28,10 +28,12 @@ export function useInvites() {
   useEffect(() => void load(), [load, site, status]);
   const [madeKey, setMadeKey] = useState<InviteKey | null>(null);
   const [openedAt] = useState(Date.now);
-  const fits = ({ key, madeAt = openedAt, until, uses }: InviteView): boolean =>
+  const hasHalfItsLifetimeLeft = ({ madeAt = openedAt, until }: InviteView): boolean =>
+    covers(until, openedAt + (openedAt - madeAt));
+  const fits = (invite: InviteView): boolean =>
     madeKey === null
-      ? covers(uses, DEFAULT_USES) && covers(until, openedAt + (openedAt - madeAt))
-      : key === madeKey;
+      ? covers(invite.uses, DEFAULT_USES) && hasHalfItsLifetimeLeft(invite)
+      : invite.key === madeKey;
   const own = invites?.filter(isOwn).findLast(fits) ?? null;
   const [problem, setProblem] = useState<string | null>(null);
   const [isMaking, setMaking] = useState(false);

@@ -7,7 +7,7 @@ import type {
   FormError,
   FormField,
   JoinForm,
-  NewIdentity,
+  RequestedProfile,
   StartForm,
   StartView,
 } from '../../../shared/ipc/contract.ts';
@@ -94,7 +94,7 @@ export function parseStartForm(form: StartFormValues): Result<StartForm, FormErr
   return identity.ok ? ok({ ...identity.value, groupName }) : identity;
 }
 
-function parseIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
+function parseIdentity(form: StartFormValues): Result<RequestedProfile, FormError> {
   const name = form.name.trim();
   if (name === '') return refuse('name', t.form.nameMissing);
   if (isTooLong(name)) return refuse('name', t.form.nameTooLong);

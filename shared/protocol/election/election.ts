@@ -151,7 +151,7 @@ function peersAbove(s: ReplicaState): number {
   for (const { id } of voterSet.voters) {
     if (id <= s.self.id) continue;
     const peer = s.peers.get(id);
-    if (peer?.isReachable === true && !peer.leaving) above++;
+    if (peer?.isConnectedAndOpen === true && !peer.leaving) above++;
   }
   return above;
 }
@@ -198,7 +198,7 @@ function startPreVote(s: ReplicaState): void {
   };
   beginAttempt(s, attempt);
   for (const peer of s.peers.values()) {
-    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
+    if (peer.isConnectedAndOpen && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
   }
   if (attempt.awaited.size === 0) decide(s, attempt);
 }
@@ -440,7 +440,7 @@ export function onOwnPromise(s: ReplicaState, epoch: Epoch): void {
   // Restart the timeout: the time spent on this peer's disk must not shorten the others' time to reply.
   attempt.deadline = s.now + replyTimeoutMs(s, s.config.prepareMs);
   for (const peer of s.peers.values()) {
-    if (peer.isReachable && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
+    if (peer.isConnectedAndOpen && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
   }
   maybeWin(s, attempt);
 }

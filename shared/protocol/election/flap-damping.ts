@@ -62,7 +62,7 @@ export function indirectLeader(s: ReplicaState): PeerState['followedLeader'] {
   if (s.role.kind === 'following' || s.role.kind === 'leading') return null;
   let newest: PeerState['followedLeader'] = null;
   for (const peer of s.peers.values()) {
-    const indirect = peer.isReachable ? leaderThrough(s, peer) : null;
+    const indirect = peer.isConnectedAndOpen ? leaderThrough(s, peer) : null;
     if (indirect === null) continue;
     if (newest === null || compareEpochs(indirect.epoch, newest.epoch) > 0) newest = indirect;
   }

@@ -433,7 +433,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
 function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
-  if (peer?.isReachable !== true || peer.leaving || peer.key !== member.key) return false;
+  if (peer?.isConnectedAndOpen !== true || peer.leaving || peer.key !== member.key) return false;
   if ((peer.heartbeat?.echo?.stamp ?? 0) < s.membership.awakeSince) return false;
   if (progress === undefined || progress.matched === 0) return false;
   return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;

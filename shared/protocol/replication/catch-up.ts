@@ -80,7 +80,7 @@ export function startCatchUp(s: ReplicaState, target: Seq): void {
  */
 function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) => peer.isReachable && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
+    (peer) => peer.isConnectedAndOpen && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
   );
   const others = above.filter(({ id }) => id !== s.catchUp.lastFailedSource);
   const able = others.length > 0 ? others : above;
@@ -91,7 +91,7 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   if (followers.length > 0) return s.random.pick(followers).id;
   const any = able.find((peer) => peer.id === leader) ?? able[0];
   if (any !== undefined) return any.id;
-  return leader !== null && s.peers.get(leader)?.isReachable === true ? leader : null;
+  return leader !== null && s.peers.get(leader)?.isConnectedAndOpen === true ? leader : null;
 }
 
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
@@ -112,8 +112,8 @@ export function checkCatchUp(s: ReplicaState): void {
   const { fetching } = catchUp;
   if (fetching === null) return;
   const source = s.peers.get(fetching.from);
-  if (s.now < fetching.deadline && source?.isReachable === true) return;
-  if (source?.isReachable === true) catchUp.timeouts++;
+  if (s.now < fetching.deadline && source?.isConnectedAndOpen === true) return;
+  if (source?.isConnectedAndOpen === true) catchUp.timeouts++;
   catchUp.lastFailedSource = fetching.from;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);

@@ -155,7 +155,7 @@ export class Interaction {
   #depart(ids: readonly PeerId[]): void {
     const keys = new Set(ids.map((id) => this.#stage.host(id).self.key));
     for (const id of this.#stage.running().map((host) => host.id)) {
-      this.#stage.input(this.#stage.host(id), { kind: 'former', keys });
+      this.#stage.input(this.#stage.host(id), { kind: 'former-members', keys });
     }
   }
 

@@ -9,9 +9,9 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport',
+        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.isConnectedAndOpen && isTrustedPeer(s, peer)) askForSupport',
         replace:
-          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport',
+          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.isConnectedAndOpen && isTrustedPeer(s, peer)) askForSupport',
       },
     ],
     within: null,

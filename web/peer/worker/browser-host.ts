@@ -352,6 +352,6 @@ export class BrowserHost {
     const first = known ?? this.#store.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
-    if (first === known) await this.#manager.get(first.ref)?.opener.reopen();
+    if (first === known) await this.#manager.get(first.ref)?.reopen();
   }
 }

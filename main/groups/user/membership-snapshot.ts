@@ -1,4 +1,4 @@
-/** An open group as the code that works across groups sees it. */
+/** This device's membership in one group, as the code that works across groups sees it. */
 import { type InviteView, isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -6,8 +6,8 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 
-/** An open group with a snapshot of its peer and status. */
-export interface JoinedGroup {
+/** A group of which this device is a member, with its peer and status at one moment. */
+export interface MembershipSnapshot {
   readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
@@ -17,26 +17,28 @@ export interface JoinedGroup {
 }
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
-export function joinedGroupOf(
+export function membershipSnapshotOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
-): JoinedGroup | null {
+): MembershipSnapshot | null {
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? handle.status();
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 
-export function allJoinedGroups(manager: Pick<GroupManager, 'list'>): readonly JoinedGroup[] {
-  return manager.list().flatMap((session) => joinedGroupOf(session) ?? []);
+export function allMembershipSnapshots(
+  manager: Pick<GroupManager, 'list'>,
+): readonly MembershipSnapshot[] {
+  return manager.list().flatMap((session) => membershipSnapshotOf(session) ?? []);
 }
 
-export function personCountOf({ status }: Pick<JoinedGroup, 'status'>): number {
+export function personCountOf({ status }: Pick<MembershipSnapshot, 'status'>): number {
   return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<JoinedGroup, 'status'>>(
+export function rankedForDelivery<Group extends Pick<MembershipSnapshot, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
@@ -47,7 +49,7 @@ export function rankedForDelivery<Group extends Pick<JoinedGroup, 'status'>>(
 
 /** Revokes the user's device invites (links and recovery invites) that match, one after another. */
 export async function revokeDeviceInvites(
-  { peer }: JoinedGroup,
+  { peer }: MembershipSnapshot,
   shouldRevoke: (invite: InviteView) => boolean,
 ): Promise<void> {
   for (const invite of peer.devices.invites())
