@@ -242,10 +242,10 @@ export class GroupState {
   }
 
   /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
-  async saveLocalInvite({ id }: GroupIdentity): Promise<void> {
+  async saveLocalInvite({ id, origin }: GroupIdentity): Promise<void> {
     const { identity, inviteStore, logger } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
-    const saved = await inviteStore.put({ groupId: id, ticket });
+    const saved = await inviteStore.put({ groupId: id, origin, ticket });
     if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
   }
 

@@ -11,13 +11,13 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 let folder = '';
 
 /** An invite to a new group. */
-function inviteTo(group = secureRandomBytes(16)): StoredInvite {
-  return { groupId: group, ticket: ticketBy(founder) };
+function inviteTo(group = secureRandomBytes(16), origin = group) {
+  return { groupId: group, origin, ticket: ticketBy(founder) };
 }
 
 /** The invites in the form in which the store returns them. */
 function asKept(invites: readonly StoredInvite[]): readonly StoredInvite[] {
-  return invites.map((invite) => ({ ...invite, name: '', seeds: [] }));
+  return invites.map(({ groupId, ticket }) => ({ groupId, ticket, name: '', seeds: [] }));
 }
 
 beforeEach(async () => {
@@ -51,6 +51,17 @@ describe('the invite store', () => {
     await forgetInvite(id, folder);
     await forgetInvite(id, folder);
     expect(await store.newest(9)).toEqual(asKept([kept]));
+  });
+
+  test('keeps no invite to a group that the user has left after its forks', async () => {
+    const [origin, first, second] = [1, 2, 3].map(() => secureRandomBytes(16));
+    const store = openInviteStore(folder);
+    await store.put(inviteTo(origin));
+    // Earlier versions named the file after the fork's id.
+    await store.put(inviteTo(first));
+    for (const fork of [first, second]) await store.put(inviteTo(fork, origin));
+    await forgetInvite(Buffer.from(origin).toString('hex'), folder);
+    expect(await readdir(folder)).toEqual([]);
   });
 
   test('replaces an invite and leaves no temporary files', async () => {

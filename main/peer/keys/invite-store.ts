@@ -11,12 +11,15 @@ import { formatInvite, type ParsedInviteLink, parseInviteAllowingNoSeeds } from 
 /** An invite without seed addresses. */
 export type StoredInvite = Pick<ParsedInviteLink, 'groupId' | 'ticket'>;
 
+/** The origin names the invite's file, because a fork changes the group's id. */
+type NewInvite = StoredInvite & { readonly origin: Uint8Array };
+
 /** At most one invite per group. */
 export interface InviteStore {
   /** The `limit` most recently stored invites, skipping damaged files. Never rejects. */
   readonly newest: (limit: number) => Promise<readonly StoredInvite[]>;
   /** Durably stores an invite, replacing the one for the same group. The error gives the reason for a failure. */
-  readonly put: (invite: StoredInvite) => Promise<Result<null, string>>;
+  readonly put: (invite: NewInvite) => Promise<Result<null, string>>;
 }
 
 /** The folder is created with the first invite. */
@@ -33,9 +36,9 @@ function defaultFolder(): string {
   return files.join(files.userFolder(), 'invites');
 }
 
-/** Removes the invite to a group, given by its id in hex, if there is one. */
-export async function forgetInvite(groupId: string, folder = defaultFolder()): Promise<void> {
-  await files.remove(files.join(folder, `${groupId}${EXTENSION}`));
+/** Removes the invite to a group, given by its origin in hex, if there is one. */
+export async function forgetInvite(origin: string, folder = defaultFolder()): Promise<void> {
+  await files.remove(files.join(folder, `${origin}${EXTENSION}`));
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly StoredInvite[]> {
@@ -58,11 +61,14 @@ async function datedFile(path: string): Promise<{ path: string; modifiedAt: numb
 }
 
 /** Atomic: a crash leaves the old invite or the new one. */
-async function writeInvite(folder: string, invite: StoredInvite): Promise<Result<null, string>> {
-  const path = files.join(folder, `${hexOf(invite.groupId)}${EXTENSION}`);
+async function writeInvite(folder: string, invite: NewInvite): Promise<Result<null, string>> {
+  const [origin, groupId] = [hexOf(invite.origin), hexOf(invite.groupId)];
+  const path = files.join(folder, `${origin}${EXTENSION}`);
   try {
     await files.makeSecretFolder(folder);
     await files.writeAtomically(path, `${formatInvite({ ...invite, name: '', seeds: [] })}\n`);
+    // Earlier versions name a forked group's file after its id.
+    if (groupId !== origin) await forgetInvite(groupId, folder);
     return ok(null);
   } catch (error) {
     return err(
