@@ -521,9 +521,9 @@ describe('the conversation', () => {
       textRow(3, { seq: 303, sentAt: now, protocol: protocolRun(3, 302) }),
       textRow(4, { seq: 304, sentAt: now }),
     ];
-    const trailingProtocol = protocolRun(305, 305, { away: [keyOf(2)] });
+    const trailingSummary = protocolRun(305, 305, { away: [keyOf(2)] });
     const fake = show({
-      snapshot: snapshot({ conversation: conversationOf(rows, { trailingProtocol }) }),
+      snapshot: snapshot({ conversation: conversationOf(rows, { trailingSummary }) }),
     });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
     const notes = () => screen.getAllByRole('note').map((note) => note.getAttribute('aria-label'));
@@ -547,8 +547,8 @@ describe('the conversation', () => {
   test('a pending message below an election names its author again', async () => {
     const waiting = waitingMessage('alone');
     const rows = [textRow(1, { author: waiting.author, sentAt: waiting.sentAt })];
-    const trailingProtocol = protocolRun(2, 2);
-    const shown = conversationOf(rows, { trailingProtocol });
+    const trailingSummary = protocolRun(2, 2);
+    const shown = conversationOf(rows, { trailingSummary });
     show({ snapshot: snapshot({ conversation: shown, pending: [waiting] }) });
     const row = (await screen.findByText('alone')).closest('article');
     expect(row.querySelector('.row-author')).not.toBeNull();

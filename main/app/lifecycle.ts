@@ -196,7 +196,7 @@ async function shutDownAndQuit(window: BrowserWindow, options: ShutdownOptions):
   discovery.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen ? explainClosingOnce(store, t.notifications.isAway) : null;
-  // The renderer hears first, so that it does not take a closing group for a failed send.
+  // Notify the renderer first, so that it does not take a closing group for a failed send.
   await Promise.all([flushRenderer(window), manager.shutDown(), explained]);
   store.flush();
   // Electron can crash if it exits while a worker is still running.

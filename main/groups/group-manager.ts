@@ -37,7 +37,7 @@ export interface GroupManagerDeps extends Omit<
   'emit' | 'onCardChanged' | 'onOpenFailed'
 > {
   /** Removes a group's invite from the user's invite store. */
-  readonly forgetInvite: (groupId: string) => Promise<void>;
+  readonly forgetInvite: (origin: string) => Promise<void>;
 }
 
 /** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
@@ -172,11 +172,11 @@ export class GroupManager {
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
   findByInvite(invite: string): GroupSession | null {
-    const id = joinRouteOf({ invite }).groupId;
-    if (id === null) return null;
+    const { groupId } = joinRouteOf({ invite });
+    if (groupId === null) return null;
     // After a fork, a group's invites carry a different id.
     const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>
-      origin === id || this.get(ref)?.lastStatus?.groupId === id;
+      origin === groupId || this.get(ref)?.lastStatus?.groupId === groupId;
     const known = this.#deps.store
       .groups()
       .filter(hasGroupId)
@@ -199,13 +199,13 @@ export class GroupManager {
     const { forgetInvite, store, logger } = this.#deps;
     const { ref } = session;
     await this.removeAndStop(session, 'depart');
-    const id = store.group(ref)?.origin;
+    const origin = store.group(ref)?.origin;
     const markedFolder = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
     await removeFolder(markedFolder, logger);
     // If the user has rejoined the same group, that membership still needs the invite.
-    const hasRejoined = store.groups().some((other) => other.origin === id);
-    if (id !== undefined && !hasRejoined) await forgetInvite(id);
+    const hasRejoined = store.groups().some((other) => other.origin === origin);
+    if (origin !== undefined && !hasRejoined) await forgetInvite(origin);
   }
 
   /** Applies changed settings: the language of the cards, read receipts, presence and trace sharing. */

@@ -1,7 +1,6 @@
 /** The state that all parts of one group's session share: its settings, its phase, its current peer, and its last status. */
 import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
 import { isLive, type PersonKey } from '../../shared/model.ts';
-import { devicesOf, personKeyOf } from '../../shared/persons.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import type { OpeningAttempt } from './attempt/attempt.ts';
 import type { Conversation } from './conversation/conversation.ts';
@@ -48,8 +47,14 @@ export class SessionContext {
     return (this.settings ?? this.store.join(this.ref))?.readAsGuestUntil;
   }
 
-  /** Changes the group's settings, and writes them soon. */
-  updateSettings(change: GroupChange): void {
+  /** For the user's choices and other rare changes: writes at once, and updates the group's card. */
+  updateSettingsNow(change: GroupChange): void {
+    this.store.updateGroupNow(this.ref, change);
+    this.onCardChanged();
+  }
+
+  /** For what may change with every message: a crash may lose the change, and the card follows with the event that caused it. */
+  updateSettingsLater(change: GroupChange): void {
     this.store.updateGroupLater(this.ref, change);
   }
 
@@ -86,20 +91,6 @@ export class SessionContext {
   /** Updates {@link isBehind}. Call when entries have become final, because the peer emits no status event when it has caught up. */
   trackCatchUp(): void {
     if (this.peerHandle !== null) this.#isBehind &&= isBehind(this.peerHandle.status());
-  }
-
-  /**
-   * Adds to a peer's status what its log may lack: the group's name from the invite, until the log's first entries have arrived, and the
-   * departure of a direct chat's partner, which a note has reported.
-   */
-  completeStatus(status: PeerStatus): PeerStatus {
-    const groupName = status.groupName || (this.attempt?.params.route.link?.name ?? '');
-    if (this.settings?.hasPartnerLeft !== true) return { ...status, groupName };
-    const own = devicesOf(personKeyOf(status), status.members);
-    const members = status.members.map((member) =>
-      own.includes(member) ? member : { ...member, departed: true as const },
-    );
-    return { ...status, groupName, members };
   }
 }
 

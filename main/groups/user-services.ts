@@ -79,9 +79,8 @@ export class UserServices implements GroupListener, DraftListener {
    * and a direct chat's partner.
    */
   async announceAndLeave(session: GroupSession): Promise<void> {
-    const isDirect = session.phase.kind === 'open' && session.lastStatus?.direct !== undefined;
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
-    const toPartner = isDirect
+    const toPartner = session.directChat.isDirect
       ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
       : undefined;
     await withTimeout(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);

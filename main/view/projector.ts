@@ -248,7 +248,7 @@ export class Projector {
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
-    const { trailingProtocol, rowCount, seq } = view;
+    const { trailingSummary, rowCount, seq } = view;
     const isRenumbered = view !== this.#shown;
     this.#shown = view;
     const emitted = isRenumbered ? 0 : this.#emitted;
@@ -265,7 +265,7 @@ export class Projector {
       isRenumbered,
       seq,
       rowCount,
-      trailingProtocol,
+      trailingSummary,
       rows,
       skipped,
       newest: view.newest(),

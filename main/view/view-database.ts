@@ -120,8 +120,8 @@ export class ViewDatabase {
   }
 
   /** Elections and voter-set changes since the last row. */
-  get trailingProtocol(): ProtocolSummary | null {
-    return this.#state.view.trailingProtocol;
+  get trailingSummary(): ProtocolSummary | null {
+    return this.#state.view.trailingSummary;
   }
 
   /**

@@ -138,27 +138,17 @@ function storedState(db: SqlDatabase): StoredViewState | null {
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
   if (value === undefined) return null;
   const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
-  const {
-    end: trailingProtocol,
-    filings: topicAssignments,
-    places: rowCount,
-    ...view
-  } = state.view;
+  const { end: trailingSummary, filings: topicAssignments, places: rowCount, ...view } = state.view;
   const people = mapPeople(view.people, ({ hasSaid, ...person }) => ({
     ...person,
     hasOwnName: hasSaid,
   }));
-  return { ...state, view: { ...view, people, rowCount, topicAssignments, trailingProtocol } };
+  return { ...state, view: { ...view, people, rowCount, topicAssignments, trailingSummary } };
 }
 
 /** The state with the keys of the released file format. */
 export function stateAsStored(state: StoredViewState) {
-  const {
-    rowCount: places,
-    topicAssignments: filings,
-    trailingProtocol: end,
-    ...view
-  } = state.view;
+  const { rowCount: places, topicAssignments: filings, trailingSummary: end, ...view } = state.view;
   const people = mapPeople(view.people, ({ hasOwnName, ...person }) => ({
     ...person,
     hasSaid: hasOwnName,

@@ -77,7 +77,7 @@ export interface ViewChange {
   /** The index of the last row. */
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
-  readonly trailingProtocol: ProtocolSummary | null;
+  readonly trailingSummary: ProtocolSummary | null;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */

@@ -135,7 +135,7 @@ export function conversationOf(
 ): ConversationRows {
   const last = rows.at(-1);
   const ends = { seq: last?.seq ?? 0, rowCount: last?.rowIndex ?? 0 };
-  return { rowGeneration: 1, ...ends, trailingProtocol: null, rows, ...part };
+  return { rowGeneration: 1, ...ends, trailingSummary: null, rows, ...part };
 }
 
 /** A live change that appends these rows and settles the pending messages with their ids. */

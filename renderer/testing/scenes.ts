@@ -386,7 +386,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     return {
       app: appView({ settings: settings({ protocol: true }) }),
       snapshot: snapshot({
-        conversation: conversationOf(rows, { seq: 39, trailingProtocol: protocolRun(39, 39) }),
+        conversation: conversationOf(rows, { seq: 39, trailingSummary: protocolRun(39, 39) }),
         status: status({ commit: 39 }),
       }),
     };

@@ -386,7 +386,7 @@ export interface ConversationRows {
   /** The position of the last row; 0 if there is none. */
   readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
-  readonly trailingProtocol: ProtocolSummary | null;
+  readonly trailingSummary: ProtocolSummary | null;
   /** Ordered by position. */
   readonly rows: readonly Row[];
 }

@@ -311,11 +311,11 @@ test('entries without a message hide no due ones, and go along with them', () =>
 });
 
 test.each([
-  ['no head', [], [], ['fresh', 'fresh', 'fresh']],
-  ['a head', [[null, 2]], [], ['held', 'held', 'fresh']],
-  ['a head without its beginning', [[2, 3]], [], ['fresh', 'held', 'held']],
-  ['a head that is ahead', [[null, 9]], [], ['held', 'held', 'held']],
-  ['a head that is final here', [[null, 9]], [9], ['fresh', 'fresh', 'fresh']],
+  ['no head', [], [], ['unposted', 'unposted', 'unposted']],
+  ['a head', [[null, 2]], [], ['acknowledged', 'acknowledged', 'unposted']],
+  ['a head without its beginning', [[2, 3]], [], ['unposted', 'acknowledged', 'acknowledged']],
+  ['a head that is ahead', [[null, 9]], [], ['acknowledged', 'acknowledged', 'acknowledged']],
+  ['a head that is final here', [[null, 9]], [9], ['unposted', 'unposted', 'unposted']],
 ])('what a receipt with %s lacks', (_, heads, committed, kinds) => {
   const { machine, state } = adaWith();
   deviceProgressOf(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
@@ -329,9 +329,9 @@ test.each([
 });
 
 test.each([
-  [5_000, 0, 2_953, 'fresh'],
+  [5_000, 0, 2_953, 'unposted'],
   [5_000, START, 1, 'repair'],
-  [1_000_000, START, 997_953, 'fresh'],
+  [1_000_000, START, 997_953, 'unposted'],
 ])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
   const { machine, state } = adaWith({ commit });
   deviceProgressOf(state, ben.member.key, 0).refillAt = refillAt;

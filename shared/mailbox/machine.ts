@@ -33,9 +33,9 @@ import {
   CLOCK_ERROR_MS,
   type DeviceProgress,
   deviceProgressOf,
-  type MailPeer,
+  type MailDeviceInfo,
   type MailGroup,
-  progressOfPeer,
+  progressOrDefault,
   type MailState,
   RETENTION_MS,
   subscriptionsOf,
@@ -140,7 +140,7 @@ export class MailMachine {
   }
 
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
-  mayLackExpiredMail(absent: readonly MailPeer[], wall: number): boolean {
+  mayLackExpiredMail(absent: readonly MailDeviceInfo[], wall: number): boolean {
     return absent.length > 0 && this.#awaitsExpiredMail(wall);
   }
 
@@ -153,8 +153,8 @@ export class MailMachine {
     return relaysInUse(this.#state, this.#group);
   }
 
-  #progressOf(device: MailPeer): DeviceProgress {
-    return progressOfPeer(this.#state, this.#group, device);
+  #progressOf(device: MailDeviceInfo): DeviceProgress {
+    return progressOrDefault(this.#state, this.#group, device);
   }
 
   /** Call it for each event that a relay serves, whether or not this device can decrypt the event. */
@@ -172,7 +172,7 @@ export class MailMachine {
   }
 
   /** Records a join request. Until a device has joined, it posts no other events. */
-  #trackRequest(device: MailPeer, relay: string, createdAt: number, { wall }: Now): void {
+  #trackRequest(device: MailDeviceInfo, relay: string, createdAt: number, { wall }: Now): void {
     const progress = this.#progressOf(device);
     if (createdAt === progress.askedAt)
       progress.askedOn = [...new Set([...progress.askedOn, relay])];
@@ -412,11 +412,11 @@ export class MailMachine {
     const lacked = subscriptionsOf(this.#state, group).filter((subscription) =>
       absent.some((device) => lacksSubscription(this.#progressOf(device), subscription)),
     );
-    if (lacked.length === 0) return { fresh: [], repair: [] };
+    if (lacked.length === 0) return { unposted: [], repair: [] };
     const needs = new Needs(this.#state, { ...group, absent }, wall);
     const kinds = lacked.map((subscription) => needs.ofSubscription(subscription).kind);
     return {
-      fresh: lacked.filter((_, index) => kinds[index] === 'fresh'),
+      unposted: lacked.filter((_, index) => kinds[index] === 'unposted'),
       repair: lacked.filter((_, index) => kinds[index] === 'repair'),
     };
   }
@@ -424,9 +424,9 @@ export class MailMachine {
   /** The push subscriptions for a job's letter. A welcome carries all; any other letter except a second copy carries the new ones. */
   subscriptionsFor(job: Job, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
     const all = subscriptionsOf(this.#state, this.#group);
-    const { fresh, repair } = this.#dueSubscriptions(wall);
+    const { unposted, repair } = this.#dueSubscriptions(wall);
     const due =
-      job.task === 'subscriptions' ? [...fresh, ...repair] : job.task === 'copy' ? [] : fresh;
+      job.task === 'subscriptions' ? [...unposted, ...repair] : job.task === 'copy' ? [] : unposted;
     return {
       held: all.map((subscription) => shortIdOf(subscriptionIdOf(subscription))),
       subscriptions: subscriptionsWithin(SUBSCRIPTIONS_BYTES, job.kind === 'welcome' ? all : due),

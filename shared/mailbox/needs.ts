@@ -13,9 +13,9 @@ import {
   type DeviceProgress,
   COPIES,
   type Deposit,
-  type MailPeer,
+  type MailDeviceInfo,
   type MailGroup,
-  progressOfPeer,
+  progressOrDefault,
   type MailState,
   type OwnRecord,
   RETENTION_MS,
@@ -30,14 +30,14 @@ const REPOST_WINDOW_MS = 2 * RETENTION_MS;
 
 /**
  * What must be posted for one record:
- * - `held`: no absent device lacks it.
- * - `stored`: each device that lacks it can fetch it, or has been silent for too long.
- * - `fresh`: it was never posted.
+ * - `acknowledged`: no absent device lacks it.
+ * - `fetchable`: each device that lacks it can fetch it, or has been silent for too long.
+ * - `unposted`: it was never posted.
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
  * - `under-replicated`: a copy on one of `relays` is missing. `isResponsible`: this peer has written or posted the record.
  */
 export type Need =
-  | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
+  | { readonly kind: 'acknowledged' | 'fetchable' | 'unposted' | 'repair' }
   | {
       readonly kind: 'under-replicated';
       readonly relays: readonly string[];
@@ -49,7 +49,7 @@ export type Need =
  * of these.
  */
 interface AbsentRecipient {
-  readonly device: MailPeer;
+  readonly device: MailDeviceInfo;
   readonly relays: readonly string[];
   readonly progress: DeviceProgress;
   readonly recipient: number;
@@ -80,7 +80,11 @@ const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
  * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
  * key record, or the reader has addressed a letter to the sender.
  */
-function knowsSender(reader: MailPeer, progress: DeviceProgress, sender: MailPeer): boolean {
+function knowsSender(
+  reader: MailDeviceInfo,
+  progress: DeviceProgress,
+  sender: MailDeviceInfo,
+): boolean {
   // A device that was admitted by mail may have no log yet, so trust its `seen` only after it has reported a commit index above 0.
   const hasLog = reader.publishedBy === reader.member.key || progress.commit > 0;
   return (
@@ -128,9 +132,9 @@ export class Needs {
     );
   }
 
-  #absentOn(device: MailPeer, relays: readonly string[], wall: number): AbsentRecipient {
+  #absentOn(device: MailDeviceInfo, relays: readonly string[], wall: number): AbsentRecipient {
     const { key } = device.member;
-    const progress = progressOfPeer(this.#state, this.#group, device);
+    const progress = progressOrDefault(this.#state, this.#group, device);
     const recipient = shortKeyOf(key);
     const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const isJoining = device.publishedBy !== key && !progress.isIn;
@@ -177,7 +181,7 @@ export class Needs {
 
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
   #fromKnownSenders(
-    device: MailPeer,
+    device: MailDeviceInfo,
     progress: DeviceProgress,
     live: readonly Deposit[],
     wall: number,
@@ -206,8 +210,8 @@ export class Needs {
   }
 
   #needOf(lacking: readonly AbsentRecipient[], deposits: readonly Deposit[], isOwn: boolean): Need {
-    if (lacking.length === 0) return { kind: 'held' };
-    if (deposits.length === 0) return { kind: 'fresh' };
+    if (lacking.length === 0) return { kind: 'acknowledged' };
+    if (deposits.length === 0) return { kind: 'unposted' };
     const isResponsible =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     const hasPosted = deposits.some(({ from }) => from === this.#self);
@@ -227,7 +231,7 @@ export class Needs {
       }
     }
     return wanted.size === 0
-      ? { kind: 'stored' }
+      ? { kind: 'fetchable' }
       : { kind: 'under-replicated', relays: [...wanted], isResponsible };
   }
 
@@ -293,7 +297,7 @@ export class Needs {
       const lacking = this.#absent.filter((absent) => seq >= this.#firstSeqOf(absent));
       const need = this.#needOf(lacking, deposits, own.has(seq));
       // An old entry outside the window counts as a repair, so that the daily budget for repairs limits it.
-      return need.kind === 'fresh' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
+      return need.kind === 'unposted' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
     });
   }
 
@@ -320,7 +324,7 @@ export class Needs {
       // Ignore a missing copy on a replaced relay, because relays are usually replaced after they have stopped working.
       if (need.kind === 'under-replicated')
         return need.relays.some((relay) => this.#group.relays.includes(relay));
-      return need.kind !== 'stored';
+      return need.kind !== 'fetchable';
     });
   }
 

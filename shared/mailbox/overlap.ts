@@ -3,7 +3,7 @@
  * the admin's record, so for a while old and new relays overlap.
  */
 import type { RelayChange } from './directory.ts';
-import type { MailPeer, MailGroup, MailState } from './state.ts';
+import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
 
 type RelayList = readonly string[];
 
@@ -23,7 +23,7 @@ function listsOfLink(group: MailGroup, madeAt: number): RelayList[] {
 export function relayListsOf(
   state: MailState,
   group: MailGroup,
-  device: MailPeer,
+  device: MailDeviceInfo,
 ): readonly RelayList[] {
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;

@@ -8,7 +8,7 @@ import { DAY_MS, type Now } from '../util/durations.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
-import type { MailPeer, MailGroup, MailState } from './state.ts';
+import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
 
 /** Other peers post what the poster has not posted within this time: the poster may be cut off from the relays. */
 const NON_POSTER_DELAY_MS = 100_000;
@@ -66,7 +66,7 @@ export interface PlannerInput {
 
 export type Job = { readonly task: MailTask; readonly relays: readonly string[] } & (
   | { readonly kind: 'records'; readonly selection: Selection }
-  | { readonly kind: 'welcome'; readonly device: MailPeer }
+  | { readonly kind: 'welcome'; readonly device: MailDeviceInfo }
   | { readonly kind: 'receipt' }
 );
 
@@ -85,7 +85,9 @@ export function staggerMsOf({ devices, self }: MailGroup): number {
 }
 
 /** The push subscriptions that a device lacks, by their `Need`. */
-export type DueSubscriptions = Readonly<Record<'fresh' | 'repair', readonly SignedSubscription[]>>;
+export type DueSubscriptions = Readonly<
+  Record<'unposted' | 'repair', readonly SignedSubscription[]>
+>;
 
 export interface PlannerParts {
   readonly subscriptions: DueSubscriptions;
@@ -126,15 +128,15 @@ export class Planner {
 
   *#news(): Planning<Job | null> {
     const { hasQuorum, isPoster } = this.#situation;
-    const isFresh = ({ kind }: Need): boolean => kind === 'fresh';
+    const isUnposted = ({ kind }: Need): boolean => kind === 'unposted';
     const delayMs = isPoster ? 0 : NON_POSTER_DELAY_MS;
     const waitsForSeq = hasQuorum && !this.#parts.pacing.isPageHidden;
     const takesMessages = this.#isReady(
       'messages',
-      this.#messageNeeds.some(isFresh),
+      this.#messageNeeds.some(isUnposted),
       Math.max(delayMs, waitsForSeq ? COMMIT_WAIT_MS : 0),
     );
-    const selection = yield* this.#select(isFresh, takesMessages);
+    const selection = yield* this.#select(isUnposted, takesMessages);
     const takesEntries = this.#isReady('entries', selection !== null, delayMs);
     if (selection === null || !(takesMessages || takesEntries)) return null;
     const task = takesMessages ? 'messages' : 'entries';
@@ -157,7 +159,7 @@ export class Planner {
     const all = postable.filter(
       (welcome, index) => welcome.device !== postable[index + neighbour]?.device,
     );
-    const isNew = ({ device }: { readonly device: MailPeer }): boolean =>
+    const isNew = ({ device }: { readonly device: MailDeviceInfo }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_HEAD_START_MS;
     const own = all.find((welcome) => welcome.device.publishedBy === group.self && isNew(welcome));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_HEAD_START_MS / 10);
@@ -178,10 +180,10 @@ export class Planner {
     const claimDelayMs = claimUrgency === 'own' ? 0 : STAGGER_MS + this.#sharedDelayMs;
     if (this.#isReady('claim', claimUrgency !== 'none' && this.#isAnySynced, claimDelayMs))
       return { kind: 'receipt', task: 'claim', relays };
-    const isFresh = subscriptions.fresh.length > 0;
-    const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnySynced);
-    const isReady = this.#isReady('subscriptions', isDue, isFresh ? 0 : this.#sharedDelayMs);
-    return isReady && (isFresh || this.#hasSpareTokens())
+    const isUnposted = subscriptions.unposted.length > 0;
+    const isDue = isUnposted || (subscriptions.repair.length > 0 && this.#isAnySynced);
+    const isReady = this.#isReady('subscriptions', isDue, isUnposted ? 0 : this.#sharedDelayMs);
+    return isReady && (isUnposted || this.#hasSpareTokens())
       ? { kind: 'receipt', task: 'subscriptions', relays }
       : null;
   }
@@ -284,7 +286,7 @@ export class Planner {
   *#select(isDue: (need: Need) => boolean, takesMessages = true): Planning<Selection | null> {
     const { pending, space } = this.#situation;
     const urgencyOf = (need: Need | undefined, mayBeDue = true): Urgency => {
-      if (need === undefined || need.kind === 'held') return 'held';
+      if (need === undefined || need.kind === 'acknowledged') return 'acknowledged';
       return mayBeDue && isDue(need) ? 'due' : 'repeat';
     };
     const messages = pending.map((item, index) => ({

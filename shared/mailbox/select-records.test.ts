@@ -46,7 +46,11 @@ describe('selectMail', () => {
 
   test('entries stay consecutive, and begin after those that every member holds', () => {
     const entries = chain(epoch(1, 1), [...written(4), 'leader']);
-    const selection = selectMail(as(entries, ['held', 'repeat', 'due', 'due', 'due']), [], SPACE);
+    const selection = selectMail(
+      as(entries, ['acknowledged', 'repeat', 'due', 'due', 'due']),
+      [],
+      SPACE,
+    );
     expect(selection?.entries.map(({ seq }) => seq)).toEqual([2, 3, 4, 5]);
     expect(selection?.dueBytes).toBe(sizeOf(entries[2] as Entry) + sizeOf(entries[3] as Entry));
   });

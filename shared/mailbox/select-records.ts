@@ -12,9 +12,9 @@ const FRAMING_BYTES = 128;
 /**
  * - `due`: the reason for this letter.
  * - `repeat`: an absent device lacks it; it only fills free space.
- * - `held`: no absent device lacks it.
+ * - `acknowledged`: no absent device lacks it.
  */
-export type Urgency = 'due' | 'repeat' | 'held';
+export type Urgency = 'due' | 'repeat' | 'acknowledged';
 
 export interface Planned<Item> {
   readonly item: Item;
@@ -80,7 +80,7 @@ export function selectMail(
   if (from === to) from = to = entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;
   for (
     let before = entries[from - 1];
-    before && before.urgency !== 'held';
+    before && before.urgency !== 'acknowledged';
     before = entries[from - 1]
   ) {
     if (!tryReserve(before, space.fillBytes)) break;

@@ -14,7 +14,7 @@ export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */
 export const CLOCK_ERROR_MS = 7 * DAY_MS;
 
-export type MailPeer = Pick<
+export type MailDeviceInfo = Pick<
   MailDevice,
   'member' | 'nostr' | 'publishedAt' | 'publishedBy' | 'record' | 'seq'
 >;
@@ -24,9 +24,9 @@ export interface MailGroup {
   /** This peer's commit index. */
   readonly commit: Seq;
   /** All devices, including this peer, in the directory's order. */
-  readonly devices: readonly MailPeer[];
+  readonly devices: readonly MailDeviceInfo[];
   /** The devices that only mail reaches now. */
-  readonly absent: readonly MailPeer[];
+  readonly absent: readonly MailDeviceInfo[];
   readonly relays: readonly string[];
   /** Oldest first. */
   readonly replaced: readonly ReplacedRelays[];
@@ -220,10 +220,10 @@ export function deviceProgressOf(state: MailState, key: PeerKey, seen: Seq): Dev
  * Like {@link deviceProgressOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
  * pending, up to this peer's commit index.
  */
-export function progressOfPeer(
+export function progressOrDefault(
   state: MailState,
   group: MailGroup,
-  device: MailPeer,
+  device: MailDeviceInfo,
 ): DeviceProgress {
   return deviceProgressOf(state, device.member.key, device.seq ?? group.commit);
 }

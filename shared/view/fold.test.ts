@@ -69,7 +69,7 @@ test('elections and voter-set changes are summarised on the next row', () => {
     away: [ben],
   });
   const { state } = foldEntries(EMPTY_VIEW, log, () => true);
-  expect(state.trailingProtocol).toMatchObject({ from: 8, to: 8, elections: 1 });
+  expect(state.trailingSummary).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
 test('a changed name gets a row, and only a member can set their own name', () => {

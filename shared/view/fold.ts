@@ -26,7 +26,7 @@ export interface ViewState {
   /** The row count, which is also the index of the last row. */
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
-  readonly trailingProtocol: ProtocolSummary | null;
+  readonly trailingSummary: ProtocolSummary | null;
   readonly groupName: string;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
@@ -57,7 +57,7 @@ const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, hasJoined: fa
 export const EMPTY_VIEW: ViewState = {
   seq: 0,
   rowCount: 0,
-  trailingProtocol: null,
+  trailingSummary: null,
   groupName: '',
   people: {},
   voters: [],
@@ -138,7 +138,7 @@ function foldEntry(
     }
     case 'leader':
       return {
-        state: { ...state, trailingProtocol: withElection(state.trailingProtocol, entry) },
+        state: { ...state, trailingSummary: withElection(state.trailingSummary, entry) },
         change: null,
       };
   }
@@ -325,14 +325,14 @@ function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts):
   const back = voters.filter((key) => !old.has(key) && !isNew(key));
   const away = before.voters.filter((key) => !now.has(key));
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
-  const trailingProtocol = hasOnlyJoins
-    ? state.trailingProtocol
-    : withVoters(state.trailingProtocol, entry.seq, { back, away });
+  const trailingSummary = hasOnlyJoins
+    ? state.trailingSummary
+    : withVoters(state.trailingSummary, entry.seq, { back, away });
   const needJoinRow = joined.filter(
     (key) => personAt(verdicts, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
-  if (needJoinRow.length === 0) return { state: { ...state, trailingProtocol }, change: null };
-  return withRow({ ...state, trailingProtocol }, entry, { kind: 'joined', people: needJoinRow });
+  if (needJoinRow.length === 0) return { state: { ...state, trailingSummary }, change: null };
+  return withRow({ ...state, trailingSummary }, entry, { kind: 'joined', people: needJoinRow });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
@@ -349,11 +349,11 @@ function withRow(
     id,
     author,
     sentAt,
-    protocol: state.trailingProtocol,
+    protocol: state.trailingSummary,
     ...content,
   };
   return {
-    state: { ...state, rowCount: rowIndex, trailingProtocol: null },
+    state: { ...state, rowCount: rowIndex, trailingSummary: null },
     change: { kind: 'added', row },
   };
 }

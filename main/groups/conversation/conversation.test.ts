@@ -12,14 +12,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...options } = {}) {
+function open(
+  log,
+  final,
+  { onRowsChanged = () => {}, onUnread = () => {}, readState = {}, ...options } = {},
+) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const conversation = new Conversation({
     folder,
     origin: new Uint8Array(16).fill(7),
     selfPerson: keyOf(1),
     commit: 1,
-    readTo: 1,
     wasTruncated: false,
     admissionSeq: () => 1,
     order: () => BY_POSITION,
@@ -31,7 +34,12 @@ function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...op
       clocks: NO_CLOCKS,
     }),
     clocks: () => NO_CLOCKS,
-    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
+    readState: {
+      readTo: 1,
+      joinedAt: () => 0,
+      topics: () => ({ topics: [], readIn: {}, muted: [] }),
+      ...readState,
+    },
     isAdmin: () => false,
     onFailed: ({ message }) => expect.unreachable(message),
     ...options,
@@ -76,10 +84,9 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   const [changed, heard] = [vi.fn(), vi.fn()];
   const options = {
     commit: 0,
-    readTo: 102,
+    readState: { readTo: 102 },
     onRowsChanged: changed,
     onUnread: heard,
-    joinedAt: () => 0,
   };
   let final = 2;
   const conversation = open(log, () => final, options);
@@ -100,7 +107,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
 
 test('messages that were read while pending stay read when a lost log gets them again', async () => {
   const readPending = { [keyOf(2)]: idOf(7) };
-  const conversation = open([], () => 0, { commit: 0, readPending, joinedAt: () => 0 });
+  const conversation = open([], () => 0, { commit: 0, readState: { readPending } });
   await conversation.begin([]);
   const payload = { kind: 'text', text: 'Who comes?' } as const;
   const shown = [7, 8].map((n) =>
@@ -134,7 +141,7 @@ test('a new text is never all read, not even before it is counted', async () => 
   const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
   let [final, wasAllRead] = [1, null];
   const onRowsChanged = () => (wasAllRead = conversation.unread.isAllRead);
-  const conversation = open(log, () => final, { onRowsChanged, joinedAt: () => 0 });
+  const conversation = open(log, () => final, { onRowsChanged });
   await conversation.begin([]);
   final = 3;
   conversation.addFinal(log.slice(1));

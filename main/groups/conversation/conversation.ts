@@ -24,7 +24,7 @@ import {
   type MessageSummary,
 } from './incoming-messages.ts';
 import { PendingList } from './pending-list.ts';
-import { UnreadTracker, type UnreadTrackerDeps } from './unread-tracker.ts';
+import { UnreadCounter, type UnreadCounterDeps } from './unread-counter.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;
@@ -34,12 +34,12 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  trailingProtocol: null,
+  trailingSummary: null,
   rows: [],
 };
 
 export interface ConversationDeps
-  extends Omit<ViewOptions, 'onChange'>, UnreadTrackerDeps, IncomingMessagesDeps {
+  extends Omit<ViewOptions, 'onChange'>, UnreadCounterDeps, IncomingMessagesDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
   /** The person who owns a device. */
@@ -49,7 +49,7 @@ export interface ConversationDeps
   readonly listener: ConversationListener;
 }
 
-export type ConversationListener = UnreadTrackerDeps['listener'] &
+export type ConversationListener = UnreadCounterDeps['listener'] &
   IncomingMessagesDeps['listener'] & {
     readonly onRowsChanged: (change: RowsChange) => void;
     readonly onListNotice: (notice: ListNotice) => void;
@@ -62,7 +62,7 @@ export const FIRST_ROW_GENERATION = 1;
 let nextRowGeneration = FIRST_ROW_GENERATION;
 
 export class Conversation {
-  readonly unread: UnreadTracker;
+  readonly unread: UnreadCounter;
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #projection: View;
@@ -87,7 +87,7 @@ export class Conversation {
     const { folder, origin, wasTruncated, onFailed, selfPerson, views } = deps;
     this.#deps = deps;
     this.#pending = new PendingList(deps.order);
-    this.unread = new UnreadTracker(deps, {
+    this.unread = new UnreadCounter(deps, {
       pending: this.#pending,
       topic: () => this.#topic?.topic,
       view: () => this.#projection,
@@ -284,7 +284,7 @@ export class Conversation {
   }
 
   #onChange(change: ViewChange): void {
-    const { isRenumbered, newest, rowCount, rows, seq, topicChange, trailingProtocol } = change;
+    const { isRenumbered, newest, rowCount, rows, seq, topicChange, trailingSummary } = change;
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
@@ -292,7 +292,7 @@ export class Conversation {
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(known, rowCount);
-    this.#allTopics = { rowGeneration, seq, rowCount, trailingProtocol, rows: cached };
+    this.#allTopics = { rowGeneration, seq, rowCount, trailingSummary, rows: cached };
     const lacksLastRow = cached.length === 0;
     this.#receivedRows = lacksLastRow
       ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
@@ -318,7 +318,7 @@ export class Conversation {
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
     const cached = lastRows(known, rowCount);
-    this.#topic = { rowGeneration, topic, seq, rowCount, trailingProtocol: null, rows: cached };
+    this.#topic = { rowGeneration, topic, seq, rowCount, trailingSummary: null, rows: cached };
     return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }

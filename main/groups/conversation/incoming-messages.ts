@@ -10,7 +10,7 @@ import {
   type PendingMessageRow,
 } from '../../../shared/view/changes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
+import type { UnreadCounter, UnreadCounterDeps } from './unread-counter.ts';
 
 /** Age threshold: while the peer is catching up, an older message is reported as missed. */
 const MISSED_AFTER_MS = 60_000;
@@ -29,10 +29,7 @@ export interface UnreadMessage extends MessageSummary {
   readonly isInOtherTopic: boolean;
 }
 
-export interface IncomingMessagesDeps extends Pick<
-  UnreadTrackerDeps,
-  'readAsGuestUntil' | 'selfPerson' | 'topicReadState'
-> {
+export interface IncomingMessagesDeps extends Pick<UnreadCounterDeps, 'readState' | 'selfPerson'> {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
   readonly isAdmin: (who: PersonKey) => boolean;
@@ -45,7 +42,7 @@ export interface IncomingMessagesDeps extends Pick<
 }
 
 interface ConversationAccess {
-  readonly unread: UnreadTracker;
+  readonly unread: UnreadCounter;
   readonly authorOf: (message: MessageId) => Promise<PersonKey | null>;
   readonly isPending: (message: MessageId) => boolean;
   readonly showsTopic: (topic: TopicId | undefined) => boolean;
@@ -80,7 +77,7 @@ export class IncomingMessages {
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
       this.#deps.listener.onCorrection(change);
     }
-    const { readAsGuestUntil = -Infinity } = this.#deps;
+    const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     for (const row of rows.filter(({ sentAt }) => sentAt > readAsGuestUntil))
       if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
         void this.#reportText(row);
@@ -96,7 +93,7 @@ export class IncomingMessages {
     if (!isMention && re !== undefined)
       isMention = (await this.#conversation.authorOf(re)) === selfPerson;
     const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isMention && this.#deps.topicReadState().muted.includes(row.topic ?? '');
+    const isMuted = !isMention && this.#deps.readState.topics().muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
     if (isMention && this.#conversation.isPending(message))
       this.#conversation.unread.trackMention(message);

@@ -48,7 +48,6 @@ test.each<[string, Story, number | undefined]>([
     origin: new Uint8Array(16),
     selfPerson: keyOf(1),
     commit: final,
-    readTo: 1,
     wasTruncated: false,
     listener: {
       onRowsChanged: nothing,
@@ -68,7 +67,7 @@ test.each<[string, Story, number | undefined]>([
       verdicts: NO_VERDICTS,
       clocks: clocks(),
     }),
-    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
+    readState: { readTo: 1, topics: () => ({ topics: [], readIn: {}, muted: [] }) },
     onFailed: ({ message }) => expect.unreachable(message),
   });
   onTestFinished(async () => {

@@ -8,7 +8,7 @@ import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { revokeDeviceInvites } from '../user/membership-snapshot.ts';
+import { revokeDeviceInvites } from '../user/active-membership.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { SyncedGroup } from './synced-groups.ts';
 

@@ -11,7 +11,7 @@ import {
   rankedForDelivery,
   personCountOf,
   revokeDeviceInvites,
-} from '../user/membership-snapshot.ts';
+} from '../user/active-membership.ts';
 import { invitedDevicesIn } from './device-list.ts';
 import {
   type DeviceNote,

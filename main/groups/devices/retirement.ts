@@ -8,7 +8,7 @@ import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import { personCountOf, revokeDeviceInvites } from '../user/membership-snapshot.ts';
+import { personCountOf, revokeDeviceInvites } from '../user/active-membership.ts';
 import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
 import { sendStateIfDue } from './state-notes.ts';
 

@@ -139,7 +139,10 @@ export function adoptMarksAndMutes(
   });
   const { mute, topics } = state.choices;
   if (mute !== undefined && mute !== before.mute)
-    store.updateGroupNow(ref, { notificationLevel: mute.announced, mutedUntil: mute.mutedUntil });
+    session.setNotificationLevel({
+      notificationLevel: mute.announced,
+      mutedUntil: mute.mutedUntil,
+    });
   for (const [topic, { isMuted }] of Object.entries(topics)) {
     if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
   }

@@ -6,7 +6,7 @@ import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../.
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
+import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import type { DeviceStore, GroupSyncState } from './device-store.ts';
@@ -18,7 +18,7 @@ export interface OwnMember extends MemberDevice {
   readonly device: DeviceId;
 }
 
-export interface SyncedGroup extends MembershipSnapshot {
+export interface SyncedGroup extends ActiveMembership {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: GroupSyncState;
@@ -65,10 +65,7 @@ export class SyncedGroups {
   #find(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, store } = this.#deps;
     const session = manager.get(ref);
-    const [running, stored] = [
-      membershipSnapshotOf(session, session?.lastStatus),
-      store.group(ref),
-    ];
+    const [running, stored] = [activeMembershipOf(session, session?.lastStatus), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);

@@ -10,15 +10,15 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import {
-  allMembershipSnapshots,
+  allActiveMemberships,
   rankedForDelivery,
-  type MembershipSnapshot,
-} from '../user/membership-snapshot.ts';
+  type ActiveMembership,
+} from '../user/active-membership.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
-  readonly carrier: MembershipSnapshot;
+  readonly carrier: ActiveMembership;
   readonly person: PersonKey;
 }
 
@@ -52,15 +52,15 @@ export interface ChatFinderDeps {
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
   /** The open groups, excluding direct chats. */
-  readonly groups: readonly MembershipSnapshot[];
-  readonly chats: readonly MembershipSnapshot[];
+  readonly groups: readonly ActiveMembership[];
+  readonly chats: readonly ActiveMembership[];
   /** The invitations of people who are still members. */
   readonly received: readonly ReceivedInvitation[];
   readonly #deps: ChatFinderDeps;
 
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
-    const running = allMembershipSnapshots(deps.manager);
+    const running = allActiveMemberships(deps.manager);
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
@@ -76,12 +76,12 @@ export class ChatFinder {
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
     for (const { invitation } of this.invitationsOf(contact)) {
-      const { chat: id, isAccepted } = invitation;
-      const session = isAccepted === true ? this.sessionWithId(id) : null;
+      const { chat: origin, isAccepted } = invitation;
+      const session = isAccepted === true ? this.sessionWithOrigin(origin) : null;
       if (session === null || session.hasMembershipEnded) continue;
-      const chat = this.chats.find((candidate) => candidate.origin === id);
+      const chat = this.chats.find((candidate) => candidate.origin === origin);
       const state = chat === undefined ? 'joining' : chatStateOf(chat);
-      if (state !== null) found.set(id, { session, origin: id, state });
+      if (state !== null) found.set(origin, { session, origin, state });
     }
     for (const chat of this.chats) {
       const state = chatStateOf(chat);
@@ -98,7 +98,7 @@ export class ChatFinder {
    * Whether the chat is with `contact`, by the partner's alias or by the addressee in the chat's first record. That record is trusted only
    * on the founder's own devices, and only if no thief of a device could have written it or used the invite.
    */
-  #isWith({ session, origin, peer, status }: MembershipSnapshot, contact: Contact): boolean {
+  #isWith({ session, origin, peer, status }: ActiveMembership, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
@@ -122,22 +122,22 @@ export class ChatFinder {
     const { chat, state } = received.invitation;
     return (
       state !== 'closed' &&
-      this.sessionWithId(chat) === null &&
+      this.sessionWithOrigin(chat) === null &&
       this.blocksOn(received).length === 0
     );
   }
 
-  /** The session of the user's group with this id, open or not, or of the pending join to it. */
-  sessionWithId(id: string): GroupSession | null {
+  /** The session of the user's group with this origin, open or not, or of the pending join to it. */
+  sessionWithOrigin(origin: string): GroupSession | null {
     const { manager, settingsStore } = this.#deps;
     const stored =
-      settingsStore.groups().find(({ origin }) => origin === id) ??
-      settingsStore.joins().find((join) => joinRouteOf(join).groupId === id);
+      settingsStore.groups().find((group) => group.origin === origin) ??
+      settingsStore.joins().find((join) => joinRouteOf(join).groupId === origin);
     return stored === undefined ? null : manager.get(stored.ref);
   }
 
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
-  addresseeOf({ peer, status }: MembershipSnapshot): Contact | null {
+  addresseeOf({ peer, status }: ActiveMembership): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== personKeyOf(status)) return null;
     const carrier = this.groups.find(({ origin }) => origin === hexOf(terms.group));
@@ -168,7 +168,7 @@ export class ChatFinder {
   }
 
   /** The other person of a chat (its invitation's addressee or sender), in the group where the chat began. */
-  initialContactOf(chat: MembershipSnapshot): Contact | null {
+  initialContactOf(chat: ActiveMembership): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
@@ -180,7 +180,7 @@ export class ChatFinder {
    * The chat's partner as a contact in up to two groups: the group where the chat began, and the shared group most likely to deliver a
    * note. The first is included whenever it is known, because in other groups the partner may lack the alias that identifies the user.
    */
-  partnersIn(chat: MembershipSnapshot): readonly Contact[] {
+  partnersIn(chat: ActiveMembership): readonly Contact[] {
     const initial = this.initialContactOf(chat);
     const best = contactsIn(rankedForDelivery(this.groups)).find((contact) =>
       this.#isWith(chat, contact),
@@ -207,7 +207,7 @@ export class ChatFinder {
 }
 
 /** A chat's state; null once the other person has left. */
-export function chatStateOf({ status }: MembershipSnapshot): DirectChatState | null {
+export function chatStateOf({ status }: ActiveMembership): DirectChatState | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
@@ -218,7 +218,7 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
-export function isOrphan(chat: MembershipSnapshot): boolean {
+export function isOrphan(chat: ActiveMembership): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some(
     (member) => member.key === direct?.founder && !isFormerMember(member),
@@ -231,7 +231,7 @@ export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
   return currentDevicesOf(person, carrier.status).map(({ key }) => key);
 }
 
-function contactsIn(groups: readonly MembershipSnapshot[]): readonly Contact[] {
+function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {
   return groups.flatMap((carrier) =>
     personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
   );

@@ -15,7 +15,7 @@ import { startParams } from '../attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
+import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
 
@@ -38,22 +38,19 @@ export async function createDirectChat(
   const anywhere = carrier.status.anywhere !== 'off';
   const opened = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!opened.ok) return notReady(opened.error.message);
-  const chat = membershipSnapshotOf(manager.get(ref));
+  const chat = activeMembershipOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
   if (!(await beginChat(chat, contact))) {
     await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
-  const inviteReach = settingsStore.group(carrier.session.ref)?.inviteReach;
-  if (inviteReach !== undefined) settingsStore.updateGroupNow(ref, { inviteReach });
-  // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
-  settingsStore.updateGroupLater(ref, { isMailboxDecided: true });
+  chat.session.inheritChoicesFrom(carrier.session);
   return ok(ref);
 }
 
 /** Copies the shared group's mailbox servers to the new group, and makes it a direct chat. False if a record was refused. */
 async function beginChat(
-  { peer }: MembershipSnapshot,
+  { peer }: ActiveMembership,
   { person, carrier }: Contact,
 ): Promise<boolean> {
   const { mailbox } = carrier.status;
@@ -94,7 +91,7 @@ export async function joinChat(
 }
 
 function identityIn(
-  { session, status }: MembershipSnapshot,
+  { session, status }: ActiveMembership,
   settingsStore: SettingsStore,
 ): RequestedProfile {
   const host = must(settingsStore.group(session.ref), 'an open group is stored').host;

@@ -8,7 +8,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import { type ChatFinder, type Contact, deviceKeysOf, chatStateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
@@ -43,23 +43,19 @@ export class DirectInbox {
   }
 
   /** Stores the user's response to an invitation, and marks it as due for their other devices. */
-  answer(
-    carrier: MembershipSnapshot,
-    invitation: ChatInvitation,
-    state: 'ignored' | 'closed',
-  ): void {
+  answer(carrier: ActiveMembership, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
     this.#directStore.inboxOf(carrier.origin).told = [];
   }
 
-  setBlocked(carrier: MembershipSnapshot, person: PersonKey, isOn: boolean): void {
+  setBlocked(carrier: ActiveMembership, person: PersonKey, isOn: boolean): void {
     const inbox = this.#directStore.inboxOf(carrier.origin);
     applyBlock(inbox, { person, isOn, at: timestampAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
-  async notifyOwnDevices(carrier: MembershipSnapshot): Promise<void> {
+  async notifyOwnDevices(carrier: ActiveMembership): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
     const chatsInState = (state: ChatInvitation['state']): string[] =>
@@ -76,7 +72,7 @@ export class DirectInbox {
   }
 
   #onNote(
-    carrier: MembershipSnapshot,
+    carrier: ActiveMembership,
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
     const { origin, status } = carrier;
@@ -99,14 +95,14 @@ export class DirectInbox {
   }
 
   /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */
-  #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
+  #applyDeparture(origin: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
-    const chat = finder.chats.find((candidate) => candidate.origin === id);
-    if (chat === undefined) return finder.sessionWithId(id) === null ? 'done' : 'later';
+    const chat = finder.chats.find((candidate) => candidate.origin === origin);
+    if (chat === undefined) return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
     const isFromPartner = finder
       .chatsWith(sender)
-      .some((found) => found.origin === id && found.state === 'joined');
-    if (isFromPartner) chat.session.trackPartnerLeft();
+      .some((found) => found.origin === origin && found.state === 'joined');
+    if (isFromPartner) chat.session.directChat.trackPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStateOf(chat) === null ? 'done' : 'later';
   }

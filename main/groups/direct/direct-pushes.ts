@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
+import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
@@ -21,13 +21,13 @@ export class DirectPushes {
   }
 
   notifyInvited(
-    chat: MembershipSnapshot,
-    carrier: MembershipSnapshot,
+    chat: ActiveMembership,
+    carrier: ActiveMembership,
     devices: readonly PeerKey[],
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = membershipSnapshotOf(chat.session);
+      const now = activeMembershipOf(chat.session);
       return now !== null && chatStateOf(now) === 'inviting';
     };
     for (const device of devices) {
@@ -50,14 +50,14 @@ export class DirectPushes {
     for (const { invitation, carrier } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;
       const session =
-        isAccepted === true && pushed !== 'answered' ? finder.sessionWithId(chat) : null;
+        isAccepted === true && pushed !== 'answered' ? finder.sessionWithOrigin(chat) : null;
       if (session === null) continue;
       const texts = (): readonly string[] =>
         this.#settingsStore.early(chat).map(({ text }) => text);
       const [text] = texts();
       const isDue = (): boolean =>
         isOpeningOrJoining(session) &&
-        finder.sessionWithId(chat) === session &&
+        finder.sessionWithOrigin(chat) === session &&
         invitation.isWithdrawn !== true &&
         (text === undefined || texts().includes(text));
       const step =

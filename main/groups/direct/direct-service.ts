@@ -23,7 +23,7 @@ import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { type MembershipSnapshot, membershipSnapshotOf } from '../user/membership-snapshot.ts';
+import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   ChatFinder,
@@ -168,7 +168,7 @@ export class DirectService {
 
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
-    const chat = membershipSnapshotOf(session);
+    const chat = activeMembershipOf(session);
     if (chat === null || chatStateOf(chat) !== 'joined') return;
     for (const partner of this.#finder().partnersIn(chat))
       await sendNote(
@@ -241,7 +241,7 @@ export class DirectService {
    * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
    * wins the tie-break: then joins that chat, or merges into it.
    */
-  async #advanceInvitation(chat: MembershipSnapshot, finder: ChatFinder): Promise<void> {
+  async #advanceInvitation(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
@@ -249,7 +249,7 @@ export class DirectService {
       ({ origin, state }) =>
         state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (preferred !== undefined) return this.#merge(chat, membershipSnapshotOf(preferred.session));
+    if (preferred !== undefined) return this.#merge(chat, activeMembershipOf(preferred.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((received) => finder.isUsable(received));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
@@ -259,7 +259,7 @@ export class DirectService {
 
   /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
   async #invite(
-    chat: MembershipSnapshot,
+    chat: ActiveMembership,
     { person, carrier }: Contact,
     {
       finder,
@@ -301,8 +301,7 @@ export class DirectService {
     }
     await sendFirstTexts(chat, carrier, sent);
     if (sent.unsent === undefined || !isHandedOff(carrier, sent)) return;
-    this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: sent.unsent });
-    this.#deps.manager.notifyChanged();
+    chat.session.directChat.trackSentAhead(sent.unsent);
     delete sent.unsent;
   }
 
@@ -319,7 +318,7 @@ export class DirectService {
   }
 
   /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
-  async #addAliases(chat: MembershipSnapshot, finder: ChatFinder): Promise<void> {
+  async #addAliases(chat: ActiveMembership, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
@@ -330,7 +329,7 @@ export class DirectService {
   }
 
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
-  async #merge(from: MembershipSnapshot, to: MembershipSnapshot | null): Promise<void> {
+  async #merge(from: ActiveMembership, to: ActiveMembership | null): Promise<void> {
     if (to === null) return;
     const { drafts, windows } = this.#deps;
     const { ref } = from.session;
@@ -338,7 +337,7 @@ export class DirectService {
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);
-    const now = membershipSnapshotOf(from.session);
+    const now = activeMembershipOf(from.session);
     if (!isMoved || windows.isShown(ref) || now === null || chatStateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
@@ -349,7 +348,7 @@ export class DirectService {
     const { sentInvitations } = this.#directStore;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const carrier = finder.groups.find(({ origin }) => origin === group);
-      if (finder.sessionWithId(chat) !== null || carrier === undefined) continue;
+      if (finder.sessionWithOrigin(chat) !== null || carrier === undefined) continue;
       if (
         told.length === 0 ||
         (await sendNote(carrier, { kind: 'withdrawal', chat }, told)) !== null
@@ -367,7 +366,7 @@ export class DirectService {
     const { drafts, manager } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
-      const joining = isWithdrawn === true ? finder.sessionWithId(chat) : null;
+      const joining = isWithdrawn === true ? finder.sessionWithOrigin(chat) : null;
       if (joining?.phase.kind !== 'joining') continue;
       const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
       const early = joining.earlyMessages.read();
@@ -380,14 +379,14 @@ export class DirectService {
   }
 
   #forgetLeftGroups(): void {
-    const ids = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
+    const origins = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
     const { inboxes, moved } = this.#directStore.data;
     const { sentInvitations } = this.#directStore;
-    for (const byId of [inboxes, moved]) {
-      for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];
+    for (const byOrigin of [inboxes, moved]) {
+      for (const origin of Object.keys(byOrigin)) if (!origins.has(origin)) delete byOrigin[origin];
     }
-    for (const [id, { group }] of Object.entries(sentInvitations))
-      if (!ids.has(group)) delete sentInvitations[id];
+    for (const [chat, { group }] of Object.entries(sentInvitations))
+      if (!origins.has(group)) delete sentInvitations[chat];
   }
 
   #notifyOfInvitation({ invitation, person, carrier }: ReceivedInvitation): void {
@@ -405,7 +404,7 @@ export class DirectService {
     this.#view = view;
     for (const received of finder.unanswered()) this.#notifyOfInvitation(received);
     for (const { chat, colour: partner, own } of view.chats)
-      finder.sessionWithId(chat)?.directChatColours.setColours({ own: own.colour, partner });
+      finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 }
@@ -414,7 +413,7 @@ export class DirectService {
 function aliasesFor(
   chat: string,
   selfPerson: PersonKey,
-  groups: readonly MembershipSnapshot[],
+  groups: readonly ActiveMembership[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
@@ -422,7 +421,7 @@ function aliasesFor(
 }
 
 function sendNote(
-  { peer }: MembershipSnapshot,
+  { peer }: ActiveMembership,
   note: DirectNote,
   devices: readonly string[],
 ): Promise<string | null> {

@@ -12,7 +12,7 @@ export function directViewOf(finder: ChatFinder): DirectView {
   }
   for (const received of finder.received) {
     const { chat, isAccepted } = received.invitation;
-    if (isAccepted === true && finder.sessionWithId(chat) !== null)
+    if (isAccepted === true && finder.sessionWithOrigin(chat) !== null)
       chats.set(chat, withTexts(received));
   }
   return {

@@ -1,7 +1,7 @@
 /** Who can open the note with a chat's first texts. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/util/result.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import type { SentChatInvitation } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
 import { expect, test, vi } from 'vitest';
@@ -28,8 +28,8 @@ test('first texts are not sealed for a device that was retired after its invitat
     rivals: [],
   };
   await sendFirstTexts(
-    chat as unknown as MembershipSnapshot,
-    carrier as unknown as MembershipSnapshot,
+    chat as unknown as ActiveMembership,
+    carrier as unknown as ActiveMembership,
     offer,
   );
   expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);

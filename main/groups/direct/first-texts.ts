@@ -9,7 +9,7 @@ import { sha256 } from '../../peer/keys/identity.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import { type ChatFinder, deviceKeysOf, isOpeningOrJoining } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { SentChatInvitation } from './direct-store.ts';
@@ -17,8 +17,8 @@ import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(
-  chat: MembershipSnapshot,
-  carrier: MembershipSnapshot,
+  chat: ActiveMembership,
+  carrier: ActiveMembership,
   sent: SentChatInvitation,
 ): Promise<void> {
   const { openGroup } = chat.session;
@@ -44,7 +44,7 @@ export async function sendFirstTexts(
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
 export function isHandedOff(
-  { peer }: MembershipSnapshot,
+  { peer }: ActiveMembership,
   { firstTexts }: SentChatInvitation,
 ): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
@@ -63,7 +63,8 @@ export function forgetFirstTexts(finder: ChatFinder): void {
   for (const received of finder.received) {
     const { invitation } = received;
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
-    const session = invitation.isWithdrawn === true ? null : finder.sessionWithId(invitation.chat);
+    const session =
+      invitation.isWithdrawn === true ? null : finder.sessionWithOrigin(invitation.chat);
     if (session !== null && isOpeningOrJoining(session)) continue;
     delete invitation.texts;
     delete invitation.times;
@@ -71,7 +72,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
 }
 
 export async function deleteFirstTexts(
-  { peer }: MembershipSnapshot,
+  { peer }: ActiveMembership,
   { firstTexts }: SentChatInvitation,
 ): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });

@@ -8,15 +8,15 @@ import { provesAlias } from '../../peer/keys/alias.ts';
 import { groupOf, isDirectChatRoots } from '../../peer/keys/group-id.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import type { DirectNote } from './direct-note.ts';
 
 type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
 
 /** The proof fields of an invitation to a chat. `carrier` is the group that carries the invitation. */
 export function proveInvitation(
-  { peer }: Pick<MembershipSnapshot, 'peer'>,
-  carrier: Pick<MembershipSnapshot, 'origin' | 'status'>,
+  { peer }: Pick<ActiveMembership, 'peer'>,
+  carrier: Pick<ActiveMembership, 'origin' | 'status'>,
 ): Pick<InvitationNote, 'salt' | 'sender'> {
   const sender = base64UrlOf(peer.direct.signAlias(carrier.origin, carrier.status.key));
   return { salt: hexOf(peer.direct.salt), sender };

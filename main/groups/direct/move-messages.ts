@@ -3,7 +3,7 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { MessageRowContent } from '../../../shared/view/row.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;
@@ -15,8 +15,8 @@ type Text = Extract<MessageRowContent, { kind: 'text' }> & {
 
 /** Resolves with true once all messages have moved. A crash repeats at most one message. */
 export async function moveMessages(
-  from: MembershipSnapshot,
-  to: MembershipSnapshot,
+  from: ActiveMembership,
+  to: ActiveMembership,
   store: DirectStore,
 ): Promise<boolean> {
   const [source, target] = [from.session.openGroup, to.session.openGroup];
@@ -37,7 +37,7 @@ export async function moveMessages(
 
 /** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
 export async function ownTextsIn(
-  { session, peer, status }: MembershipSnapshot,
+  { session, peer, status }: ActiveMembership,
   source: OpenGroup,
 ): Promise<Text[]> {
   // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.

@@ -16,7 +16,10 @@ import type { SessionContext } from '../session-context.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';
 
-type Context = Pick<SessionContext, 'onCardChanged' | 'peerHandle' | 'settings' | 'updateSettings'>;
+type Context = Pick<
+  SessionContext,
+  'peerHandle' | 'settings' | 'updateSettingsNow' | 'updateSettingsLater'
+>;
 
 /** Minimum interval between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
@@ -89,8 +92,7 @@ export class MailboxSetup {
   }
 
   dismissMailboxPrompt(): null {
-    this.#context.updateSettings({ isMailboxDecided: true });
-    this.#context.onCardChanged();
+    this.#context.updateSettingsNow({ isMailboxDecided: true });
     return null;
   }
 
@@ -107,7 +109,7 @@ export class MailboxSetup {
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
-    this.#context.updateSettings({ isMailboxDecided: true });
+    this.#context.updateSettingsLater({ isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseServers(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
@@ -130,7 +132,7 @@ export class MailboxSetup {
     const now = wallNow();
     const checkedAt = this.#context.settings?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
-    this.#context.updateSettings({ relaysCheckedAt: now });
+    this.#context.updateSettingsLater({ relaysCheckedAt: now });
 
     const probes = await Promise.all(suspects.map(({ url }) => provider.probe(url)));
     const failing = probes

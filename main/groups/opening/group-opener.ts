@@ -44,6 +44,8 @@ export interface GroupOpenerDeps {
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
   readonly readPosition: () => ReadPosition;
+  /** Adds to each status of the peer what the session knows apart from the log. */
+  readonly completeStatus: (status: PeerStatus) => PeerStatus;
 }
 
 /** The peer events that do not affect the phase. */
@@ -147,7 +149,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { earlyMessages, logger, openPeerHandle, readPosition } = this.#deps;
+    const { completeStatus, earlyMessages, logger, openPeerHandle, readPosition } = this.#deps;
     const { ref, store } = this.#context;
     const data = store.folderOf(ref);
     const opened = await openPeerHandle(
@@ -165,7 +167,9 @@ export class GroupOpener {
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
-      (status) => this.#context.completeStatus(status),
+      // The invite supplies the group's name until the log's first entries have arrived.
+      (status) =>
+        completeStatus({ ...status, groupName: status.groupName || (route.link?.name ?? '') }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peer = opened.value;

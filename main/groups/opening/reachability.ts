@@ -17,17 +17,14 @@ export class ReachabilityRequests {
 
   /** Reopens the group only if invitees could not reach the peer. Never makes it less reachable. */
   async setInviteReach({ reach }: GroupArgs<'setInviteReach'>): Promise<Answer<'setInviteReach'>> {
-    const { lastStatus, onCardChanged, phase, ref, store } = this.#context;
+    const { lastStatus, phase } = this.#context;
     let opened: Answer<'setInviteReach'> = ok(null);
     if (reach === 'elsewhere') {
       if (lastStatus?.anywhere === 'off') opened = await this.setNatTraversal({ isOn: true });
     } else if (phase.kind === 'open' && isLoopbackHost(phase.self)) {
       opened = await this.listenOnAllInterfaces();
     }
-    if (opened.ok) {
-      store.updateGroupNow(ref, { inviteReach: reach });
-      onCardChanged();
-    }
+    if (opened.ok) this.#context.updateSettingsNow({ inviteReach: reach });
     return opened;
   }
 

@@ -3,7 +3,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { SessionContext } from '../session-context.ts';
 
-type Context = Pick<SessionContext, 'settings' | 'updateSettings'>;
+type Context = Pick<SessionContext, 'settings' | 'updateSettingsLater'>;
 
 export class ClockOffsets {
   readonly #context: Context;
@@ -21,7 +21,7 @@ export class ClockOffsets {
   update({ ahead, now }: Clocks): Clocks {
     const known = { ...this.#context.settings?.clocks, ...ahead };
     const clocks = Object.fromEntries(Object.entries(known).filter(([, offset]) => offset !== 0));
-    this.#context.updateSettings({ clocks });
+    this.#context.updateSettingsLater({ clocks });
     return { now, ahead: known };
   }
 }

@@ -241,7 +241,7 @@ export class PresenceTracker {
   }
 
   #persist(): void {
-    this.#context.updateSettings({ people: Object.fromEntries(this.#lastKnownByDevice) });
+    this.#context.updateSettingsLater({ people: Object.fromEntries(this.#lastKnownByDevice) });
   }
 
   /** Call when the user types or empties the composer. */

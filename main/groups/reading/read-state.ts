@@ -52,7 +52,7 @@ export class ReadState {
     for (const { author, id } of this.#context.conversation?.pending ?? []) newest.set(author, id);
     const known = this.#context.settings?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#context.updateSettings({ readTo, ...((readPending ?? known) && { readPending }) });
+    this.#context.updateSettingsLater({ readTo, ...((readPending ?? known) && { readPending }) });
     this.#onRead();
     return null;
   }
@@ -91,7 +91,7 @@ export class ReadState {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
-    this.#context.updateSettings(raised);
+    this.#context.updateSettingsLater(raised);
     this.#context.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
     return true;
   }
@@ -101,14 +101,16 @@ export class ReadState {
    * offline, and only it knows which messages it has shown.
    */
   trackSentElsewhere({ sentAt, seq }: SentElsewhere): void {
-    this.#context.updateSettings({ lastSentElsewhere: { sentAt, seq } });
+    this.#context.updateSettingsLater({ lastSentElsewhere: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#context.conversation;
     if (conversation === null) return;
-    this.#context.updateSettings({ readIn: { ...this.#context.settings?.readIn, [topic]: seq } });
+    this.#context.updateSettingsLater({
+      readIn: { ...this.#context.settings?.readIn, [topic]: seq },
+    });
     conversation.unread.markReadIn(topic);
     await conversation.unread.recount();
     const isAllRead =
@@ -127,10 +129,10 @@ export class ReadState {
     const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.settings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
-    if (readTo !== null && readTo > after) this.#context.updateSettings({ readTo: after });
+    if (readTo !== null && readTo > after) this.#context.updateSettingsLater({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#context.updateSettings({ readIn: Object.fromEntries(kept) });
+    if (kept.length > 0) this.#context.updateSettingsLater({ readIn: Object.fromEntries(kept) });
   }
 }

@@ -1,6 +1,8 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { StoredReadState } from '../conversation/unread-counter.ts';
 import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
@@ -29,6 +31,25 @@ export class ReadTracker {
         context.emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
+  }
+
+  /** For a conversation that is being opened. */
+  storedState(): StoredReadState {
+    const context = this.#context;
+    const { activeAt, readPending, readTo = null } = context.settings ?? {};
+    return {
+      activeAt,
+      readPending,
+      readTo,
+      readAsGuestUntil: context.readAsGuestUntil,
+      joinedAt: () => context.settings?.joinedAt ?? wallNow(),
+      sentElsewhere: () => context.settings?.lastSentElsewhere,
+      isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
+      topics: () => {
+        const { muted = [], readIn = {} } = context.settings ?? {};
+        return { topics: context.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
+      },
+    };
   }
 
   markAllRead(): void {

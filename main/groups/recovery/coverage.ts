@@ -3,14 +3,14 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import { type MembershipSnapshot, revokeDeviceInvites } from '../user/membership-snapshot.ts';
+import { type ActiveMembership, revokeDeviceInvites } from '../user/active-membership.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /**
  * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
  * admit it and send it the history, and all other devices must support `FEATURE.devices`.
  */
-export function obstacleToRecovery({ session, status }: MembershipSnapshot): UncoveredGroup | null {
+export function obstacleToRecovery({ session, status }: ActiveMembership): UncoveredGroup | null {
   const { name } = session.card();
   const others = status.members.filter(
     (member) => member.key !== status.key && isCurrentMember(member),
@@ -26,12 +26,12 @@ function isValidRecoveryInvite(invite: InviteView): boolean {
 }
 
 /** The user's recovery invites that are still valid. */
-export function recoveryInvitesIn({ peer }: MembershipSnapshot): readonly InviteView[] {
+export function recoveryInvitesIn({ peer }: ActiveMembership): readonly InviteView[] {
   return peer.devices.invites().filter(isValidRecoveryInvite);
 }
 
 export function revokeRecoveryInvites(
-  group: MembershipSnapshot,
+  group: ActiveMembership,
   shouldRevoke: (invite: string) => boolean,
 ): Promise<void> {
   return revokeDeviceInvites(
@@ -46,10 +46,7 @@ export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: 
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(
-  file: KnownRecoveryFile,
-  { origin, peer }: MembershipSnapshot,
-): boolean {
+export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: ActiveMembership): boolean {
   const newest = file.groups[origin]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }

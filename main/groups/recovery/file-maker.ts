@@ -12,7 +12,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import { groupTitleOf } from '../group-title.ts';
-import { rankedForDelivery, type MembershipSnapshot } from '../user/membership-snapshot.ts';
+import { rankedForDelivery, type ActiveMembership } from '../user/active-membership.ts';
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
@@ -35,7 +35,7 @@ export class FileMaker {
   }
 
   /** Makes a file. Earlier files stay valid until {@link keep} is called. */
-  async make(all: readonly MembershipSnapshot[]): Promise<Result<NewRecoveryFile, PeerError>> {
+  async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
@@ -56,7 +56,7 @@ export class FileMaker {
   }
 
   /** Called once the user has saved the new file. Revokes all other files. */
-  async keep(all: readonly MembershipSnapshot[]): Promise<void> {
+  async keep(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     this.#recoveryStore.data.file = draft;
@@ -66,7 +66,7 @@ export class FileMaker {
       await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
   }
 
-  async discard(all: readonly MembershipSnapshot[]): Promise<void> {
+  async discard(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     this.#draft = null;
@@ -77,10 +77,10 @@ export class FileMaker {
   /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers. */
   async addGroup(
     file: KnownRecoveryFile,
-    newer: MembershipSnapshot,
-    covered: readonly MembershipSnapshot[],
+    newer: ActiveMembership,
+    covered: readonly ActiveMembership[],
   ): Promise<void> {
-    const isInFile = ({ origin }: MembershipSnapshot): number =>
+    const isInFile = ({ origin }: ActiveMembership): number =>
       Number(file.groups[origin]?.carriers.length === 0);
     const carriers = rankedForDelivery(covered)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
@@ -101,7 +101,7 @@ export class FileMaker {
 }
 
 async function makeRecoveryEntry(
-  { session, origin, peer, status }: MembershipSnapshot,
+  { session, origin, peer, status }: ActiveMembership,
   devices: Devices,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });

@@ -10,7 +10,7 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { allMembershipSnapshots, type MembershipSnapshot } from '../user/membership-snapshot.ts';
+import { allActiveMemberships, type ActiveMembership } from '../user/active-membership.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -164,12 +164,12 @@ export class RecoveryService {
     });
   }
 
-  #joinedGroups(): readonly MembershipSnapshot[] {
-    return allMembershipSnapshots(this.#deps.manager);
+  #joinedGroups(): readonly ActiveMembership[] {
+    return allActiveMemberships(this.#deps.manager);
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #restorableIds(all: readonly MembershipSnapshot[]): ReadonlySet<string> {
+  #restorableIds(all: readonly ActiveMembership[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
     const { file } = this.#recoveryStore.data;
     if (file === null) return new Set();
@@ -178,9 +178,9 @@ export class RecoveryService {
       .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
     return restorableGroups(
       file,
-      (id) =>
-        memberships.some(({ origin }) => origin === id) &&
-        !all.some((group) => group.origin === id && isRevokedIn(file, group)),
+      (origin) =>
+        memberships.some((group) => group.origin === origin) &&
+        !all.some((group) => group.origin === origin && isRevokedIn(file, group)),
     );
   }
 
@@ -210,7 +210,7 @@ export class RecoveryService {
     const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(all);
-    const namesOf = (groups: readonly MembershipSnapshot[]): string[] =>
+    const namesOf = (groups: readonly ActiveMembership[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
     const view: RecoveryView = {

@@ -12,7 +12,7 @@ import { wallNow } from '../../util/clock.ts';
 import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { MembershipSnapshot } from '../user/membership-snapshot.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
@@ -48,13 +48,13 @@ export class Restorer {
   }
 
   /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
-  isOwn({ groups }: RecoveryContent, all: readonly MembershipSnapshot[]): boolean {
+  isOwn({ groups }: RecoveryContent, all: readonly ActiveMembership[]): boolean {
     const held = new Set(groups.map(({ link }) => inviteKeyOf(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
   /** Advances the restore in each group, and ends it once all are done or it has timed out. */
-  async advance(all: readonly MembershipSnapshot[]): Promise<void> {
+  async advance(all: readonly ActiveMembership[]): Promise<void> {
     const { data } = this.#deps.recoveryStore;
     const { restoring } = data;
     if (restoring === null) return;
@@ -99,7 +99,7 @@ export class Restorer {
 
   /** `restoreInvite` is the key of the file's invite to this group. Resolves with whether nothing is left to do in the group. */
   async #tryFinishIn(
-    group: MembershipSnapshot,
+    group: ActiveMembership,
     restoreInvite: string,
     restoring: Restoring,
   ): Promise<boolean> {
@@ -143,7 +143,7 @@ export class Restorer {
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
 async function newerGroupsIn(
-  { peer, status }: MembershipSnapshot,
+  { peer, status }: ActiveMembership,
   secret: Uint8Array,
 ): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });

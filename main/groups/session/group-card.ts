@@ -2,7 +2,6 @@
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
-  type ChatColours,
   type FormError,
   type GroupCard,
   type GroupPhase,
@@ -19,14 +18,14 @@ import type { Conversation } from '../conversation/conversation.ts';
 import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { DirectCardFields } from './direct-chat-state.ts';
 
 export interface CardSource {
   readonly ref: GroupRef;
   readonly phase: GroupPhase;
   /** Null until the group has been open once. */
   readonly settings: GroupSettings | null;
-  /** Known for a direct chat even before it opens. */
-  readonly colours?: ChatColours | undefined;
+  readonly directChat: DirectCardFields;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
   /** The current attempt's join route; null without one. */
@@ -50,7 +49,6 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
-  const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
     ref,
     sharedId: settings?.origin ?? route?.groupId ?? '',
@@ -58,8 +56,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,
-    ...(colours && { isDirect: true, colours }),
-    ...(settings?.sentAhead && { sentAhead: settings.sentAhead }),
+    ...source.directChat,
     ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
@@ -82,13 +79,6 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     joinedAt: settings?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
-}
-
-/** A chat's own colours, by the order of admission: its founder has the first. */
-function coloursIn(chat: PeerStatus): ChatColours {
-  return chat.direct?.founder === personKeyOf(chat)
-    ? { own: 0, partner: 1 }
-    : { own: 1, partner: 0 };
 }
 
 /** A chat of two shows the other person's picture. */

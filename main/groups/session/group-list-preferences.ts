@@ -10,7 +10,6 @@ import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-import type { GroupChange } from '../settings/settings-store.ts';
 
 export class GroupListPreferences {
   readonly #context: SessionContext;
@@ -23,38 +22,42 @@ export class GroupListPreferences {
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
     const pinnedAt = this.#context.settings?.pinnedAt ?? wallNow();
-    this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
+    this.#context.updateSettingsNow(
+      isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined },
+    );
     return null;
   }
 
   archiveGroup({ isOn }: GroupArgs<'archiveGroup'>): null {
-    this.#set({ isArchived: isOn, ...(isOn && { pinnedAt: undefined }) });
+    this.#context.updateSettingsNow({ isArchived: isOn, ...(isOn && { pinnedAt: undefined }) });
     return null;
   }
 
   markUnread({ isOn }: GroupArgs<'markUnread'>): null {
-    this.#set({ isMarkedUnread: isOn });
+    this.#context.updateSettingsNow({ isMarkedUnread: isOn });
     if (!isOn) this.#markAllRead();
     return null;
   }
 
   /** Clears the unread mark. Call when the user opens the group, but not when the app selects it. */
   onOpened(): void {
-    if (this.#context.settings?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+    if (this.#context.settings?.isMarkedUnread === true)
+      this.#context.updateSettingsNow({ isMarkedUnread: false });
   }
 
   /** Moves the group up in the list to the time of its newest text, if there is a new one. */
   onActivity(newest: { readonly sentAt: number } | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
-    if (newest !== null) this.#context.updateSettings({ activeAt });
+    if (newest !== null) this.#context.updateSettingsLater({ activeAt });
     this.#context.onCardChanged();
   }
 
   /** Clears the unread mark and unarchives the group. Call when the user sends a message in it. */
   onSent(): void {
     this.onOpened();
-    if (this.#context.settings?.isArchived === true) this.#set({ isArchived: false });
+    if (this.#context.settings?.isArchived === true)
+      this.#context.updateSettingsNow({ isArchived: false });
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
@@ -62,7 +65,7 @@ export class GroupListPreferences {
     const stored = this.#context.settings;
     if (stored?.isArchived !== true) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
-    if (notifies(level, isMention)) this.#set({ isArchived: false });
+    if (notifies(level, isMention)) this.#context.updateSettingsNow({ isArchived: false });
   }
 
   /** The group's saved messages. */
@@ -91,11 +94,6 @@ export class GroupListPreferences {
     if (kept.length === all.length) return;
     store.saveBookmarks(kept);
     emit({ kind: 'bookmarks-changed', payload: this.bookmarks });
-  }
-
-  #set(marks: GroupChange): void {
-    this.#context.store.updateGroupNow(this.#context.ref, marks);
-    this.#context.onCardChanged();
   }
 }
 

@@ -32,7 +32,7 @@ import { TraceSharing } from '../presence/trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { createConversationListener } from './conversation-listener.ts';
-import { DirectChatColours } from './direct-chat-colours.ts';
+import { DirectChatState } from './direct-chat-state.ts';
 import { groupCardOf } from './group-card.ts';
 import {
   GroupListPreferences,
@@ -65,7 +65,7 @@ export class GroupSession {
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailboxSetup: MailboxSetup;
-  readonly directChatColours: DirectChatColours;
+  readonly directChat: DirectChatState;
   readonly reachability: ReachabilityRequests;
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
@@ -82,7 +82,7 @@ export class GroupSession {
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
     this.turnedAway = new TurnedAwayList(context);
-    this.directChatColours = new DirectChatColours(context);
+    this.directChat = new DirectChatState(context, (status) => this.#events.onStatus(status));
     this.earlyMessages = new EarlyMessages(context);
     this.mailboxSetup = new MailboxSetup(context, { logger, provider: relayProvider });
     this.presence = new PresenceTracker(context, {
@@ -104,6 +104,7 @@ export class GroupSession {
       onOpenFailed,
       openPeerHandle,
       earlyMessages: this.earlyMessages,
+      completeStatus: (status) => this.directChat.completeStatus(status),
       readPosition: () => this.readTracker.receipts.position,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
@@ -212,7 +213,7 @@ export class GroupSession {
       ref: this.ref,
       phase: this.phase,
       settings: this.#context.settings,
-      colours: this.directChatColours.colours,
+      directChat: this.directChat.cardFields,
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,
       route: this.#context.attempt?.params.route ?? null,
@@ -255,21 +256,23 @@ export class GroupSession {
   }
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#context.updateSettings({ topic: topic ?? undefined });
+    this.#context.updateSettingsLater({ topic: topic ?? undefined });
     await this.#context.conversation?.show(topic);
     return null;
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.#context.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
-    this.#context.onCardChanged();
+    this.#context.updateSettingsNow({ notificationLevel, mutedUntil });
     return null;
   }
 
-  /** Call when a note reports that the partner of this direct chat has left it. */
-  trackPartnerLeft(): void {
-    this.#context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
-    if (this.openGroup !== null) this.#events.onStatus(this.openGroup.peer.status());
+  /** Takes over the user's choices in the group from which this one was started, so that they are not asked again. */
+  inheritChoicesFrom(other: GroupSession): void {
+    const inviteReach = other.#context.settings?.inviteReach;
+    this.#context.updateSettingsNow({
+      ...(inviteReach && { inviteReach }),
+      isMailboxDecided: true,
+    });
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
@@ -290,7 +293,7 @@ export class GroupSession {
       origin: ready.origin,
       site,
       conversation: openConversation(this.#context, this, ready, { listener, views }),
-      saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettings({ verifiedKeys }),
+      saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettingsLater({ verifiedKeys }),
     });
   }
 }

@@ -1,9 +1,8 @@
-/** Opens a session's `Conversation` on its peer's log, with the read state from the group's settings. */
+/** Opens a session's `Conversation` on its peer's log. */
 import { ownMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
 import type { ReadyPeer } from '../opening/group-opener.ts';
 import type { ClockOffsets } from '../presence/clock-offsets.ts';
@@ -20,7 +19,6 @@ export function openConversation(
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
   const status = (): PeerStatus => context.lastStatus ?? peer.status();
-  const { activeAt, readPending, readTo = null } = context.settings ?? {};
   return new Conversation({
     listener,
     onFailed,
@@ -29,8 +27,7 @@ export function openConversation(
     folder: context.store.folderOf(context.ref),
     origin: bytesOfHex(origin),
     wasTruncated: context.attempt?.params.fork !== undefined,
-
-    // The log
+    readState: readTracker.storedState(),
     commit: peer.status().commit,
     admissionSeq: () => ownMemberOf(peer.status())?.joined ?? null,
     order: () => pendingOrderOf(status()),
@@ -48,19 +45,6 @@ export function openConversation(
         verdicts: instance.verdictsFrom(from),
         clocks: clockOffsets.update(instance.clocks),
       };
-    },
-
-    // The read state
-    activeAt,
-    readPending,
-    readTo,
-    joinedAt: () => context.settings?.joinedAt ?? wallNow(),
-    sentElsewhere: () => context.settings?.lastSentElsewhere,
-    readAsGuestUntil: context.readAsGuestUntil,
-    isSentElsewhere: (message) => readTracker.sync.isSentElsewhere(message),
-    topicReadState: () => {
-      const { muted = [], readIn = {} } = context.settings ?? {};
-      return { topics: context.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
     },
   });
 }

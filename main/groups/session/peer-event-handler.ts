@@ -14,14 +14,14 @@ import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from '../presence/trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
-import type { DirectChatColours } from './direct-chat-colours.ts';
+import type { DirectChatState } from './direct-chat-state.ts';
 import type { GroupListPreferences } from './group-list-preferences.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {
-  readonly directChatColours: DirectChatColours;
+  readonly directChat: DirectChatState;
   readonly mailboxSetup: MailboxSetup;
   readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
@@ -57,7 +57,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   onOpened(peer: PeerHandle, hasWaited: boolean): void {
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
-    if (hasWaited && !this.#parts.directChatColours.isDirectChat)
+    if (hasWaited && !this.#parts.directChat.isDirect)
       this.#notifier.onAdmitted(this.#context.ref, this.#context.settings?.title ?? '');
   }
 
@@ -77,11 +77,11 @@ export class PeerEventHandler implements GroupOpenerListener {
     context.setStatus(status);
     if (hasTopicCountChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
-    if (status.diverged) context.store.updateGroupNow(context.ref, { diverged: true });
+    if (status.diverged) context.updateSettingsNow({ diverged: true });
     const title = groupTitleOf(status);
     const name = ownMemberOf(status)?.name ?? null;
-    if (title !== null) context.updateSettings({ title });
-    if (name !== null) context.updateSettings({ name });
+    if (title !== null) context.updateSettingsLater({ title });
+    if (name !== null) context.updateSettingsLater({ name });
     if (context.phase.kind === 'open') {
       mailboxSetup.onStatus(status);
       readTracker.sync.onStatus(status);

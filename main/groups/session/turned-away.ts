@@ -4,7 +4,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/status/turned-away.ts';
 import type { SessionContext } from '../session-context.ts';
 
-type Context = Pick<SessionContext, 'onCardChanged' | 'ref' | 'settings' | 'store'>;
+type Context = Pick<SessionContext, 'settings' | 'updateSettingsNow'>;
 
 export class TurnedAwayList {
   readonly #context: Context;
@@ -28,8 +28,6 @@ export class TurnedAwayList {
   #update(change: (stored: readonly StoredTurnedAway[]) => readonly StoredTurnedAway[]): void {
     const stored = this.#context.settings?.turnedAway ?? [];
     const turnedAway = change(stored);
-    if (turnedAway === stored) return;
-    this.#context.store.updateGroupNow(this.#context.ref, { turnedAway });
-    this.#context.onCardChanged();
+    if (turnedAway !== stored) this.#context.updateSettingsNow({ turnedAway });
   }
 }

@@ -4,7 +4,7 @@ import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
-import { type MembershipSnapshot, membershipSnapshotOf } from './membership-snapshot.ts';
+import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
 import type * as v from 'valibot';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/note.ts';
 
@@ -25,14 +25,14 @@ export interface ParsedNote<Content> extends Omit<Note, 'content'> {
 export interface NoteBusDeps<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
-  readonly cursorOf: (carrier: MembershipSnapshot) => NoteCursor;
+  readonly cursorOf: (carrier: ActiveMembership) => NoteCursor;
   /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
   readonly onRead: (
-    carrier: MembershipSnapshot,
+    carrier: ActiveMembership,
     cursor: { readonly from: Seq; readonly fork: string },
   ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
-  readonly handle: (carrier: MembershipSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
+  readonly handle: (carrier: ActiveMembership, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after each live note is delivered, but not for the notes that were already stored when the subscription began. */
   readonly onLiveNote?: () => void;
   readonly logger: Logger;
@@ -54,7 +54,7 @@ export class NoteBus<Content> {
   }
 
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
-  async listen(groups: readonly MembershipSnapshot[]): Promise<void> {
+  async listen(groups: readonly ActiveMembership[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
       if (groups.some((group) => group.session.ref === ref && group.peer === peer)) continue;
       stop?.();
@@ -68,13 +68,13 @@ export class NoteBus<Content> {
   }
 
   /** Resolves once every note that the group has stored by now is handled. */
-  async catchUp(carrier: MembershipSnapshot): Promise<void> {
+  async catchUp(carrier: ActiveMembership): Promise<void> {
     const query = { from: this.#firstUnread(carrier) };
     for (const note of await carrier.peer.notes.read(this.#deps.channel, query))
       this.#deliver(carrier, note);
   }
 
-  async #subscribe(carrier: MembershipSnapshot): Promise<void> {
+  async #subscribe(carrier: ActiveMembership): Promise<void> {
     const { channel, onLiveNote, onRead } = this.#deps;
     const { session, peer } = carrier;
     const subscription: Subscription = { peer, deferred: new Map() };
@@ -92,20 +92,20 @@ export class NoteBus<Content> {
     subscription.stop = peer.notes.subscribe(channel, handle, { from: next });
   }
 
-  #firstUnread(carrier: MembershipSnapshot): Seq {
+  #firstUnread(carrier: ActiveMembership): Seq {
     const { fork, from } = this.#deps.cursorOf(carrier);
     return (fork ?? carrier.origin) === carrier.status.groupId ? from : 1;
   }
 
-  #deliver({ session }: MembershipSnapshot, note: Note): void {
+  #deliver({ session }: ActiveMembership, note: Note): void {
     const deferred = this.#subscriptions.get(session.ref)?.deferred;
-    if (this.#handle(membershipSnapshotOf(session), note) === 'done') deferred?.delete(note.id);
+    if (this.#handle(activeMembershipOf(session), note) === 'done') deferred?.delete(note.id);
     else if (deferred !== undefined && (deferred.size < DEFERRED_MAX || deferred.has(note.id)))
       deferred.set(note.id, note);
   }
 
   /** Decodes and handles a note. A note whose handler throws is logged and dropped, so that it can't block later notes. */
-  #handle(carrier: MembershipSnapshot | null, note: Note): 'done' | 'later' {
+  #handle(carrier: ActiveMembership | null, note: Note): 'done' | 'later' {
     const { channel, handle, logger, schema } = this.#deps;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';

@@ -189,16 +189,16 @@ export class WindowController
     return { ...view, draft, draftTarget, warning: null };
   }
 
-  /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
-  selectGroup({ group: refOrId }: Args<'selectGroup'>): null {
+  /** Accepts a ref or an origin: a push notification names a direct chat by its origin, since the sender does not know the ref. */
+  selectGroup({ group: refOrOrigin }: Args<'selectGroup'>): null {
     const { direct } = this.#deps.user.view();
-    const invitation = direct?.invitations.find(({ chat }) => chat === refOrId);
+    const invitation = direct?.invitations.find(({ chat }) => chat === refOrOrigin);
     if (invitation !== undefined) {
       this.select(null, invitation);
       return null;
     }
     const group =
-      this.#deps.store.groups().find((stored) => stored.origin === refOrId)?.ref ?? refOrId;
+      this.#deps.store.groups().find((stored) => stored.origin === refOrOrigin)?.ref ?? refOrOrigin;
     if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onOpened();
     this.select(group);
     return null;

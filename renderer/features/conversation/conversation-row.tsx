@@ -52,7 +52,7 @@ export interface ConversationRowProps extends RowWithContext {
 
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
   const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
-  const { showsProtocol, trailingProtocol } = props;
+  const { showsProtocol, trailingSummary } = props;
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
@@ -106,8 +106,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           onToggle={props.onToggle}
         />
       )}
-      {showsProtocol && trailingProtocol !== null && (
-        <ProtocolLine summary={trailingProtocol} isFirst={row.kind === 'message'} />
+      {showsProtocol && trailingSummary !== null && (
+        <ProtocolLine summary={trailingSummary} isFirst={row.kind === 'message'} />
       )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>

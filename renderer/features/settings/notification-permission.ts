@@ -4,7 +4,7 @@ import { createContext } from 'react';
 interface MissingPermission {
   /** Says that notifications are off. */
   readonly body: string;
-  /** Null if only the browser's own settings can allow them. */
+  /** Null if only the browser's own settings can allow notifications. */
   readonly action: { readonly label: string; readonly run: () => void } | null;
 }
 

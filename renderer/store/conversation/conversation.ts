@@ -43,7 +43,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  trailingProtocol: null,
+  trailingSummary: null,
   pages: new Map(),
   latestTimeByPage: new Map(),
   pending: [],
@@ -94,7 +94,7 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: ConversationState,
-  { trailingProtocol, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
+  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
 ): ConversationState {
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
@@ -105,7 +105,7 @@ export function withChange(
     rowGeneration,
     seq,
     rowCount,
-    trailingProtocol,
+    trailingSummary,
     pages,
     latestTimeByPage,
   };

@@ -122,7 +122,7 @@ export interface RowWithContext {
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
-  readonly trailingProtocol: ProtocolSummary | null;
+  readonly trailingSummary: ProtocolSummary | null;
   /** For the first pending row: such events lie between it and the row above. */
   readonly isBelowTrailingProtocol: boolean;
 }
@@ -141,9 +141,9 @@ export function rowWithContext(
     foldedJoins: foldedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
-    trailingProtocol: rowIndex === conversation.rowCount ? conversation.trailingProtocol : null,
+    trailingSummary: rowIndex === conversation.rowCount ? conversation.trailingSummary : null,
     isBelowTrailingProtocol:
-      rowIndex === conversation.rowCount + 1 && conversation.trailingProtocol !== null,
+      rowIndex === conversation.rowCount + 1 && conversation.trailingSummary !== null,
   };
 }
 

@@ -1,5 +1,5 @@
 /** The stored state of a simulated device. Consensus is not modelled: at most one device assigns sequence numbers, on its own. */
-import type { MailPeer } from '../../mailbox/state.ts';
+import type { MailDeviceInfo } from '../../mailbox/state.ts';
 import type { Member, MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
 import { REMOVAL } from '../../record/record-types.ts';
@@ -9,7 +9,7 @@ export class SimReplica {
   /** In author order. */
   pending: Message[] = [];
   detached: Message[] = [];
-  readonly devices = new Map<PeerKey, MailPeer>();
+  readonly devices = new Map<PeerKey, MailDeviceInfo>();
   readonly removed = new Set<PeerKey>();
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();

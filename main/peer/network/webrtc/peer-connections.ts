@@ -131,7 +131,7 @@ export class PeerConnections {
     connection?.receive(event);
   }
 
-  /** The host has ended, and its connections with it. */
+  /** The WebRTC host's process has ended, and its connections with it. */
   hostLost(): void {
     // oxlint-disable-next-line unicorn/no-useless-spread -- the loop changes the map
     for (const id of [...this.#open.keys()]) this.receive({ kind: 'closed', id });

@@ -6,8 +6,8 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 
-/** A group of which this device is a member, with its peer and status at one moment. */
-export interface MembershipSnapshot {
+/** The membership in a group that is open. `peer` and `status` are those of the moment at which it was looked up. */
+export interface ActiveMembership {
   readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
@@ -17,28 +17,28 @@ export interface MembershipSnapshot {
 }
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
-export function membershipSnapshotOf(
+export function activeMembershipOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
-): MembershipSnapshot | null {
+): ActiveMembership | null {
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? handle.status();
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 
-export function allMembershipSnapshots(
+export function allActiveMemberships(
   manager: Pick<GroupManager, 'list'>,
-): readonly MembershipSnapshot[] {
-  return manager.list().flatMap((session) => membershipSnapshotOf(session) ?? []);
+): readonly ActiveMembership[] {
+  return manager.list().flatMap((session) => activeMembershipOf(session) ?? []);
 }
 
-export function personCountOf({ status }: Pick<MembershipSnapshot, 'status'>): number {
+export function personCountOf({ status }: Pick<ActiveMembership, 'status'>): number {
   return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<MembershipSnapshot, 'status'>>(
+export function rankedForDelivery<Group extends Pick<ActiveMembership, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
@@ -49,7 +49,7 @@ export function rankedForDelivery<Group extends Pick<MembershipSnapshot, 'status
 
 /** Revokes the user's device invites (links and recovery invites) that match, one after another. */
 export async function revokeDeviceInvites(
-  { peer }: MembershipSnapshot,
+  { peer }: ActiveMembership,
   shouldRevoke: (invite: InviteView) => boolean,
 ): Promise<void> {
   for (const invite of peer.devices.invites())

@@ -1,4 +1,4 @@
-/** Tracks which messages of one conversation are unread, final and pending ones, and counts them. `ReadState` persists the marks. */
+/** Counts the unread messages of one conversation, final and pending ones. `ReadState` persists the marks. */
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
@@ -20,10 +20,8 @@ export interface TopicReadState {
   readonly muted: readonly TopicId[];
 }
 
-export interface UnreadTrackerDeps {
-  readonly selfPerson: PersonKey;
-  /** The commit index when the group was opened. */
-  readonly commit: Seq;
+/** What the user has read. The values are those at the opening of the group; the functions give the current ones. */
+export interface StoredReadState {
   /** The user's read position; null if they have never viewed the group here. */
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
@@ -34,13 +32,20 @@ export interface UnreadTrackerDeps {
   readonly isSentElsewhere?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
   readonly activeAt?: number | undefined;
-  /** The sequence number of the user's admission; null until that is final. */
-  readonly admissionSeq: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
   readonly joinedAt: () => number;
   /** See `GroupCard.readAsGuestUntil`. */
   readonly readAsGuestUntil?: number | undefined;
-  readonly topicReadState: () => TopicReadState;
+  readonly topics: () => TopicReadState;
+}
+
+export interface UnreadCounterDeps {
+  readonly selfPerson: PersonKey;
+  /** The commit index when the group was opened. */
+  readonly commit: Seq;
+  /** The sequence number of the user's admission; null until that is final. */
+  readonly admissionSeq: () => Seq | null;
+  readonly readState: StoredReadState;
   readonly listener: {
     /** The newest text or the number of unread messages may have changed. */
     readonly onCounted: () => void;
@@ -55,8 +60,8 @@ interface MessageSource {
   readonly view: () => Pick<View, 'query'>;
 }
 
-export class UnreadTracker {
-  readonly #deps: UnreadTrackerDeps;
+export class UnreadCounter {
+  readonly #deps: UnreadCounterDeps;
   readonly #source: MessageSource;
   /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
@@ -78,22 +83,25 @@ export class UnreadTracker {
   readonly #updates = { arrived: 0, counted: 0 };
   #isClosed = false;
 
-  constructor(deps: UnreadTrackerDeps, source: MessageSource) {
+  constructor(deps: UnreadCounterDeps, source: MessageSource) {
     this.#deps = deps;
     this.#source = source;
-    this.#readTo = deps.readTo ?? deps.commit;
-    this.#hasViewed = deps.readTo !== null;
+    this.#readTo = deps.readState.readTo ?? deps.commit;
+    this.#hasViewed = deps.readState.readTo !== null;
   }
 
   /** Marks the pending messages that `marks` cover as read. `marks` defaults to those stored when the group was opened. */
-  applyPendingMarks(pending: readonly PendingMessage[], marks = this.#deps.readPending): void {
+  applyPendingMarks(
+    pending: readonly PendingMessage[],
+    marks = this.#deps.readState.readPending,
+  ): void {
     for (const message of pending)
       if (wasReadWhilePending(message, marks)) this.#readIds.add(message.id);
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
   trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
-    if (isDetached === true && sentAt < this.#deps.joinedAt()) this.#alreadySeen.add(id);
+    if (isDetached === true && sentAt < this.#deps.readState.joinedAt()) this.#alreadySeen.add(id);
   }
 
   /** Records that a pending message mentions or replies to the user. */
@@ -128,7 +136,8 @@ export class UnreadTracker {
    * detached message has no seq, so its timestamp is compared with `activeAt` instead.
    */
   wasShownEarlier(message: PendingMessage): boolean {
-    const { activeAt = 0, commit, readPending, readTo } = this.#deps;
+    const { commit } = this.#deps;
+    const { activeAt = 0, readPending, readTo } = this.#deps.readState;
     if (commit > 0 || (readTo ?? 0) === 0) return false;
     return message.isDetached === true
       ? message.sentAt <= activeAt
@@ -164,7 +173,7 @@ export class UnreadTracker {
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get total(): Pick<Unread, 'count' | 'mentions'> {
-    const { muted } = this.#deps.topicReadState();
+    const { muted } = this.#deps.readState.topics();
     const pending = this.#unreadPending.filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
@@ -182,7 +191,8 @@ export class UnreadTracker {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
-    const { readAsGuestUntil = -Infinity, selfPerson } = this.#deps;
+    const { selfPerson } = this.#deps;
+    const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     return this.#source.pending.folded.rows.filter(
       (row) =>
@@ -196,7 +206,7 @@ export class UnreadTracker {
 
   /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
-    const { isSentElsewhere } = this.#deps;
+    const { isSentElsewhere } = this.#deps.readState;
     const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
@@ -233,11 +243,11 @@ export class UnreadTracker {
   async recount(): Promise<void> {
     const { pending, view } = this.#source;
     const { query } = view();
-    const { topics, ...readState } = this.#deps.topicReadState();
+    const { topics, ...readState } = this.#deps.readState.topics();
     const criteria = {
       after: this.unreadAfterSeq,
-      sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
-      sentAfter: this.#deps.readAsGuestUntil,
+      sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.readState.sentElsewhere?.(),
+      sentAfter: this.#deps.readState.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),

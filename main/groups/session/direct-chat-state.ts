@@ -1,0 +1,79 @@
+/** What this device knows about a direct chat apart from its log: its colours, the texts sent ahead, and the partner's departure. */
+import type { ChatColours, GroupCard } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { SessionContext } from '../session-context.ts';
+
+export type DirectCardFields = Pick<GroupCard, 'colours' | 'isDirect' | 'sentAhead'>;
+
+export class DirectChatState {
+  readonly #context: SessionContext;
+  readonly #onStatus: (status: PeerStatus) => void;
+  /** Cached because the stored join that holds the colours may be removed first. */
+  #colours: ChatColours | undefined;
+
+  /** `onStatus` is called when the result of {@link completeStatus} has changed. */
+  constructor(context: SessionContext, onStatus: (status: PeerStatus) => void) {
+    this.#context = context;
+    this.#onStatus = onStatus;
+  }
+
+  /** Known already while the chat is being joined, when it has no status yet. */
+  get isDirect(): boolean {
+    return this.cardFields.isDirect === true;
+  }
+
+  /** Empty unless the group is a direct chat. */
+  get cardFields(): DirectCardFields {
+    const { lastStatus, settings } = this.#context;
+    const colours = this.#storedColours ?? (lastStatus?.direct && defaultColoursOf(lastStatus));
+    const sentAhead = settings?.sentAhead;
+    return colours ? { isDirect: true, colours, ...(sentAhead && { sentAhead }) } : {};
+  }
+
+  get #storedColours(): ChatColours | undefined {
+    const { ref, settings, store } = this.#context;
+    return (this.#colours ??= (settings ?? store.join(ref))?.colours);
+  }
+
+  setColours(colours: ChatColours): void {
+    const { onCardChanged, ref, store } = this.#context;
+    const isNew = !isDeepEqual(colours, this.#storedColours);
+    const join = store.join(ref);
+    this.#colours = colours;
+    this.#context.updateSettingsLater({ colours });
+    if (isNew && join !== null) store.saveJoin({ ...join, colours });
+    if (isNew) onCardChanged();
+  }
+
+  /** See `GroupCard.sentAhead`. */
+  trackSentAhead(sentAhead: MessageId[]): void {
+    this.#context.updateSettingsNow({ sentAhead });
+  }
+
+  /** Call when a note reports that the partner has left the chat. */
+  trackPartnerLeft(): void {
+    this.#context.updateSettingsNow({ hasPartnerLeft: true });
+    const { openGroup } = this.#context;
+    if (openGroup !== null) this.#onStatus(openGroup.peer.status());
+  }
+
+  /** Adds the partner's departure to a peer's status: its record may never reach this log. */
+  completeStatus(status: PeerStatus): PeerStatus {
+    if (this.#context.settings?.hasPartnerLeft !== true) return status;
+    const own = devicesOf(personKeyOf(status), status.members);
+    const members = status.members.map((member) =>
+      own.includes(member) ? member : { ...member, departed: true as const },
+    );
+    return { ...status, members };
+  }
+}
+
+/** By the order of admission: the chat's founder has the first colour. */
+function defaultColoursOf(chat: PeerStatus): ChatColours {
+  return chat.direct?.founder === personKeyOf(chat)
+    ? { own: 0, partner: 1 }
+    : { own: 1, partner: 0 };
+}
