@@ -94,8 +94,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'device-picks-for-itself': {
     file: '../view/fold.ts',
-    find: 'isMember ? { ...payload, author, seq',
-    replace: 'isMember ? { ...payload, author: signed.author, seq',
+    find: '{ ...payload, author: entry.author, seq',
+    replace: "{ ...payload, author: payload.kind === 'pick' ? signed.author : entry.author, seq",
   },
   'retired-device-edits': {
     file: '../view/fold.ts',
@@ -109,7 +109,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'name-is-for-a-device': {
     file: '../record/group-profile.ts',
-    find: 'this.#persons().finalPersonOf(whom)',
-    replace: 'whom',
+    find: 'this.#persons().finalPersonOf(device)',
+    replace: 'device',
   },
 };
