@@ -60,7 +60,7 @@ export class SessionContext {
 
   /** The current peer, also while it is still joining. */
   get peerHandle(): PeerHandle | null {
-    return this.attempt?.peer ?? null;
+    return this.attempt?.peerHandle ?? null;
   }
 
   /** Null unless the group is open. */

@@ -165,7 +165,7 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** Pinning, archiving and bookmarks; handled by main/groups/session/group-list-preferences.ts. */
+/** Handled by main/groups/session/group-list-preferences.ts. */
 export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
@@ -173,6 +173,10 @@ export const GROUP_LIST_REQUESTS = {
   archiveGroup: inGroup({ isOn: v.boolean() }, done),
   /** With `isOn`, marks the group as unread; without, marks all of it as read. */
   markUnread: inGroup({ isOn: v.boolean() }, done),
+};
+
+/** Handled by main/groups/session/bookmarks.ts. */
+export const BOOKMARK_REQUESTS = {
   /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
 };
@@ -580,6 +584,7 @@ export const REQUESTS = {
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
   ...GROUP_LIST_REQUESTS,
+  ...BOOKMARK_REQUESTS,
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
   ...DIRECT_REQUESTS,

@@ -6,7 +6,7 @@ import { hasTrait } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
 import { type AckRange } from './letter.ts';
-import type { Needs } from './needs.ts';
+import type { PostingNeeds } from './needs.ts';
 import type { OwnRecord } from './state.ts';
 
 const RECORDS_MAX = 200;
@@ -89,7 +89,7 @@ export class Deliveries {
   /** The delivery state of the user's newest records. `members` lists the group's devices without this one. */
   report(
     members: readonly PeerKey[],
-    needs: Pick<Needs, 'hasExpired' | 'isStranded' | 'leftFor'>,
+    needs: Pick<PostingNeeds, 'hasExpired' | 'isStranded' | 'leftFor'>,
   ): readonly MailDelivery[] {
     const count = Math.floor(NAMES_MAX / Math.max(1, members.length));
     return this.#records.slice(-count).map((record) => {

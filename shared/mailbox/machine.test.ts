@@ -3,7 +3,7 @@ import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
 import { shortKeyOf } from '../short-key.ts';
 import { DAY_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
-import { Needs } from './needs.ts';
+import { PostingNeeds } from './needs.ts';
 import { deviceProgressOf, freshState } from './state.ts';
 import { expect, test } from 'vitest';
 
@@ -323,7 +323,7 @@ test.each([
     first: first && idOf(first),
     last: idOf(last),
   }));
-  const needs = new Needs(state, machine.group, START);
+  const needs = new PostingNeeds(state, machine.group, START);
   const all = needs.ofMessages([1, 2, 3].map(text), new Set(committed.map(idOf)));
   expect(all.map(({ kind }) => kind)).toEqual(kinds);
 });
@@ -335,7 +335,7 @@ test.each([
 ])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
   const { machine, state } = adaWith({ commit });
   deviceProgressOf(state, ben.member.key, 0).refillAt = refillAt;
-  const needs = new Needs(state, machine.group, START);
+  const needs = new PostingNeeds(state, machine.group, START);
   expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
 });
 

@@ -18,7 +18,7 @@ import { Deliveries } from './deliveries.ts';
 import { type LetterContents, Deposits } from './deposits.ts';
 import { DEVICES_MAX } from './directory.ts';
 import { type Letter, recordsIn } from './letter.ts';
-import { lacksSubscription, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
+import { lacksSubscription, PostingNeeds, REFILL_ENTRIES_MAX } from './needs.ts';
 import { relaysInUse } from './overlap.ts';
 import { Pacing } from './pacing.ts';
 import {
@@ -352,7 +352,7 @@ export class MailMachine {
     const { lastMailedSeq, reportedReadSeq } = this.#reading;
     if (reportedReadSeq < Math.min(lastMailedSeq, situation.readTo)) this.requireReceipt('due');
     if (group.absent.length === 0) state.receipt = 'none';
-    const needs = new Needs(state, group, now.wall);
+    const needs = new PostingNeeds(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner(
       { state, group, needs, pacing: this.pacing, subscriptions },
@@ -413,7 +413,7 @@ export class MailMachine {
       absent.some((device) => lacksSubscription(this.#progressOf(device), subscription)),
     );
     if (lacked.length === 0) return { unposted: [], repair: [] };
-    const needs = new Needs(this.#state, { ...group, absent }, wall);
+    const needs = new PostingNeeds(this.#state, { ...group, absent }, wall);
     const kinds = lacked.map((subscription) => needs.ofSubscription(subscription).kind);
     return {
       unposted: lacked.filter((_, index) => kinds[index] === 'unposted'),
@@ -519,7 +519,7 @@ export class MailMachine {
   /** The delivery state of the user's own records, for display. */
   deliveryReport(group: MailGroup, wall: number): DeliveryReport {
     const { devices, self } = group;
-    const needs = new Needs(this.#state, group, wall);
+    const needs = new PostingNeeds(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
     const unwelcomed = needs.unwelcomed.map(({ device }) => device);
     const unposted = this.#state.own.filter(

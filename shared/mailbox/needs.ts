@@ -104,7 +104,7 @@ export function lacksSubscription(
     : !push.held.includes(shortIdOf(subscriptionIdOf(subscription)));
 }
 
-export class Needs {
+export class PostingNeeds {
   readonly #state: MailState;
   readonly #group: MailGroup;
   readonly #self: number;

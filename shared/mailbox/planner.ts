@@ -5,7 +5,7 @@ import type { ClaimUrgency } from '../push/push-scheduler.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import { must } from '../util/assert.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
-import type { Need, Needs } from './needs.ts';
+import type { Need, PostingNeeds } from './needs.ts';
 import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
 import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
@@ -45,7 +45,7 @@ export interface PlannerInput {
   readonly pending: readonly Message[];
   /** The ids of the records that wait for their predecessors. */
   readonly detached: ReadonlySet<MessageId>;
-  /** See `Needs.ofMessages`. */
+  /** See `PostingNeeds.ofMessages`. */
   readonly committed: ReadonlySet<MessageId>;
   /** See `Receipt.readTo`. */
   readonly readTo: Seq;
@@ -93,7 +93,7 @@ export interface PlannerParts {
   readonly subscriptions: DueSubscriptions;
   readonly state: MailState;
   readonly group: MailGroup;
-  readonly needs: Needs;
+  readonly needs: PostingNeeds;
   readonly pacing: Pacing;
 }
 

@@ -15,13 +15,13 @@ export type AttemptStage =
   /** The peer is starting. It may report `ready` before that is done. */
   | { readonly kind: 'starting'; readonly ready: PeerReadyEvent | null }
   /** The peer runs, and looks for its group. */
-  | { readonly kind: 'joining'; readonly peer: PeerHandle }
+  | { readonly kind: 'joining'; readonly peerHandle: PeerHandle }
   /** The peer knows its group. */
-  | { readonly kind: 'group-known'; readonly peer: PeerHandle }
+  | { readonly kind: 'group-known'; readonly peerHandle: PeerHandle }
   /** The conversation loads. Until it is `shown`, the renderer may show that of the previous attempt. */
   | {
       readonly kind: 'loading' | 'shown';
-      readonly peer: PeerHandle;
+      readonly peerHandle: PeerHandle;
       readonly openGroup: OpenGroup;
     };
 
@@ -42,12 +42,17 @@ export class OpeningAttempt {
     this.joinProgress = new JoinProgress(params);
   }
 
-  get peer(): PeerHandle | null {
-    return 'peer' in this.stage ? this.stage.peer : null;
+  get peerHandle(): PeerHandle | null {
+    return 'peerHandle' in this.stage ? this.stage.peerHandle : null;
   }
 
   get openGroup(): OpenGroup | null {
     return 'openGroup' in this.stage ? this.stage.openGroup : null;
+  }
+
+  /** The renderer has this attempt's conversation. */
+  get isShown(): boolean {
+    return this.stage.kind === 'shown';
   }
 
   get knowsGroup(): boolean {
@@ -58,12 +63,12 @@ export class OpeningAttempt {
 
   /** Stops the peer, gracefully if the others answer in time. If the peer is still starting, waits until its startup has finished. */
   stop(mode?: StopMode): Promise<void> {
-    const { openGroup, peer } = this;
-    if (peer === null) return withTimeout(this.started, STOP_MAX_MS);
+    const { openGroup, peerHandle } = this;
+    if (peerHandle === null) return withTimeout(this.started, STOP_MAX_MS);
     return withTimeout(
       Promise.all([
         openGroup?.files.discardFileImport(),
-        peer.stop(mode),
+        peerHandle.stop(mode),
         openGroup?.conversation.close(),
       ]),
       STOP_MAX_MS,
@@ -73,7 +78,7 @@ export class OpeningAttempt {
   /** Closes the peer at once. */
   close(): Promise<void> {
     return withTimeout(
-      Promise.all([this.peer?.close(), this.openGroup?.conversation.close()]),
+      Promise.all([this.peerHandle?.close(), this.openGroup?.conversation.close()]),
       STOP_MAX_MS,
     );
   }

@@ -31,7 +31,7 @@ import {
 } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
-import { Retirement } from './retirement.ts';
+import { DeviceRetirer } from './device-retirer.ts';
 
 type TargetDevice = Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>;
 
@@ -47,7 +47,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly sync: DeviceSync;
   readonly #deps: DeviceDeps;
   readonly #deviceStore: DeviceStore;
-  readonly #retirement: Retirement;
+  readonly #retirer: DeviceRetirer;
   readonly #pairing: Pairing;
 
   constructor(options: DeviceServiceDeps) {
@@ -55,8 +55,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.#deviceStore = new DeviceStore(store, createLocalDevice(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#deviceStore };
     this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
-    this.#retirement = new Retirement(this.#deps);
-    this.sync = new DeviceSync(this.#deps, this.#retirement);
+    this.#retirer = new DeviceRetirer(this.#deps);
+    this.sync = new DeviceSync(this.#deps, this.#retirer);
     this.#pairing = new Pairing(this.#deps);
     this.linking = new Linking({ ...this.#deps, sync: this.sync, pairing: this.#pairing });
     // Removes a pairing that a crash has left.
@@ -146,7 +146,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
-    const refused = await this.sync.run(() => this.#retirement.retire(ids));
+    const refused = await this.sync.run(() => this.#retirer.retire(ids));
     this.#saveAndNotify();
     if (refused.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
@@ -154,7 +154,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {
     this.#deviceStore.setRetiring(isOn);
-    this.#retirement.stopRetiringSelf();
+    this.#retirer.stopRetiringSelf();
     this.#saveAndNotify();
     return null;
   }

@@ -7,7 +7,7 @@ import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
 import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';
-import { abandonedKeysIn, type Retirement } from './retirement.ts';
+import { abandonedKeysIn, type DeviceRetirer } from './device-retirer.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
 
 /** Delay before reconciling, so that a burst of changes is handled once. */
@@ -22,7 +22,7 @@ const TASK_TIMEOUT_MS = 10_000;
 
 export class DeviceSync {
   readonly #deps: DeviceDeps;
-  readonly #retirement: Retirement;
+  readonly #retirer: DeviceRetirer;
   readonly #notes: NoteBus<DeviceNote>;
   readonly #reconciler: Reconciler;
   readonly #servedGroups = new Set<GroupRef>();
@@ -31,10 +31,10 @@ export class DeviceSync {
   readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
-  constructor(deps: DeviceDeps, retirement: Retirement) {
+  constructor(deps: DeviceDeps, retirer: DeviceRetirer) {
     const { deviceStore, logger, store } = deps;
     this.#deps = deps;
-    this.#retirement = retirement;
+    this.#retirer = retirer;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcile(),
       taskTimeoutMs: TASK_TIMEOUT_MS,
@@ -91,7 +91,7 @@ export class DeviceSync {
     await this.#notes.listen(syncedGroups.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(syncedGroups.all());
     await this.#leaveGroupsLeftElsewhere();
-    await this.#retirement.enforce(syncedGroups.allIncludingUnshared());
+    await this.#retirer.enforce(syncedGroups.allIncludingUnshared());
     await advanceOffers(deps, syncedGroups.all());
     await this.#servePhones();
     await revokeUnneededInvites(deps, syncedGroups.all());
@@ -102,7 +102,7 @@ export class DeviceSync {
     const unsent = syncedGroups.all().filter((membership) => hasUnsentReadMarks(deps, membership));
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
-    await this.#retirement.handOver(syncedGroups.all());
+    await this.#retirer.handOver(syncedGroups.all());
     const isAnyConnected = syncedGroups.all().some(({ session }) => session.hasConnectedPeer);
     if (isAnyConnected) this.scheduleReconcile(HAND_OVER_POLL_MS);
   }

@@ -38,7 +38,7 @@ export interface PairingOptions {
 export class Pairing {
   readonly #deps: DeviceDeps;
   #current: PairingOptions | null = null;
-  #peer: PeerHandle | null = null;
+  #peerHandle: PeerHandle | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(deps: DeviceDeps) {
@@ -57,17 +57,17 @@ export class Pairing {
   async send(note: DeviceNote, to: PeerKey): Promise<void> {
     const current = this.#current;
     await this.#queue;
-    const peer = current === this.#current ? this.#peer : null;
-    if (peer !== null) await writeNote(peer.latestInstance, 'devices', note, [to]);
+    const peerHandle = current === this.#current ? this.#peerHandle : null;
+    if (peerHandle !== null) await writeNote(peerHandle.latestInstance, 'devices', note, [to]);
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
   close(): Promise<unknown> {
     this.#current = null;
     return (this.#queue = this.#queue.then(async () => {
-      const peer = this.#peer;
-      this.#peer = null;
-      await peer?.stop();
+      const peerHandle = this.#peerHandle;
+      this.#peerHandle = null;
+      await peerHandle?.stop();
       await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.logger);
     }));
   }
@@ -95,7 +95,7 @@ export class Pairing {
       },
     );
     if (!opened.ok) return opened;
-    this.#peer = opened.value;
+    this.#peerHandle = opened.value;
     const seen = new Set<string>();
     opened.value.latestInstance.notes.subscribe('devices', ({ author, content, id }) => {
       const note = seen.has(id) ? null : decodeNote(deviceNote, content);

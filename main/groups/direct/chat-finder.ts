@@ -32,15 +32,15 @@ export interface ReceivedInvitation extends Contact {
  * - `inviting`: the user has begun it, and the other person has not joined.
  * - `joining`: the user has accepted it, and waits for admission or for its history.
  */
-export type DirectChatState = 'joined' | 'inviting' | 'joining';
+export type DirectChatStage = 'joined' | 'inviting' | 'joining';
 
 export interface FoundChat {
   readonly session: GroupSession;
   readonly origin: string;
-  readonly state: DirectChatState;
+  readonly state: DirectChatStage;
 }
 
-const PREFERENCE: readonly DirectChatState[] = ['joined', 'inviting', 'joining'];
+const PREFERENCE: readonly DirectChatStage[] = ['joined', 'inviting', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
@@ -80,11 +80,11 @@ export class ChatFinder {
       const session = isAccepted === true ? this.sessionWithOrigin(origin) : null;
       if (session === null || session.hasMembershipEnded) continue;
       const chat = this.chats.find((candidate) => candidate.origin === origin);
-      const state = chat === undefined ? 'joining' : chatStateOf(chat);
+      const state = chat === undefined ? 'joining' : chatStageOf(chat);
       if (state !== null) found.set(origin, { session, origin, state });
     }
     for (const chat of this.chats) {
-      const state = chatStateOf(chat);
+      const state = chatStageOf(chat);
       if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
         found.set(chat.origin, { ...chat, state });
     }
@@ -150,7 +150,7 @@ export class ChatFinder {
    */
   unanswered(): readonly ReceivedInvitation[] {
     const addressees = this.chats
-      .filter((chat) => chatStateOf(chat) === 'inviting' && !isOrphan(chat))
+      .filter((chat) => chatStageOf(chat) === 'inviting' && !isOrphan(chat))
       .filter(({ session }) => !this.#deps.devices.isUntrusted(session.ref))
       .flatMap((chat) => this.addresseeOf(chat) ?? []);
     return this.received.filter(
@@ -207,7 +207,7 @@ export class ChatFinder {
 }
 
 /** A chat's state; null once the other person has left. */
-export function chatStateOf({ status }: ActiveMembership): DirectChatState | null {
+export function chatStageOf({ status }: ActiveMembership): DirectChatStage | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
@@ -223,7 +223,7 @@ export function isOrphan(chat: ActiveMembership): boolean {
   const isHeld = members.some(
     (member) => member.key === direct?.founder && !isFormerMember(member),
   );
-  return chatStateOf(chat) === 'inviting' && !isHeld;
+  return chatStageOf(chat) === 'inviting' && !isHeld;
 }
 
 /** The keys of a contact's current devices. */

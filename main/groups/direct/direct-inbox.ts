@@ -9,7 +9,7 @@ import type { Logger } from '../../util/logger.ts';
 import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
-import { type ChatFinder, type Contact, deviceKeysOf, chatStateOf } from './chat-finder.ts';
+import { type ChatFinder, type Contact, deviceKeysOf, chatStageOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
@@ -104,7 +104,7 @@ export class DirectInbox {
       .some((found) => found.origin === origin && found.state === 'joined');
     if (isFromPartner) chat.session.directChat.trackPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
-    return isFromPartner || chatStateOf(chat) === null ? 'done' : 'later';
+    return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';
   }
 }
 

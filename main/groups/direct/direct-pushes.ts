@@ -6,7 +6,7 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
-import { type ChatFinder, isOpeningOrJoining, chatStateOf } from './chat-finder.ts';
+import { type ChatFinder, isOpeningOrJoining, chatStageOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
 export const NOTIFY_INTERVAL_MS = 3_600_000;
@@ -28,7 +28,7 @@ export class DirectPushes {
   ): void {
     const isDue = (): boolean => {
       const now = activeMembershipOf(chat.session);
-      return now !== null && chatStateOf(now) === 'inviting';
+      return now !== null && chatStageOf(now) === 'inviting';
     };
     for (const device of devices) {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_INTERVAL_MS)

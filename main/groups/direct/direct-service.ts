@@ -32,7 +32,7 @@ import {
   deviceKeysOf,
   isOrphan,
   type ReceivedInvitation,
-  chatStateOf,
+  chatStageOf,
 } from './chat-finder.ts';
 import { createDirectChat, joinChat, personNameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
@@ -169,7 +169,7 @@ export class DirectService {
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = activeMembershipOf(session);
-    if (chat === null || chatStateOf(chat) !== 'joined') return;
+    if (chat === null || chatStageOf(chat) !== 'joined') return;
     for (const partner of this.#finder().partnersIn(chat))
       await sendNote(
         partner.carrier,
@@ -223,7 +223,7 @@ export class DirectService {
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {
-      const state = chatStateOf(chat);
+      const state = chatStageOf(chat);
       if (state === 'inviting') await this.#advanceInvitation(chat, finder);
       else await this.#forgetSentInvitation(chat.origin, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
@@ -338,7 +338,7 @@ export class DirectService {
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);
     const now = activeMembershipOf(from.session);
-    if (!isMoved || windows.isShown(ref) || now === null || chatStateOf(now) !== 'inviting') return;
+    if (!isMoved || windows.isShown(ref) || now === null || chatStageOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }

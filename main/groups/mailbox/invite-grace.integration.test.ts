@@ -17,7 +17,7 @@ test('the app lists an invite during its grace, without a link to share', () => 
       status: () => ({ mailbox }),
       latestInstance: { membership: { invites: () => invites } },
     };
-    return new GroupInvites({ peer, site: () => null }).getInvites();
+    return new GroupInvites({ peerHandle: peer, site: () => null }).getInvites();
   };
   expect(listed({ state: 'on' })).toEqual([{ ...invites[0], link: null }]);
   expect(listed()).toEqual([]);

@@ -15,7 +15,7 @@ import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { GroupFiles } from './group-files.ts';
 
 export interface ConversationQueriesDeps {
-  readonly peer: PeerHandle;
+  readonly peerHandle: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
   /** Group id, hex. */
@@ -55,13 +55,13 @@ export class ConversationQueries {
 
   async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
     const length = Math.max(0, to - from + 1);
-    const { history } = await this.#deps.peer.whenRunning();
+    const { history } = await this.#deps.peerHandle.whenRunning();
     return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
   }
 
   search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
-    const { conversation, peer } = this.#deps;
-    const { members, topics = [] } = peer.status();
+    const { conversation, peerHandle } = this.#deps;
+    const { members, topics = [] } = peerHandle.status();
     const names = windowNamesOf(members);
     const pendingHidings = pendingHidingsOf(conversation.pending);
     return conversation.query({ kind: 'search', ...args, names, topics, pendingHidings });
@@ -76,11 +76,11 @@ export class ConversationQueries {
     title: string,
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
-    const { conversation, origin, peer } = this.#deps;
+    const { conversation, origin, peerHandle } = this.#deps;
     // A dummy search: only `isComplete` matters.
     const search = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.query(search)).isComplete) return notReady(t.errors.notRead);
-    const status = peer.status();
+    const status = peerHandle.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
       title,
@@ -90,7 +90,7 @@ export class ConversationQueries {
       topics,
       names: displayNamesOf(members),
       rowCount: conversation.allTopics.rowCount,
-      readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
+      readEntries: async (from) => (await peerHandle.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.#deps.files.completeFile(message)),
       readRows: (from, limit) => conversation.query({ kind: 'rows', from, limit }),

@@ -16,21 +16,21 @@ import { fileErrorText, localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
-  readonly #peer: PeerHandle;
+  readonly #peerHandle: PeerHandle;
   readonly #conversation: Pick<Conversation, 'ownMessagesSince'>;
   /** The file import in progress. A new import discards it, because a reloaded renderer does not know about its earlier import. */
   #import: FileImport | null = null;
 
-  constructor(peer: PeerHandle, conversation: Pick<Conversation, 'ownMessagesSince'>) {
+  constructor(peerHandle: PeerHandle, conversation: Pick<Conversation, 'ownMessagesSince'>) {
     this.#conversation = conversation;
-    this.#peer = peer;
+    this.#peerHandle = peerHandle;
   }
 
   async beginFileImport({ size }: GroupArgs<'beginFileImport'>): Promise<Result<null, PeerError>> {
     await this.discardFileImport();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return catchingDiskErrors(async () => {
-      const { files } = await this.#peer.whenRunning();
+      const { files } = await this.#peerHandle.whenRunning();
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
       this.#import = await files.startImport();
       return this.#import === null ? notReady(t.errors.notOpen) : ok(null);
@@ -79,7 +79,7 @@ export class GroupFiles {
           own.topic === topic,
       );
       if (sent !== undefined) return ok(sent.id);
-      const { messages } = await this.#peer.whenRunning();
+      const { messages } = await this.#peerHandle.whenRunning();
       return localised(
         await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),
       );
@@ -121,7 +121,7 @@ export class GroupFiles {
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
   async #whenFilesLoaded(): Promise<Peer['files']> {
-    const { files } = await this.#peer.whenRunning();
+    const { files } = await this.#peerHandle.whenRunning();
     await files.loaded;
     return files;
   }
@@ -133,7 +133,7 @@ export class GroupFiles {
     text: string,
   ): Promise<Answer<'forwardFile'>> {
     return catchingDiskErrors(async () => {
-      const { files, messages } = await this.#peer.whenRunning();
+      const { files, messages } = await this.#peerHandle.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const fileImport = await files.startImport();
       if (fileImport === null) return notReady(t.errors.notOpen);
@@ -161,10 +161,10 @@ export class GroupFiles {
 
   /** A message's file; null until it is complete. */
   completeFile(message: MessageId): CompleteFile | null {
-    const state = this.#peer.latestInstance.files.stateOf(message);
+    const state = this.#peerHandle.latestInstance.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
-      (await this.#peer.whenRunning()).files.read(message, from, length);
+      (await this.#peerHandle.whenRunning()).files.read(message, from, length);
     return { size: state.size, read };
   }
 }

@@ -10,7 +10,7 @@ import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface GroupInvitesDeps {
-  readonly peer: PeerHandle;
+  readonly peerHandle: PeerHandle;
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
 }
@@ -23,17 +23,17 @@ export class GroupInvites {
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const { membership } = await this.#deps.peer.whenRunning();
+    const { membership } = await this.#deps.peerHandle.whenRunning();
     const made = await membership.makeInvite(terms);
     return made.ok ? ok(this.#withSiteLink(made.value)) : localised(made);
   }
 
   getInvites(): Answer<'getInvites'> {
     const now = wallNow();
-    const { peer } = this.#deps;
+    const { peerHandle } = this.#deps;
     // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
-    const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
-    return peer.latestInstance.membership
+    const graceMs = peerHandle.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    return peerHandle.latestInstance.membership
       .invites()
       .filter((invite) => isInviteUsable(invite, now - graceMs))
       .map((invite) =>
@@ -51,13 +51,13 @@ export class GroupInvites {
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async makeSingleUseLink(): Promise<string | null> {
     const terms = { uses: 1, until: wallNow() + DAY_MS };
-    const { membership } = await this.#deps.peer.whenRunning();
+    const { membership } = await this.#deps.peerHandle.whenRunning();
     const made = await membership.makeInvite(terms);
     return made.ok ? made.value.link : null;
   }
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#deps.peer.latestInstance.membership.rejoinLink();
+    return this.#deps.peerHandle.latestInstance.membership.rejoinLink();
   }
 }

@@ -5,7 +5,7 @@ import { personsOf } from '../../../shared/persons.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface KeyVerificationDeps {
-  readonly peer: PeerHandle;
+  readonly peerHandle: PeerHandle;
   /** Persists the members whose keys the user has verified. */
   readonly saveVerifiedKeys: (keys: readonly PeerKey[]) => void;
 }
@@ -18,13 +18,14 @@ export class KeyVerification {
   }
 
   getSafetyNumber(): Answer<'getSafetyNumber'> {
-    return this.#deps.peer.latestInstance.membership.safetyNumber();
+    return this.#deps.peerHandle.latestInstance.membership.safetyNumber();
   }
 
   confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
-    const { peer, saveVerifiedKeys } = this.#deps;
-    if (peer.latestInstance.membership.safetyNumber().digits.join() !== digits.join()) return null;
-    const members = personsOf(peer.status().members).filter(isMember);
+    const { peerHandle, saveVerifiedKeys } = this.#deps;
+    if (peerHandle.latestInstance.membership.safetyNumber().digits.join() !== digits.join())
+      return null;
+    const members = personsOf(peerHandle.status().members).filter(isMember);
     const verifiedKeys = members.map(({ key }) => key);
     saveVerifiedKeys(verifiedKeys);
     return verifiedKeys;

@@ -15,7 +15,7 @@ type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
   KeyVerificationDeps;
 
 export class OpenGroup {
-  readonly peer: PeerHandle;
+  readonly peerHandle: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
   readonly invites: GroupInvites;
@@ -23,9 +23,9 @@ export class OpenGroup {
   readonly verification: KeyVerification;
 
   constructor(deps: OpenGroupDeps) {
-    this.peer = deps.peer;
+    this.peerHandle = deps.peerHandle;
     this.conversation = deps.conversation;
-    this.files = new GroupFiles(deps.peer, deps.conversation);
+    this.files = new GroupFiles(deps.peerHandle, deps.conversation);
     this.invites = new GroupInvites(deps);
     this.queries = new ConversationQueries({ ...deps, files: this.files });
     this.verification = new KeyVerification(deps);
@@ -33,15 +33,15 @@ export class OpenGroup {
 
   /** Loads the conversation, and selects `topic`, unless a fork has dropped it. */
   async load(topic: TopicId | undefined): Promise<void> {
-    const { conversation, peer } = this;
-    await conversation.begin(peer.latestInstance.history.pending());
-    await conversation.show(peer.status().topics?.find(({ id }) => id === topic)?.id ?? null);
+    const { conversation, peerHandle } = this;
+    await conversation.begin(peerHandle.latestInstance.history.pending());
+    await conversation.show(peerHandle.status().topics?.find(({ id }) => id === topic)?.id ?? null);
   }
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async run<Value>(
     command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return localised(await command(await this.peer.whenRunning()));
+    return localised(await command(await this.peerHandle.whenRunning()));
   }
 }

@@ -28,7 +28,7 @@ import { rememberGroup } from './remember-group.ts';
 
 /** A peer that knows its group. */
 export interface ReadyPeer {
-  readonly peer: PeerHandle;
+  readonly peerHandle: PeerHandle;
   readonly origin: string;
   readonly selfPerson: PersonKey;
   /** Ends the attempt. */
@@ -55,13 +55,13 @@ export type ContentEvent = Exclude<
 >;
 
 export interface GroupOpenerListener {
-  readonly onStarted: (peer: PeerHandle) => void;
+  readonly onStarted: (peerHandle: PeerHandle) => void;
   /** The peer was opened on a fork that branches off after this sequence number. */
   readonly onForked: (after: Seq) => void;
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
-  readonly onOpened: (peer: PeerHandle, hasWaited: boolean) => void;
+  readonly onOpened: (peerHandle: PeerHandle, hasWaited: boolean) => void;
   readonly onEvent: (event: ContentEvent) => void;
-  readonly onStopping: (peer: PeerHandle) => void;
+  readonly onStopping: (peerHandle: PeerHandle) => void;
 }
 
 const DATA_IS_GONE: PeerError = {
@@ -132,7 +132,7 @@ export class GroupOpener {
 
   async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
     if (attempt?.stage.kind === 'joining') return this.#discard(attempt, this.#awaitsWelcome());
-    if (attempt?.peer) this.#listener.onStopping(attempt.peer);
+    if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.
     await attempt?.stop(mode);
   }
@@ -172,15 +172,15 @@ export class GroupOpener {
         completeStatus({ ...status, groupName: status.groupName || (route.link?.name ?? '') }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
-    const peer = opened.value;
+    const peerHandle = opened.value;
     const ready = attempt.stage.kind === 'starting' ? attempt.stage.ready : null;
-    attempt.stage = { kind: ready === null ? 'joining' : 'group-known', peer };
-    this.#listener.onStarted(peer);
+    attempt.stage = { kind: ready === null ? 'joining' : 'group-known', peerHandle };
+    this.#listener.onStarted(peerHandle);
     if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
-    else if (ready !== null) await this.#load(attempt, peer, ready);
+    else if (ready !== null) await this.#load(attempt, peerHandle, ready);
     else {
-      attempt.joinProgress.applyMailboxStatus(peer.status().mailbox);
+      attempt.joinProgress.applyMailboxStatus(peerHandle.status().mailbox);
       this.#setPhase(attempt.joinProgress.phase);
     }
     return ok(null);
@@ -212,9 +212,10 @@ export class GroupOpener {
   }
 
   #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
-    const { peer } = attempt;
-    attempt.stage = peer === null ? { kind: 'starting', ready } : { kind: 'group-known', peer };
-    if (peer !== null) void this.#load(attempt, peer, ready);
+    const { peerHandle } = attempt;
+    attempt.stage =
+      peerHandle === null ? { kind: 'starting', ready } : { kind: 'group-known', peerHandle };
+    if (peerHandle !== null) void this.#load(attempt, peerHandle, ready);
   }
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
@@ -306,13 +307,17 @@ export class GroupOpener {
   }
 
   /** Takes an attempt from `group-known` to `shown`, unless it ends meanwhile. */
-  async #load(attempt: OpeningAttempt, peer: PeerHandle, ready: PeerReadyEvent): Promise<void> {
+  async #load(
+    attempt: OpeningAttempt,
+    peerHandle: PeerHandle,
+    ready: PeerReadyEvent,
+  ): Promise<void> {
     const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
     // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
     // also stay in the pending list.
-    await peer.latestInstance.greetings.whenStored();
+    await peerHandle.latestInstance.greetings.whenStored();
     if (hasEnded()) return;
-    if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
+    if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.settings;
     if (stored !== null && stored.origin !== ready.group) {
       // The data folder was empty, so the peer has founded a new group in it.
@@ -323,24 +328,24 @@ export class GroupOpener {
     const selfPerson = (this.#context.selfPerson = ready.person ?? ready.key);
     const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
     const openGroup = this.#deps.createOpenGroup({
-      peer,
+      peerHandle,
       origin: ready.group,
       selfPerson,
       onFailed,
     });
-    attempt.stage = { kind: 'loading', peer, openGroup };
+    attempt.stage = { kind: 'loading', peerHandle, openGroup };
     await openGroup.load(stored?.topic);
     if (hasEnded()) return;
-    attempt.stage = { kind: 'shown', peer, openGroup };
-    this.#show(attempt.params, peer, ready);
+    attempt.stage = { kind: 'shown', peerHandle, openGroup };
+    this.#show(attempt.params, peerHandle, ready);
   }
 
-  #show(params: OpenParams, peer: PeerHandle, ready: PeerReadyEvent): void {
+  #show(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
     const { phase, settings } = this.#context;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
     const { group: origin, id, key, port } = ready;
-    const status = peer.status();
+    const status = peerHandle.status();
     const self = rememberGroup(this.#context, params, ready, status);
     this.#deps.logger.info('group-open', { group: origin, id, port });
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
@@ -351,7 +356,7 @@ export class GroupOpener {
       ...(status.person && { person: status.person }),
       origin,
     });
-    this.#listener.onOpened(peer, hasWaited);
+    this.#listener.onOpened(peerHandle, hasWaited);
   }
 
   #setPhase(phase: GroupPhase): void {

@@ -92,7 +92,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       );
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(session, ids);
-      session.groupListPreferences.removeBookmarks(erased);
+      session.bookmarks.remove(erased);
       for (const message of messages) found.set(`${session.ref} ${message.id}`, message);
     };
     await Promise.all(this.#deps.manager.list().map(read));

@@ -223,9 +223,9 @@ test('pending messages, edits and deletions count in both lists, and no text is 
   await ben.close();
   await until(() => expect(lake.peer.status().established).toBe(false));
   const jam = valueOf(await lake.peer.messages.sendText({ text: 'quince jam' }));
-  lake.marks.bookmarkMessage({ message: tree, isOn: true });
-  lake.marks.bookmarkMessage({ message: jam, isOn: true });
-  choir.marks.bookmarkMessage({ message: song, isOn: true });
+  lake.group.bookmarks.bookmarkMessage({ message: tree, isOn: true });
+  lake.group.bookmarks.bookmarkMessage({ message: jam, isOn: true });
+  choir.group.bookmarks.bookmarkMessage({ message: song, isOn: true });
   const all = ['Choir: the quince song', 'Lake: quince jam', 'Lake: under the quince'];
   await until(async () => expect(await saved()).toEqual(all));
   expect(await found('quince')).toEqual([all[1], all[2], all[0]]);
@@ -270,7 +270,7 @@ test('one bookmark beyond the limit is refused, and bookmarks survive damage to 
     Array.from({ length: BOOKMARKS_MAX - 1 }, (_, n) => ({ group: 'lake', message: idOf(n) })),
   );
   const save = (n: number) =>
-    manager.get('lake')?.groupListPreferences.bookmarkMessage({ message: idOf(n), isOn: true });
+    manager.get('lake')?.bookmarks.bookmarkMessage({ message: idOf(n), isOn: true });
   expect([save(BOOKMARKS_MAX), save(0), save(BOOKMARKS_MAX + 1)]).toEqual([true, true, false]);
   writeFileSync(join(root, 'lockstep.json'), '{"version"');
   expect(openSettingsStore(root, SILENT).bookmarks()).toHaveLength(BOOKMARKS_MAX);

@@ -159,7 +159,7 @@ export class PresenceTracker {
   /** Records that the leader has these messages, as it stores all that it orders. They then show as delivered after it goes offline. */
   #trackStoredByLeader(messages: StoredMessages): void {
     // The last reported status may still name the previous leader.
-    const status = this.#context.openGroup?.peer.status();
+    const status = this.#context.openGroup?.peerHandle.status();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // Credit final entries only to an established leader, because a provisional leader may lack them.
     if (messages.seq !== undefined && !status.established) return;
@@ -251,7 +251,7 @@ export class PresenceTracker {
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
     if (this.#context.store.settings().showWriting) {
-      this.#context.openGroup?.peer.sendEphemeral({ kind: 'typing', isTyping });
+      this.#context.openGroup?.peerHandle.sendEphemeral({ kind: 'typing', isTyping });
     }
   }
 

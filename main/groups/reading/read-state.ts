@@ -36,8 +36,7 @@ export class ReadState {
 
   /** True while the group is being reopened. Read marks are then ignored, because the seqs on screen may now belong to other messages. */
   get #isRendererStale(): boolean {
-    const { attempt } = this.#context;
-    return attempt !== null && attempt.stage.kind !== 'shown';
+    return this.#context.attempt?.isShown === false;
   }
 
   markRead({ seq, topic }: GroupArgs<'markRead'>): null {

@@ -33,7 +33,7 @@ export class ReadTracker {
     });
   }
 
-  /** For a conversation that is being opened. */
+  /** The stored read marks, from which a new `Conversation` counts unread messages. */
   storedState(): StoredReadState {
     const context = this.#context;
     const { activeAt, readPending, readTo = null } = context.settings ?? {};

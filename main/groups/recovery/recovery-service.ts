@@ -20,7 +20,7 @@ import {
   restorableGroups,
   revokeRecoveryInvites,
 } from './coverage.ts';
-import type { FileMaker } from './file-maker.ts';
+import type { RecoveryFileMaker } from './recovery-file-maker.ts';
 import { RecoveryStore } from './recovery-store.ts';
 import type { Restorer } from './restorer.ts';
 
@@ -36,7 +36,7 @@ export class RecoveryService {
   readonly #recoveryStore: RecoveryStore;
   readonly #reconciler: Reconciler;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
-  readonly #maker: () => Promise<FileMaker>;
+  readonly #maker: () => Promise<RecoveryFileMaker>;
   readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
   /** True while a new recovery file is unsaved. A restore pauses meanwhile, because it would revoke the file's invites as a thief's. */
@@ -55,7 +55,8 @@ export class RecoveryService {
       logger: deps.logger,
     });
     this.#maker = lazy(
-      async () => new (await import('./file-maker.ts')).FileMaker(store, deps.devices),
+      async () =>
+        new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(store, deps.devices),
     );
     this.#restorer = lazy(
       async () => new (await import('./restorer.ts')).Restorer({ ...deps, recoveryStore: store }),

@@ -57,7 +57,7 @@ export class DirectChatState {
   trackPartnerLeft(): void {
     this.#context.updateSettingsNow({ hasPartnerLeft: true });
     const { openGroup } = this.#context;
-    if (openGroup !== null) this.#onStatus(openGroup.peer.status());
+    if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());
   }
 
   /** Adds the partner's departure to a peer's status: its record may never reach this log. */

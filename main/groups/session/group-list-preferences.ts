@@ -1,11 +1,6 @@
-/**
- * Whether the user has pinned or archived one group or marked it as unread, and its bookmarks. These live in the settings
- * store, and no other member learns of them.
- */
-import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
+/** A group's place in the user's list: pinned, archived, marked as unread, and last active. No other member learns of it. */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import type { MessageId } from '../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
@@ -39,8 +34,8 @@ export class GroupListPreferences {
     return null;
   }
 
-  /** Clears the unread mark. Call when the user opens the group, but not when the app selects it. */
-  onOpened(): void {
+  /** Clears the unread mark. */
+  onSelectedByUser(): void {
     if (this.#context.settings?.isMarkedUnread === true)
       this.#context.updateSettingsNow({ isMarkedUnread: false });
   }
@@ -55,7 +50,7 @@ export class GroupListPreferences {
 
   /** Clears the unread mark and unarchives the group. Call when the user sends a message in it. */
   onSent(): void {
-    this.onOpened();
+    this.onSelectedByUser();
     if (this.#context.settings?.isArchived === true)
       this.#context.updateSettingsNow({ isArchived: false });
   }
@@ -66,34 +61,6 @@ export class GroupListPreferences {
     if (stored?.isArchived !== true) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     if (notifies(level, isMention)) this.#context.updateSettingsNow({ isArchived: false });
-  }
-
-  /** The group's saved messages. */
-  get bookmarks(): readonly MessageId[] {
-    const own = this.#context.store.bookmarks().filter(({ group }) => group === this.#context.ref);
-    return own.map(({ message }) => message);
-  }
-
-  bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
-    const { store, emit } = this.#context;
-    if (!isOn) this.removeBookmarks([message]);
-    if (!isOn || this.#context.settings === null || this.bookmarks.includes(message)) return true;
-    if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
-    store.saveBookmarks([...store.bookmarks(), { group: this.#context.ref, message }]);
-    emit({ kind: 'bookmarks-changed', payload: this.bookmarks });
-    return true;
-  }
-
-  removeBookmarks(messages: readonly MessageId[]): void {
-    const { store, emit } = this.#context;
-    const removed = new Set(messages);
-    const all = store.bookmarks();
-    const kept = all.filter(
-      ({ group, message }) => group !== this.#context.ref || !removed.has(message),
-    );
-    if (kept.length === all.length) return;
-    store.saveBookmarks(kept);
-    emit({ kind: 'bookmarks-changed', payload: this.bookmarks });
   }
 }
 

@@ -31,6 +31,7 @@ import { PresenceTracker } from '../presence/presence.ts';
 import { TraceSharing } from '../presence/trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
+import { Bookmarks } from './bookmarks.ts';
 import { createConversationListener } from './conversation-listener.ts';
 import { DirectChatState } from './direct-chat-state.ts';
 import { groupCardOf } from './group-card.ts';
@@ -62,6 +63,7 @@ export class GroupSession {
   readonly ref: GroupRef;
   readonly readTracker: ReadTracker;
   readonly groupListPreferences: GroupListPreferences;
+  readonly bookmarks: Bookmarks;
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailboxSetup: MailboxSetup;
@@ -81,6 +83,7 @@ export class GroupSession {
     const { logger, notifier, onOpenFailed, openPeerHandle, relayProvider = null, store } = deps;
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
+    this.bookmarks = new Bookmarks(context);
     this.turnedAway = new TurnedAwayList(context);
     this.directChat = new DirectChatState(context, (status) => this.#events.onStatus(status));
     this.earlyMessages = new EarlyMessages(context);
@@ -184,15 +187,15 @@ export class GroupSession {
 
   /** Whether another member is connected and not suspected of having failed. */
   get hasConnectedPeer(): boolean {
-    const peers = this.openGroup?.peer.status().peers ?? [];
+    const peers = this.openGroup?.peerHandle.status().peers ?? [];
     return peers.some(isLive);
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
   get undeliveredFiles(): number {
-    const peer = this.openGroup?.peer;
-    return peer !== undefined && hasRecipients(peer.status())
-      ? peer.latestInstance.files.undelivered
+    const peerHandle = this.openGroup?.peerHandle;
+    return peerHandle !== undefined && hasRecipients(peerHandle.status())
+      ? peerHandle.latestInstance.files.undelivered
       : 0;
   }
 
@@ -232,8 +235,8 @@ export class GroupSession {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'warning'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
-    const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];
-    const { bookmarks } = this.groupListPreferences;
+    const deliveries = this.openGroup?.peerHandle.latestInstance.mailbox.deliveries() ?? [];
+    const bookmarks = this.bookmarks.messages;
     return {
       phase: this.phase,
       status: isOpen ? this.lastStatus : null,
@@ -282,14 +285,14 @@ export class GroupSession {
 
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
-    if (this.openGroup !== null) this.#events.onPolledStatus(this.openGroup.peer.status());
+    if (this.openGroup !== null) this.#events.onPolledStatus(this.openGroup.peerHandle.status());
   }
 
   #createOpenGroup(ready: ReadyPeer): OpenGroup {
     const { notifier, site, views } = this.#deps;
     const listener = createConversationListener(this.#context, this, notifier);
     return new OpenGroup({
-      peer: ready.peer,
+      peerHandle: ready.peerHandle,
       origin: ready.origin,
       site,
       conversation: openConversation(this.#context, this, ready, { listener, views }),

@@ -15,10 +15,10 @@ export function openConversation(
     clockOffsets,
     readTracker,
   }: { readonly clockOffsets: ClockOffsets; readonly readTracker: ReadTracker },
-  { onFailed, origin, peer, selfPerson }: ReadyPeer,
+  { onFailed, origin, peerHandle, selfPerson }: ReadyPeer,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
-  const status = (): PeerStatus => context.lastStatus ?? peer.status();
+  const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
   return new Conversation({
     listener,
     onFailed,
@@ -28,18 +28,18 @@ export function openConversation(
     origin: bytesOfHex(origin),
     wasTruncated: context.attempt?.params.fork !== undefined,
     readState: readTracker.storedState(),
-    commit: peer.status().commit,
-    admissionSeq: () => ownMemberOf(peer.status())?.joined ?? null,
+    commit: peerHandle.status().commit,
+    admissionSeq: () => ownMemberOf(peerHandle.status())?.joined ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isAdmin: (who) => {
-      const { members } = peer.status();
+      const { members } = peerHandle.status();
       return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
     },
     isBehind: () => context.isBehind,
-    clocks: () => clockOffsets.update(peer.latestInstance.clocks),
+    clocks: () => clockOffsets.update(peerHandle.latestInstance.clocks),
     read: async (from) => {
-      const instance = await peer.whenRunning();
+      const instance = await peerHandle.whenRunning();
       return {
         packed: await instance.history.packedEntries(from),
         verdicts: instance.verdictsFrom(from),

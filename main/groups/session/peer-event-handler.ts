@@ -46,23 +46,23 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#notifier = notifier;
   }
 
-  onStarted(peer: PeerHandle): void {
-    this.#parts.traceSharing.attach(peer);
+  onStarted(peerHandle: PeerHandle): void {
+    this.#parts.traceSharing.attach(peerHandle);
   }
 
   onForked(after: Seq): void {
     this.#parts.readTracker.state.rewindTo(after);
   }
 
-  onOpened(peer: PeerHandle, hasWaited: boolean): void {
-    this.onStatus(peer.status());
+  onOpened(peerHandle: PeerHandle, hasWaited: boolean): void {
+    this.onStatus(peerHandle.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && !this.#parts.directChat.isDirect)
       this.#notifier.onAdmitted(this.#context.ref, this.#context.settings?.title ?? '');
   }
 
-  onStopping(peer: PeerHandle): void {
-    this.#parts.presence.trackStopping(peer.status().peers);
+  onStopping(peerHandle: PeerHandle): void {
+    this.#parts.presence.trackStopping(peerHandle.status().peers);
   }
 
   onPolledStatus(polled: PeerStatus): void {

@@ -43,11 +43,11 @@ export function unreplicatedMessagesOf({
   openGroup,
   settings,
 }: {
-  readonly openGroup: Pick<OpenGroup, 'conversation' | 'peer'> | null;
+  readonly openGroup: Pick<OpenGroup, 'conversation' | 'peerHandle'> | null;
   readonly settings: GroupSettings | null;
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
-  const status = openGroup.peer.status();
+  const status = openGroup.peerHandle.status();
   const { reposting = 0, unposted = 0, unwelcomed } = status.mailbox ?? {};
   if (hasMailRecipients(status))
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };

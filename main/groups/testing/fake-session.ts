@@ -12,10 +12,14 @@ export function fakeSession({
     settings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
     group: () => stored,
     updateGroupLater: (_, change) => void Object.assign(stored, change),
+    updateGroupNow: (_, change) => void Object.assign(stored, change),
   };
   const session = new SessionContext('group', { store, emit: () => {}, onCardChanged: () => {} });
   return Object.assign(
     session,
-    peer && { phase: { kind: 'open' }, attempt: { peer, openGroup: { peer } } },
+    peer && {
+      phase: { kind: 'open' },
+      attempt: { peerHandle: peer, openGroup: { peerHandle: peer } },
+    },
   );
 }

@@ -46,6 +46,7 @@ const ROUTES: readonly Route[] = [
   inGroup(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
   inGroup(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
   inGroup(ipc.GROUP_LIST_REQUESTS, (session) => session.groupListPreferences),
+  inGroup(ipc.BOOKMARK_REQUESTS, (session) => session.bookmarks),
   inGroup(ipc.MAILBOX_REQUESTS, (session) => session.mailboxSetup),
   inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
   inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),

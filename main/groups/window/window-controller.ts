@@ -199,7 +199,7 @@ export class WindowController
     }
     const group =
       this.#deps.store.groups().find((stored) => stored.origin === refOrOrigin)?.ref ?? refOrOrigin;
-    if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onOpened();
+    if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onSelectedByUser();
     this.select(group);
     return null;
   }

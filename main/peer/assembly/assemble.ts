@@ -228,7 +228,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
-    loadPusher: pushSender.load,
+    loadPushSender: pushSender.load,
   });
   status.register(infoIndex);
   status.register(mailbox);

@@ -22,7 +22,7 @@ import { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { NoticePoster } from './notice-poster.ts';
-import type { Pusher } from './pusher.ts';
+import type { MailPushSender } from './mail-push-sender.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
@@ -64,7 +64,7 @@ export interface MailContext {
   readonly relays: Relays;
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
-  readonly pusher: Pusher;
+  readonly pushSender: MailPushSender;
   /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
   readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
@@ -115,7 +115,7 @@ export function assembleMail(
   { joiner, onInboxFull, wake }: MailPartsOwner,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
-  const { onChange, relays, pusher, mailStore, topology } = context;
+  const { onChange, relays, pushSender, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
   const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
@@ -137,7 +137,7 @@ export function assembleMail(
     onLetter: (letter, isNewest, postedAt) => {
       if (isNewest) readReceipts.onLetter(letter, postedAt);
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
-      pusher.onLetter(letter);
+      pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
     },
   });
@@ -146,7 +146,7 @@ export function assembleMail(
     ...common,
     transfers,
     composer,
-    pusher,
+    pushSender,
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
     // Report a relay as `syncing` until its mail is applied, because that mail may make a planned post unnecessary.
     availabilityOf: (relay) => {
@@ -157,7 +157,7 @@ export function assembleMail(
     onChange,
   });
 
-  const admission = assembleAdmission(common, pusher, pushSubscriptions);
+  const admission = assembleAdmission(common, pushSender, pushSubscriptions);
 
   const { webRtc } = network;
   const signalling =
@@ -193,7 +193,7 @@ export function assembleMail(
 
 function assembleAdmission(
   common: CommonDeps,
-  pusher: Pusher,
+  pushSender: MailPushSender,
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const { group, network, topology } = common;
@@ -209,7 +209,7 @@ function assembleAdmission(
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
       if (signed !== undefined) pushSubscriptions.merge([signed]);
-      if (isByThisPeer) pusher.onAdmitted(admission.who, subscription);
+      if (isByThisPeer) pushSender.onAdmitted(admission.who, subscription);
     },
     onBanned: () => bans.post(),
     onRefused: (request) => {
@@ -217,7 +217,7 @@ function assembleAdmission(
       group.turnedAway.track(request.admission, request.keys.member.name);
     },
   });
-  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pusher.joinPushes });
+  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pushSender.joinPushes });
   return { admitter, previewPoster, notices, bans, refusals };
 }
 
@@ -228,7 +228,7 @@ export function joinerOf(
   keys: MailIdentity,
 ): MailJoiner | null {
   const stage = context.topology.relays.length === 0 ? joinStageOf(deps) : null;
-  const { joinPushes } = context.pusher;
+  const { joinPushes } = context.pushSender;
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 

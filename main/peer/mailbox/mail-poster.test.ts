@@ -19,7 +19,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
         return build();
       },
     },
-    pusher: { claimUrgency: async () => 'none' },
+    pushSender: { claimUrgency: async () => 'none' },
     topology: { relays: ['a'] },
     mailStore: {
       machine: {

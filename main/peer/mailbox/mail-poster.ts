@@ -20,7 +20,7 @@ import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
-import type { Pusher } from './pusher.ts';
+import type { MailPushSender } from './mail-push-sender.ts';
 import { postStamped } from './stamped-post.ts';
 
 export interface MailPosterDeps {
@@ -29,7 +29,7 @@ export interface MailPosterDeps {
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
   readonly relays: Relays;
-  readonly pusher: Pusher;
+  readonly pushSender: MailPushSender;
   readonly topology: MailTopology;
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
@@ -165,8 +165,8 @@ export class MailPoster {
    * whose token counts are reused so that the post does not block itself.
    */
   async #plan(first?: PostPlan): Promise<PostPlan | null> {
-    const { composer, pusher, topology, mailStore, availabilityOf } = this.#deps;
-    const claimUrgency = await pusher.claimUrgency();
+    const { composer, pushSender, topology, mailStore, availabilityOf } = this.#deps;
+    const claimUrgency = await pushSender.claimUrgency();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
     const relays = mailStore.machine.relays.map(availabilityOf).map((view) => ({
@@ -225,7 +225,7 @@ export class MailPoster {
   }
 
   async #prepare(first: PostPlan): Promise<OutgoingLetter | null> {
-    const { keys, pusher, topology, mailStore } = this.#deps;
+    const { keys, pushSender, topology, mailStore } = this.#deps;
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
@@ -234,11 +234,11 @@ export class MailPoster {
       mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
-    const { claim, onStored: queuePushes } = await pusher.claim(job, composed);
+    const { claim, onStored: queuePushes } = await pushSender.claim(job, composed);
     const push = {
       ...claim,
       ...mailStore.machine.subscriptionsFor(job, now()),
-      canPush: pusher.canPush,
+      canPush: pushSender.canPush,
     };
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);

@@ -27,7 +27,7 @@ export class MailService {
   /** Until when the current backlog is collected; null while none is. */
   #collectUntil: number | null = monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   #refreshing: Promise<void> = Promise.resolve();
-  /** The user's read marks of pending messages at the start, or when they last changed, as JSON. */
+  /** The user's read marks of pending messages as last seen, in JSON, to detect a change. */
   #pendingReads: string | undefined;
   #isClosed = false;
 
@@ -81,7 +81,7 @@ export class MailService {
   /** Sends the delayed join request and pushes now, because the browser may freeze a hidden tab before their timers fire. */
   onHidden(): void {
     void this.#joiner?.flush();
-    this.#context.pusher.onHidden();
+    this.#context.pushSender.onHidden();
   }
 
   postGreetings(): void {
@@ -104,7 +104,7 @@ export class MailService {
 
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
-    const { pusher } = this.#context;
+    const { pushSender } = this.#context;
     const { notices, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
@@ -113,9 +113,9 @@ export class MailService {
     await this.#joiner?.flush();
     await this.#refresh(true);
     // Flush the pushes in parallel with the letters, because a post may wait for the rate limit until the caller times out.
-    await Promise.all([pusher.flush(), poster.flush()]);
-    await pusher.flush();
-    if ((await pusher.claimUrgency()) === 'own') await poster.flush();
+    await Promise.all([pushSender.flush(), poster.flush()]);
+    await pushSender.flush();
+    if ((await pushSender.claimUrgency()) === 'own') await poster.flush();
     await Promise.all([notices.flush(), previewPoster.flush()]);
   }
 

@@ -17,7 +17,7 @@ import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import { mailboxStatusOf } from './mailbox-status.ts';
-import type { Pusher, PusherOwner } from './pusher.ts';
+import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './voter-checkpoints.ts';
 
@@ -25,7 +25,7 @@ import { VoterCheckpoints } from './voter-checkpoints.ts';
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
-  readonly loadPusher: (owner: PusherOwner) => Promise<Pusher>;
+  readonly loadPushSender: (owner: MailPushSenderOwner) => Promise<MailPushSender>;
 }
 
 interface MailSupervisorContext extends Pick<
@@ -256,10 +256,10 @@ export class MailSupervisor {
   async #start(mailStore: MailStore): Promise<void> {
     const { onChange, subscription, topology } = this.#context;
     const onBacklogApplied = (): void => this.#onBacklogApplied();
-    const [{ MailService }, relays, pusher] = await Promise.all([
+    const [{ MailService }, relays, pushSender] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.loadPusher({
+      this.#deps.loadPushSender({
         mail: mailStore.data,
         topology,
         isActive: () => this.isOn && this.takesPart,
@@ -269,7 +269,7 @@ export class MailSupervisor {
     ]);
     if (this.#isClosed) return;
     const context = { onBacklogApplied, onChange, subscription, topology };
-    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, pusher });
+    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, pushSender });
     this.#hasWithdrawn = false;
   }
 

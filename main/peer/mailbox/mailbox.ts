@@ -44,7 +44,7 @@ export class Mailbox implements StatusExtension {
     return this.#supervisor.isOn;
   }
 
-  /** See `FileServerTransfers.reachesAllDevices`. */
+  /** Whether every device can get this file of the user from the file servers. False while the mailbox is off. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
     return (await this.#supervisor.service?.transfers.reachesAllDevices(message)) === true;
   }
@@ -54,7 +54,7 @@ export class Mailbox implements StatusExtension {
     return this.#supervisor.setOptedOut(isOut);
   }
 
-  /** See `OwnSubscription.publish`. */
+  /** Sets the push subscription that this device's letters carry; null withdraws it. */
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;
     this.#supervisor.service?.renewSubscription();

@@ -12,17 +12,17 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { JoinPushes } from '../mailbox/pusher.ts';
+import type { JoinPushes } from '../mailbox/mail-push-sender.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
-import type { Subscribers, SubscribersDeps } from './subscribers.ts';
+import type { PushRecipients, PushRecipientsDeps } from './push-recipients.ts';
 import { pushRequestFor, type WebPushClient } from './web-push-client.ts';
 
 /** The Web Push topic of join pushes: an undelivered join push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
-export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'mail' | 'status'> {
+export interface JoinPushesDeps extends Pick<PushRecipientsDeps, 'group' | 'mail' | 'status'> {
   readonly client: Pick<WebPushClient, 'send' | 'sendJoinPushes'> | null;
-  readonly subscribers: Pick<Subscribers, 'signedBy'>;
+  readonly subscribers: Pick<PushRecipients, 'signedBy'>;
 }
 
 interface Addressee {

@@ -2,7 +2,7 @@
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { PusherOwner } from '../mailbox/pusher.ts';
+import type { MailPushSenderOwner } from '../mailbox/mail-push-sender.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
 export class LazyPushSender {
@@ -13,7 +13,7 @@ export class LazyPushSender {
     this.#deps = { ...deps, startedAt: wallNow() };
   }
 
-  readonly load = (owner: PusherOwner): Promise<PushSender> =>
+  readonly load = (owner: MailPushSenderOwner): Promise<PushSender> =>
     (this.#sender ??= import('./push-sender.ts').then(
       ({ PushSender }) => new PushSender(this.#deps, owner),
     ));

@@ -22,14 +22,14 @@ import { now } from '../mailbox/now.ts';
 import type {
   JoinPushes,
   PendingClaim,
-  Pusher,
-  PusherOwner,
-  PusherState,
-} from '../mailbox/pusher.ts';
+  MailPushSender,
+  MailPushSenderOwner,
+  MailPushState,
+} from '../mailbox/mail-push-sender.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
-import { Subscribers, type SubscribersDeps } from './subscribers.ts';
+import { PushRecipients, type PushRecipientsDeps } from './push-recipients.ts';
 import {
   type PushOutcome,
   type PushRequest,
@@ -45,7 +45,7 @@ const RECORD_AGE_MS_MAX = 10 * 60_000;
 const DIRECT_PUSH_DELAY_MS = 3_000;
 
 export interface PushSenderDeps extends Pick<
-  SubscribersDeps,
+  PushRecipientsDeps,
   'directories' | 'group' | 'readReceipts' | 'status'
 > {
   readonly history: PushRecordTrackerDeps['history'];
@@ -65,14 +65,14 @@ export interface DirectPush {
   readonly isDue: () => boolean;
 }
 
-export class PushSender implements Pusher {
+export class PushSender implements MailPushSender {
   readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
-  readonly #mail: PusherState;
+  readonly #mail: MailPushState;
   readonly #isPageHidden: () => boolean;
   readonly #wakeMailbox: () => void;
   readonly #records: PushRecordTracker;
-  readonly #subscribers: Subscribers;
+  readonly #subscribers: PushRecipients;
   readonly #scheduler: PushScheduler;
   readonly #client: WebPushClient | null;
   /** Each device's alert whose note is not posted yet. */
@@ -80,7 +80,7 @@ export class PushSender implements Pusher {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, owner: PusherOwner) {
+  constructor(deps: PushSenderDeps, owner: MailPushSenderOwner) {
     const { isActive, isPageHidden, mail, topology, wake } = owner;
     const { identity, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
@@ -90,7 +90,7 @@ export class PushSender implements Pusher {
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
-    this.#subscribers = new Subscribers({
+    this.#subscribers = new PushRecipients({
       ...deps,
       mail,
       records: this.#records,

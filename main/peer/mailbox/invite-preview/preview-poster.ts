@@ -13,7 +13,7 @@ import type { Relays } from '../../network/nostr-relays.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
-import type { JoinPushes } from '../pusher.ts';
+import type { JoinPushes } from '../mail-push-sender.ts';
 import { type ComposePreviewDeps, composePreviews } from './compose-preview.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 

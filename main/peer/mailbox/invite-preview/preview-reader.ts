@@ -7,12 +7,12 @@ import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
-import { ReadProgress } from './read-progress.ts';
+import { RelaySyncProgress } from './relay-sync-progress.ts';
 import { openInvitePreview, invitePreviewTagOf } from './sealed-preview.ts';
 
 export class InvitePreviewReader {
   readonly #subscription: RelaySubscription;
-  readonly #progress = new ReadProgress();
+  readonly #progress = new RelaySyncProgress();
   #latest: DatedInvitePreview | null = null;
 
   constructor(

@@ -23,7 +23,7 @@ import {
   rendezvousOf,
   welcomeTagOf,
 } from '../joining/join-request.ts';
-import { ReadProgress } from './read-progress.ts';
+import { RelaySyncProgress } from './relay-sync-progress.ts';
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;
@@ -56,7 +56,7 @@ export class WaitingGuests {
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
   /** Counts only the relays that have been read for all of `#filter`. */
-  readonly #progress = new ReadProgress();
+  readonly #progress = new RelaySyncProgress();
   #filter: RelayFilter;
   /** The guests without a welcome; null until the relays have been read. */
   #waiting: readonly Guest[] | null = null;

@@ -21,7 +21,7 @@ import {
 import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
 import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
 import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
-import type { JoinPushes } from '../pusher.ts';
+import type { JoinPushes } from '../mail-push-sender.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './refusal-notice.ts';

@@ -6,7 +6,7 @@
 export interface OutgoingOffer {
   /** Called at most once, when the offer can be sent. Null cancels it. */
   readonly createSdp: () => Promise<string | null>;
-  /** The number of failures since the last good connection. It rotates which computer answers first. */
+  /** The number of failed offers since the last connection. It selects the computer that answers first. */
   readonly attempt: number;
   readonly signal: AbortSignal;
 }

@@ -23,7 +23,7 @@ const CARRIERS_MAX = 3;
 
 type Devices = Pick<LazyDeviceService, 'loaded'>;
 
-export class FileMaker {
+export class RecoveryFileMaker {
   readonly #recoveryStore: RecoveryStore;
   readonly #devices: Devices;
   /** The file that was made, until the user saves or discards it. */

@@ -32,7 +32,7 @@ export interface JoinPushes {
 }
 
 /** Implemented by `PushSender` in push/. */
-export interface Pusher {
+export interface MailPushSender {
   readonly canPush: boolean;
   readonly joinPushes: JoinPushes;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
@@ -50,12 +50,12 @@ export interface Pusher {
 }
 
 /** The part of the mailbox's state that pushes depend on. The push code may change only `claims`. */
-export type PusherState = Readonly<
+export type MailPushState = Readonly<
   Pick<MailState, 'deposits' | 'members' | 'claims' | 'subscriptions'>
 >;
 
-export interface PusherOwner {
-  readonly mail: PusherState;
+export interface MailPushSenderOwner {
+  readonly mail: MailPushState;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
   /** Whether the group has a mailbox, and this peer takes part in it. */
   readonly isActive: () => boolean;

@@ -15,7 +15,7 @@ import { sendStateIfDue } from './state-notes.ts';
 /** Threshold for forged read marks: an honest mark is at most this many entries ahead of the local log. */
 const MARK_AHEAD_MAX = 1_000;
 
-export class Retirement {
+export class DeviceRetirer {
   readonly #deps: DeviceDeps;
   /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
   readonly #handled = new Set<string>();

@@ -8,28 +8,28 @@ import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
-import type { PusherState } from '../mailbox/pusher.ts';
+import type { MailPushState } from '../mailbox/mail-push-sender.ts';
 
-export interface SubscribersDeps extends Pick<
+export interface PushRecipientsDeps extends Pick<
   MailTopologyDeps,
   'directories' | 'group' | 'status'
 > {
-  readonly mail: PusherState;
+  readonly mail: MailPushState;
   readonly readReceipts: Pick<ReadReceipts, 'readBy'>;
   readonly records: PushRecordTracker;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
   readonly sealer: Pick<Sealer, 'open'>;
 }
 
-export class Subscribers {
+export class PushRecipients {
   /** The subscriptions from join requests. A browser peer of an older version publishes no other one until it is opened again. */
   readonly fromJoinRequests = new Map<PeerKey, Subscription>();
   /** The subscriptions that can't be used: the push service has ended them, or their endpoint or keys are not acceptable. */
   readonly unusableSubscriptions = new WeakSet<Subscription>();
-  readonly #deps: SubscribersDeps;
+  readonly #deps: PushRecipientsDeps;
   readonly #decoded = new WeakMap<SignedSubscription | SealedSubscription, Subscription | null>();
 
-  constructor(deps: SubscribersDeps) {
+  constructor(deps: PushRecipientsDeps) {
     this.#deps = deps;
   }
 

@@ -2,7 +2,7 @@
 import { isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 
-export class ReadProgress {
+export class RelaySyncProgress {
   /** The relays that have sent all their stored events. */
   readonly synced = new Set<string>();
   finish = (): void => undefined;
