@@ -884,7 +884,7 @@ describe('groups', () => {
     groups: [
       groupCard(),
       groupCard({ ref: 'lab', name: 'Lab', newest, unread: 7, mentions: 1 }),
-      groupCard({ ref: 'club', name: 'Club', trouble: 'Its data is damaged', unread: 100 }),
+      groupCard({ ref: 'club', name: 'Club', problem: 'Its data is damaged', unread: 100 }),
       groupCard({ ref: 'quiet', name: 'Quiet', notificationLevel: 'calls', unread: 3 }),
     ],
   });

@@ -51,7 +51,7 @@ export const PEER_ID_MAX = 2 ** 31 - 1;
 /** The founder's id if the user types none. The app draws the other members' ids below it. */
 export const APP_FOUNDER_ID = 1_000_000;
 
-/** Longest text of one message in UTF-8 bytes; a longer one is refused with TOO_LONG. */
+/** Longest text of one message in UTF-8 bytes; a longer one is rejected with TOO_LONG. */
 export const TEXT_BYTES_MAX = 64 * 1024;
 
 /** Largest message payload in the log, bytes: a text, its references and its author's signature (shared/record). */
@@ -445,5 +445,5 @@ export interface ForkPoint {
   readonly by: PersonKey;
 }
 
-/** Result of sending a message: its id, or why it was refused. */
+/** Result of sending a message: its id, or why it was rejected. */
 export type SendOutcome = Result<MessageId, PeerError>;

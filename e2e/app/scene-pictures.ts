@@ -41,7 +41,7 @@ function stickingOut(page: Page): Promise<readonly string[]> {
       .filter((part) => {
         const box = part.getBoundingClientRect();
         // A join request is shown above the dialog, as wide as the window.
-        const isInside = box.width > 1 && part.closest('.asker') === null;
+        const isInside = box.width > 1 && part.closest('.notice-prompt') === null;
         return isInside && (box.left < left - 1 || box.right > right + 1);
       })
       .map((part) => part.innerText.slice(0, 40));

@@ -24,7 +24,7 @@ import {
   decodeCredentials,
 } from '../../main/peer/network/connection/credentials.ts';
 import type { GroupRoots } from '../../main/peer/keys/group-id.ts';
-import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import { decodeMessage, encodeVoters } from '../../shared/protocol/wire/codec.ts';
@@ -118,7 +118,7 @@ export async function connectAttacker(
  * it. Returns a stop function.
  */
 export function startSlowloris(links: readonly RawPeer[]): () => void {
-  const frame = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX));
+  const frame = sealFrame(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX));
   for (const link of links) link.write(frame.subarray(0, frame.length / 2));
   let next: NodeJS.Immediate;
   const turn = (): void => {

@@ -3,7 +3,7 @@
  * commit messages and agree on one history.
  */
 import { describe, expect, test } from 'vitest';
-import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { Entry, Epoch } from '../../shared/protocol/types.ts';
 import { appendForgedText, forgedText, hasRead, heartbeat, connectAttacker } from './attacker.ts';
@@ -23,7 +23,7 @@ import {
 
 /** A decrypted ACK frame. */
 function ackOf(epoch: Epoch): Buffer {
-  return Buffer.from(sealFrame(encodeMessage({ kind: 'ack', epoch, seq: 1 }, HEADER_BYTES)));
+  return Buffer.from(sealFrame(encodeMessage({ kind: 'ack', epoch, seq: 1 }, FRAME_HEADER_BYTES)));
 }
 
 describe('on the network path', () => {

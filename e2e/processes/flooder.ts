@@ -7,7 +7,7 @@ import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises'
 import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
 import { secureRandomBytes, sha256 } from '../../main/peer/keys/identity.ts';
 import type { Credentials } from '../../main/peer/network/connection/credentials.ts';
-import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
@@ -101,7 +101,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
         if (peer.waitingBytes < WAITING_BYTES_MAX) {
           const piece: Uint8Array[] = [];
           for (let bytes = 0; bytes < PIECE_BYTES; sent++) {
-            const frame = sealFrame(encodeMessage(next(), HEADER_BYTES));
+            const frame = sealFrame(encodeMessage(next(), FRAME_HEADER_BYTES));
             piece.push(frame);
             bytes += frame.length;
           }

@@ -155,7 +155,7 @@ async function openGroup(): Promise<GroupRef> {
 describe('starting', () => {
   test('a new group opens in a folder of its own and is remembered', async () => {
     const ref = await openGroup();
-    const { group: origin, key } = ready;
+    const { origin, key } = ready;
     expect(shown()).toEqual({ kind: 'open', self: ada, key, origin });
     expect(store.groups()).toMatchObject([{ ...ada, origin, ref }]);
     expect(fakePeer.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
@@ -246,14 +246,14 @@ describe('stored groups', () => {
     expect(controller.view()).toMatchObject({
       selected: 'known',
       groups: [
-        { ref: 'known', state: 'open', trouble: null },
-        { ref: 'damaged', state: 'ended', trouble: 'Its data is damaged' },
+        { ref: 'known', phase: 'open', problem: null },
+        { ref: 'damaged', phase: 'ended', problem: 'Its data is damaged' },
       ],
     });
     controller.select('damaged');
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     fakePeer.refusals.clear();
-    fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
+    fakePeer.startupEvents = [{ ...ready, origin: 'bb' }];
     await manager.get('damaged')?.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
     await controller.leaveGroup({ group: 'damaged' });
@@ -274,7 +274,7 @@ describe('stored groups', () => {
 
   test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
     know({});
-    fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
+    fakePeer.startupEvents = [{ ...ready, origin: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     expect(store.group('known')).toMatchObject({ origin: 'aa' });
@@ -450,7 +450,7 @@ describe('joining', () => {
     const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
-    const card = { name: 'Old friends', sharedId: '01'.repeat(16), trouble: null };
+    const card = { name: 'Old friends', sharedId: '01'.repeat(16), problem: null };
     expect(controller.view().groups).toMatchObject([card]);
   });
 
@@ -702,7 +702,7 @@ describe('joining', () => {
     const link = formatInvite({ ...to, ticket: ticketBy(founder) });
     const group = 'aa'.repeat(16);
     know({ origin: group });
-    fakePeer.startupEvents = [{ ...ready, group }];
+    fakePeer.startupEvents = [{ ...ready, origin: group }];
     controller.select(null);
     await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
@@ -739,10 +739,10 @@ describe('joining', () => {
     const failing = selected();
     controller.select(ref);
     fakePeer.fail('NOT_INVITED');
-    const trouble = expect.stringContaining('has not been in that group');
+    const problem = expect.stringContaining('has not been in that group');
     await vi.waitFor(() =>
       expect(controller.view().groups).toContainEqual(
-        expect.objectContaining({ ref: failing, trouble }),
+        expect.objectContaining({ ref: failing, problem }),
       ),
     );
     expect(selected()).toBe(ref);
@@ -1069,7 +1069,7 @@ describe('an open group', () => {
     controller.startScreen.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
-    expect(controller.view().groups).toMatchObject([{ trouble: 'Stopped here' }]);
+    expect(controller.view().groups).toMatchObject([{ problem: 'Stopped here' }]);
   });
 });
 

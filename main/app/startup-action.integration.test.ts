@@ -56,7 +56,7 @@ function know(...known: { readonly id: number; readonly ref: string; readonly at
       verifiedKeys: [],
       diverged: false,
     };
-    store.saveGroup({ ...ada, port: 6001, id, ref, origin: ready.group, title: '', ...seen });
+    store.saveGroup({ ...ada, port: 6001, id, ref, origin: ready.origin, title: '', ...seen });
   }
 }
 

@@ -334,7 +334,7 @@ describe('a slow reader', () => {
       key: keyOf(1),
       host: '',
       port: 0,
-      group: '',
+      origin: '',
       commit: 8,
     });
     peer.onFinal(conversation.slice(8, 9));

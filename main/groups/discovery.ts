@@ -47,7 +47,7 @@ interface AppDiscoveryDeps {
 }
 
 interface PendingInviteRequest {
-  readonly view: NearbyView['asker'];
+  readonly view: NearbyView['incomingRequest'];
   readonly answer: (isAccepted: boolean) => void;
 }
 
@@ -128,7 +128,7 @@ export class AppDiscovery {
       search: this.#searchState,
       asked: this.#ownRequest,
       visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
-      asker: first?.view ?? null,
+      incomingRequest: first?.view ?? null,
     };
   }
 
@@ -143,7 +143,7 @@ export class AppDiscovery {
     const discovery = this.#discovery;
     const name = this.#deps.nameOf(ref);
     if (discovery === null || name === undefined || this.#visible.has(ref)) return;
-    const hide = await discovery.show(name, (asker) => this.#awaitDecision(ref, asker));
+    const hide = await discovery.show(name, (requester) => this.#awaitDecision(ref, requester));
     // A double click, or discovery was turned off meanwhile.
     if (this.#discovery !== discovery || this.#visible.has(ref)) {
       hide();
@@ -172,20 +172,20 @@ export class AppDiscovery {
   }
 
   /** Accepts or refuses a pending invite request. */
-  answerInviteRequest({ asker, isAccepted }: Args<'answerInviteRequest'>): null {
-    this.#inviteRequests.get(asker)?.answer(isAccepted);
+  answerInviteRequest({ request, isAccepted }: Args<'answerInviteRequest'>): null {
+    this.#inviteRequests.get(request)?.answer(isAccepted);
     return null;
   }
 
-  async #awaitDecision(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
+  async #awaitDecision(ref: GroupRef, requester: InviteRequester): Promise<string | null> {
     const isFull = this.#inviteRequests.size >= REQUESTS_MAX;
     if (isFull || !this.#requestLimit.tryTake(1, performance.now())) return null;
     const id = ++this.#lastId;
-    const view = { id, group: ref, name: sanitizeLine(asker.name), number: asker.number };
+    const view = { id, group: ref, name: sanitizeLine(requester.name), number: requester.number };
     this.#deps.onInviteRequest(ref, view.name);
     const isAccepted = await new Promise<boolean>((answer) => {
       this.#inviteRequests.set(id, { view, answer });
-      void asker.gone.then(() => answer(false));
+      void requester.gone.then(() => answer(false));
       this.#deps.onChanged();
     });
     this.#inviteRequests.delete(id);

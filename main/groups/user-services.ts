@@ -15,7 +15,7 @@ import type { DirectService, DirectServiceDeps } from './direct/direct-service.t
 import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
-import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
+import { forward, type Forwarded, LazyService } from './user/lazy-service.ts';
 import type { DraftListener } from './composer/draft-manager.ts';
 import { Windows } from './user/windows.ts';
 
@@ -35,8 +35,8 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #logger: UserServicesDeps['logger'];
   readonly #manager: UserServicesDeps['manager'];
   readonly #store: UserServicesDeps['store'];
-  readonly #direct: OnDemand<DirectService>;
-  readonly #recovery: OnDemand<RecoveryService>;
+  readonly #direct: LazyService<DirectService>;
+  readonly #recovery: LazyService<RecoveryService>;
   readonly #afterFirstScreen = lazy(() => sleep(SERVICE_LOAD_DELAY_MS));
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
@@ -51,11 +51,11 @@ export class UserServices implements GroupListener, DraftListener {
     this.#logger = logger;
     this.#manager = manager;
     this.#store = settingsStore;
-    this.#direct = new OnDemand(async () => {
+    this.#direct = new LazyService(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
       return new DirectService({ ...deps, settingsStore, devices, windows: this.windows });
     });
-    this.#recovery = new OnDemand(async () => {
+    this.#recovery = new LazyService(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
       return new RecoveryService({ manager, settingsStore, devices, logger });
     });
@@ -111,7 +111,7 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   async #reconcile(
-    service: OnDemand<DirectService> | OnDemand<RecoveryService>,
+    service: LazyService<DirectService> | LazyService<RecoveryService>,
     untilNeeded?: () => Promise<void>,
   ): Promise<void> {
     // Skip the delay while a direct chat is being joined, because its screen shows the first texts, which the service holds.

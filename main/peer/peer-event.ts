@@ -16,7 +16,7 @@ export type PeerEvent =
       readonly host: string;
       readonly port: number;
       /** The group's origin (its id before any fork), hex. */
-      readonly group: string;
+      readonly origin: string;
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */

@@ -162,7 +162,7 @@ export interface FileServerOptions {
 export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];
-  readonly invite: ParsedInviteLink | null;
+  readonly inviteLink: ParsedInviteLink | null;
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
 }
@@ -174,8 +174,8 @@ export const DEFAULT_PORT = 6001;
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
   const wrong = idPortOrNameError(options);
   if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
-  const invite = inviteLinkIn(options);
-  if (invite?.ok === false) return badOption(invite.error);
+  const inviteLink = inviteLinkIn(options);
+  if (inviteLink?.ok === false) return badOption(inviteLink.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
   if (code === null && options.code !== null) {
     return badOption('the code is not 13 letters and digits');
@@ -195,8 +195,8 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
   if (!config.ok) return badOption(config.error);
   return ok({
     config: config.value,
-    seeds: [...options.seeds, ...(invite?.value.seeds ?? [])],
-    invite: invite?.value ?? null,
+    seeds: [...options.seeds, ...(inviteLink?.value.seeds ?? [])],
+    inviteLink: inviteLink?.value ?? null,
     code,
     dial,
   });

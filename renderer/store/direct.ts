@@ -1,5 +1,5 @@
 /** Selectors for the direct chats and chat invitations in `AppView.direct`, which are known apart from any group's log. Pure. */
-import type { AppView, ChatFace, DirectChatView, GroupRef } from '../../shared/ipc/contract.ts';
+import type { AppView, ChatProfile, DirectChatView, GroupRef } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import { attachmentUrl } from './files/file-url.ts';
 import { selectedGroup } from './selectors.ts';
@@ -26,14 +26,14 @@ export function earlyChatId({ app, phase }: ChatState): string | null {
   const isEarly =
     phase.kind === 'joining'
       ? phase.mail !== 'refused'
-      : phase.kind === 'loading' && card.state === 'joining';
+      : phase.kind === 'loading' && card.phase === 'joining';
   return isEarly ? card.sharedId : null;
 }
 
 /** The address of a person's picture in the group where the chat began; null without one. */
 export function pictureAddressOf(
   chat: DirectChatView | undefined,
-  face: ChatFace | undefined = chat,
+  face: ChatProfile | undefined = chat,
 ): string | null {
   if (chat === undefined || face?.picture === undefined) return null;
   return attachmentUrl(chat.group, face.picture, ['avatar']);

@@ -8,7 +8,7 @@ import type { ChatState } from './chat-state.ts';
 import { authorName, isLearner, nameOf, titleUnreadCount, nameWithId } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
-export function describeRole(status: PeerStatus): string {
+export function roleTextOf(status: PeerStatus): string {
   const { diverged, established, role } = status;
   if (diverged) return t.protocolPanel.stopped;
   if (role !== 'leader' && isLearner(status, status.key)) return t.browser.role;
@@ -33,7 +33,7 @@ export function describeLeader(status: PeerStatus): string {
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
 export function describeRoleAndLeader(status: PeerStatus): string {
   const { id, leader } = status;
-  const role = describeRole(status);
+  const role = roleTextOf(status);
   if (leader === null || leader === id) return role;
   return `${role} · ${t.status.leads(nameOf(status, leader))}`;
 }
@@ -58,7 +58,7 @@ export function titleOf(state: ChatState): string {
   const unread = app.groups.reduce((sum, group) => sum + titleUnreadCount(state, group), 0);
   const isNamed = app.isTile === true && status !== null;
   const name = isNamed
-    ? t.status.windowTitle(authorName(status, status.key), describeRole(status))
+    ? t.status.windowTitle(authorName(status, status.key), roleTextOf(status))
     : undefined;
   return t.groups.windowTitle(unread, name);
 }

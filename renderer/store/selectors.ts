@@ -372,7 +372,7 @@ export function groupTitle({ app }: ChatState): string {
 
 /** The open groups, except the selected one. */
 export function otherGroups({ app }: ChatState): readonly GroupCard[] {
-  return app.groups.filter(({ ref, state }) => ref !== app.selected && state === 'open');
+  return app.groups.filter(({ ref, phase }) => ref !== app.selected && phase === 'open');
 }
 
 /** Group colours. All members see the same one, unless it collides with another of their groups. */

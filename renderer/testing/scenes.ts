@@ -139,7 +139,7 @@ function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
     hint: t.errors.nobodyElsewhere,
     invited,
   } as const;
-  const groups = [groupCard({ name: invited.to, state: 'joining', ...card })];
+  const groups = [groupCard({ name: invited.to, phase: 'joining', ...card })];
   return { app: appView({ groups }), snapshot: snapshot({ status: null, phase }) };
 }
 
@@ -199,7 +199,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'invite-here': () => {
     const nearby = {
       ...NOBODY_NEARBY,
-      asker: { id: 1, group: 'here', name: 'Edda', number: '4711' },
+      incomingRequest: { id: 1, group: 'here', name: 'Edda', number: '4711' },
     };
     return over(
       { kind: 'invite' },
@@ -521,7 +521,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
           groupCard({ newest: { ...newest, author: 'Ann', isSelf: true, text: 'See you there' } }),
           groupCard({ ref: 'b', name: 'Distributed systems', newest, unread: 7 }),
           groupCard({ ref: 'c', name: 'Lab bench', newest, unread: 120, notificationLevel: 'off' }),
-          groupCard({ ref: 'd', name: 'Old club', state: 'ended', trouble: 'Its data is damaged' }),
+          groupCard({ ref: 'd', name: 'Old club', phase: 'ended', problem: 'Its data is damaged' }),
         ],
       }),
     };

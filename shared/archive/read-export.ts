@@ -4,7 +4,7 @@ import { type Archive, ARCHIVE_BYTES_MAX, type ArchiveError, readArchive } from 
 import type { LocalDay } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';
 import {
-  type ByteSource,
+  type ArchiveSource,
   chunksOf,
   linesOf,
   type ReaderHost,
@@ -18,7 +18,7 @@ import { findChat, isZip, unpack } from './zip.ts';
 /** Telegram's JSON takes about ten times the bytes of its archive, and an account has many chats. */
 export const JSON_BYTES_MAX = 2_000_000_000;
 
-export interface ExportFile extends ByteSource {
+export interface ExportFile extends ArchiveSource {
   readonly name: string;
 }
 
@@ -89,7 +89,7 @@ async function startOf(chunks: AsyncIterable<string>): Promise<string> {
 }
 
 export async function readArchiveFile(
-  file: ByteSource,
+  file: ArchiveSource,
   host: ReaderHost,
 ): Promise<Result<Archive, ArchiveError>> {
   if (file.size > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });

@@ -2,7 +2,7 @@
 import { err, type Result } from '../util/result.ts';
 import type { ArchiveError } from './archive.ts';
 
-export interface ByteSource {
+export interface ArchiveSource {
   readonly size: number;
   /** Returns fewer bytes only at the end. */
   readonly read: (from: number, length: number) => Promise<Uint8Array>;
@@ -39,7 +39,7 @@ const STEP_BYTES = 64 * 1024;
 const LINE_LENGTH_MAX = 1_000_000;
 
 export async function* chunksOf(
-  source: ByteSource,
+  source: ArchiveSource,
   from = 0,
   to = source.size,
 ): AsyncGenerator<Uint8Array> {

@@ -4,7 +4,7 @@
  */
 import { viewOf } from '../files/bytes.ts';
 import { crc32 } from '../files/crc32.ts';
-import { type ByteSource, chunksOf, type ReaderHost, StreamRefusal } from './streams.ts';
+import { type ArchiveSource, chunksOf, type ReaderHost, StreamRefusal } from './streams.ts';
 
 export interface ZipEntry {
   /** Without its folders. */
@@ -39,7 +39,7 @@ export function isZip(head: Uint8Array): boolean {
  * So this picks the entry that begins like a chat, in the topmost folder, with the likeliest name. A tie is an error.
  */
 export async function findChat(
-  source: ByteSource,
+  source: ArchiveSource,
   zipName: string,
   host: ReaderHost,
   isChat: (entry: ZipEntry) => Promise<boolean>,
@@ -72,7 +72,7 @@ function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
   return /^(?:_chat\.txt|result\.json|(?!\d{8}-).*whatsapp.*\.txt)$/i.test(name) ? 1 : 2;
 }
 
-async function textEntries(source: ByteSource, host: ReaderHost): Promise<readonly ZipEntry[]> {
+async function textEntries(source: ArchiveSource, host: ReaderHost): Promise<readonly ZipEntry[]> {
   const bytes = await centralDirectory(source);
   const [view, decoder] = [viewOf(bytes), host.decoder('utf-8')];
   const u16 = (at: number): number => view.getUint16(at, true);
@@ -99,7 +99,7 @@ async function textEntries(source: ByteSource, host: ReaderHost): Promise<readon
   return entries;
 }
 
-async function centralDirectory(source: ByteSource): Promise<Uint8Array> {
+async function centralDirectory(source: ArchiveSource): Promise<Uint8Array> {
   const tailBytes = Math.min(source.size, 20 + 22 + 0xff_ff);
   const tail = viewOf(await source.read(source.size - tailBytes, tailBytes));
   let end = tailBytes - 22;
@@ -130,7 +130,7 @@ function u64(view: DataView, at: number): number {
 
 /** Decompresses an entry, and checks its CRC. Never yields more than the entry's declared size, which the caller has checked. */
 export async function* unpack(
-  source: ByteSource,
+  source: ArchiveSource,
   entry: ZipEntry,
   host: ReaderHost,
 ): AsyncGenerator<Uint8Array> {

@@ -100,7 +100,7 @@ export interface GroupCard {
   readonly description?: string;
   /** The record of the group's picture; absent unless its file is on this disk. */
   readonly picture?: MessageId;
-  readonly state: GroupPhase['kind'];
+  readonly phase: GroupPhase['kind'];
   /** A chat of two, which has the other person's name. */
   readonly isDirect?: true;
   /** Only for a direct chat. */
@@ -110,7 +110,7 @@ export interface GroupCard {
   /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */
   readonly readAsGuestUntil?: number;
   /** One short sentence when something is wrong. */
-  readonly trouble: string | null;
+  readonly problem: string | null;
   readonly newest: NewestMessage | null;
   /** The number of unread messages. For the selected group the renderer's own count is more current. */
   readonly unread: number;
@@ -195,7 +195,7 @@ export interface NearbyView {
   /** The groups that this app advertises, and until when, milliseconds since 1970. */
   readonly visible: readonly { readonly group: GroupRef; readonly until: number }[];
   /** An incoming invite request for an advertised group. */
-  readonly asker: {
+  readonly incomingRequest: {
     readonly id: number;
     readonly group: GroupRef;
     readonly name: string;
@@ -208,7 +208,7 @@ export const NOBODY_NEARBY: NearbyView = {
   search: null,
   asked: null,
   visible: [],
-  asker: null,
+  incomingRequest: null,
 };
 
 /** App-wide state, independent of the selected group. */
@@ -246,7 +246,7 @@ export interface AppView {
 }
 
 /** How a person appears in the group where a direct chat began. */
-export interface ChatFace {
+export interface ChatProfile {
   readonly name: string;
   readonly colour: number;
   /** The picture's record in that group; absent unless its file is on this disk. */
@@ -258,13 +258,13 @@ export interface FirstText {
   readonly sentAt: number;
 }
 
-/** A direct chat, as seen from the shared group in which it began. The inherited `ChatFace` fields describe the other person. */
-export interface DirectChatView extends ChatFace {
+/** A direct chat, as seen from the shared group in which it began. The inherited `ChatProfile` fields describe the other person. */
+export interface DirectChatView extends ChatProfile {
   /** The chat's group id, hex. */
   readonly chat: string;
   /** The group where it began. */
   readonly group: GroupRef;
-  readonly own: ChatFace;
+  readonly own: ChatProfile;
   /** The other person's first messages, which came with the invitation. Shown until the chat is open on this device. */
   readonly texts: readonly FirstText[];
 }

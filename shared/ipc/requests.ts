@@ -500,7 +500,7 @@ export const NEARBY_REQUESTS = {
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
   /** Accepts or rejects an invite request. */
-  answerInviteRequest: ask({ asker: positiveInteger, isAccepted: v.boolean() }, done),
+  answerInviteRequest: ask({ request: positiveInteger, isAccepted: v.boolean() }, done),
 };
 
 /**

@@ -22,7 +22,7 @@ import { lacksSubscription, PostingNeeds, REFILL_ENTRIES_MAX } from './needs.ts'
 import { relaysInUse } from './overlap.ts';
 import { Pacing } from './pacing.ts';
 import {
-  type Decision,
+  type PlannerDecision,
   type DueSubscriptions,
   type Job,
   Planner,
@@ -338,7 +338,7 @@ export class MailMachine {
   }
 
   /** Decides what to post now. May be called again before that post is done. */
-  plan(situation: PlannerInput): Planning<Decision> {
+  plan(situation: PlannerInput): Planning<PlannerDecision> {
     const state = this.#state;
     const group = this.#group;
     const { now, relays } = situation;

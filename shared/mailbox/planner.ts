@@ -70,7 +70,7 @@ export type Job = { readonly task: MailTask; readonly relays: readonly string[] 
   | { readonly kind: 'receipt' }
 );
 
-export type Decision = Job | { readonly kind: 'wait'; readonly until: number };
+export type PlannerDecision = Job | { readonly kind: 'wait'; readonly until: number };
 
 /** Yields a seq, and is resumed with the committed entries from there on: at least one, and as many as are cheap to read. */
 export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
@@ -114,7 +114,7 @@ export class Planner {
     this.#wakeAt = situation.now.monotonic + IDLE_REPLAN_INTERVAL_MS;
   }
 
-  *decide(): Planning<Decision> {
+  *decide(): Planning<PlannerDecision> {
     const job =
       (yield* this.#news()) ??
       this.#welcome() ??

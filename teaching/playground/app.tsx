@@ -13,7 +13,7 @@ import { CirclePane, ViewPicker } from './people-stage.tsx';
 import { PhonePage } from './phone/phone-page.tsx';
 import type { PlaygroundSession } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { SessionContext, usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { PlaygroundContext, usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 import { usePlaybackKeys } from './use-keys.ts';
 import { useReadingSpeed } from './use-reading-speed.ts';
 import { usePlaybackLoop } from './use-playing.ts';
@@ -32,10 +32,10 @@ const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (
 export function PlaygroundApp({ session }: { readonly session: PlaygroundSession }) {
   const language = useStore(session.store, (state) => state.language);
   return (
-    <SessionContext value={session}>
+    <PlaygroundContext value={session}>
       {/* Changing the language remounts the page. */}
       <Page key={language} />
-    </SessionContext>
+    </PlaygroundContext>
   );
 }
 

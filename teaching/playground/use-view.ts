@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { must } from '../../shared/util/assert.ts';
 import type { PlaygroundSession, PlaygroundState } from './run/session.ts';
 
-export const SessionContext = createContext<PlaygroundSession | null>(null);
+export const PlaygroundContext = createContext<PlaygroundSession | null>(null);
 
 export function usePlaygroundSession(): PlaygroundSession {
-  return must(useContext(SessionContext), 'a session around the component');
+  return must(useContext(PlaygroundContext), 'a session around the component');
 }
 
 export function usePlaygroundState(): PlaygroundState {

@@ -341,7 +341,7 @@ const openPeer = async (options, onEvent) => {
   if (checked.value.seeds.length === 0) {
     const { id, key } = status;
     const place = { host: options.host ?? '', port: options.port ?? 0 };
-    onEvent({ kind: 'ready', id, key, ...place, group: 'bb', commit: 0 });
+    onEvent({ kind: 'ready', id, key, ...place, origin: 'bb', commit: 0 });
   }
   return ok(peer);
 };

@@ -8,7 +8,10 @@ import {
   Connection,
   type ConnectionEnd,
 } from '../../../main/peer/network/connection/connection.ts';
-import { HEADER_BYTES, sealFrame } from '../../../main/peer/network/connection/frame-codec.ts';
+import {
+  FRAME_HEADER_BYTES,
+  sealFrame,
+} from '../../../main/peer/network/connection/frame-codec.ts';
 import {
   credentialsFrame,
   featureFrame,
@@ -49,7 +52,7 @@ const knock = knockFrame([key], 'dialler', binding);
 const proof = proofFrame(identity, {
   side: 'dialler',
   binding,
-  hello: helloBytes.subarray(HEADER_BYTES),
+  hello: helloBytes.subarray(FRAME_HEADER_BYTES),
 });
 
 const admission = admissionFromTicket(ticketBy(founder), identity.publicKey);
@@ -141,12 +144,13 @@ export function damagedFrames(): (random: Random) => FuzzInput {
 }
 
 function framed(payload: Uint8Array): Uint8Array {
-  return sealFrame(Buffer.concat([Buffer.alloc(HEADER_BYTES), payload]));
+  return sealFrame(Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), payload]));
 }
 
 /** Most mutated frames get a correct length prefix, since the decoder rejects everything after a wrong one. */
 function perhapsSealed(random: Random, frame: Uint8Array): Uint8Array {
-  const fits = frame.length > HEADER_BYTES && frame.length <= HEADER_BYTES + FRAME_BYTES_MAX;
+  const fits =
+    frame.length > FRAME_HEADER_BYTES && frame.length <= FRAME_HEADER_BYTES + FRAME_BYTES_MAX;
   return fits && random.below(8) > 0 ? sealFrame(frame.slice()) : frame;
 }
 

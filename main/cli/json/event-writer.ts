@@ -147,8 +147,14 @@ function errorLine({ code, message }: PeerError, correlationId?: CorrelationId):
 function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   switch (event.kind) {
     case 'ready': {
-      const { kind, ...fields } = event;
-      return JSON.stringify({ event: kind, ...fields, person: personKeyOf(event) });
+      const { commit, kind, origin, ...fields } = event;
+      return JSON.stringify({
+        event: kind,
+        ...fields,
+        group: origin,
+        commit,
+        person: personKeyOf(event),
+      });
     }
     case 'pending':
       return provisionalLine(event.message);

@@ -389,7 +389,7 @@ test('history is printed at the start, once the peer is open', async () => {
     key: keyOf(1),
     host: 'h',
     port: 6001,
-    group: '',
+    origin: '',
     invite: '',
   } as const;
   terminal.show({ ...ready, commit: 0 });

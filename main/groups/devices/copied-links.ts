@@ -34,13 +34,13 @@ export async function makeCopiedLink(membership: SyncedGroup): Promise<string | 
 }
 
 /** Splits pasted text into its device links. */
-export function linksIn(pasted: string): readonly string[] {
+export function copiedLinksIn(pasted: string): readonly string[] {
   return pasted.split(/(?=lockstep:\/\/device)/i).filter(hasDeviceInvite);
 }
 
 /** The offers in pasted links. `name` is the fallback for a link without the user's name. */
 export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
-  return linksIn(pasted).flatMap((text) => {
+  return copiedLinksIn(pasted).flatMap((text) => {
     const link = parseDeviceLink(text);
     if (!link.ok) return [];
     const { by = name, groupId } = link.value;

@@ -9,20 +9,20 @@ import { viewQuorum } from '../../../shared/quorum-view.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { personCountOf, revokeDeviceInvites } from '../user/active-membership.ts';
-import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
+import { type DeviceContext, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
 import { sendStateIfDue } from './state-notes.ts';
 
 /** Threshold for forged read marks: an honest mark is at most this many entries ahead of the local log. */
 const MARK_AHEAD_MAX = 1_000;
 
 export class DeviceRetirer {
-  readonly #deps: DeviceDeps;
+  readonly #deps: DeviceContext;
   /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
   readonly #handled = new Set<string>();
   /** For each group, the commit index that another device must reach before this one leaves. */
   readonly #handOverTargets = new Map<GroupRef, Seq>();
 
-  constructor(deps: DeviceDeps) {
+  constructor(deps: DeviceContext) {
     this.#deps = deps;
   }
 

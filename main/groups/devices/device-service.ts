@@ -24,7 +24,7 @@ import { announceLeaving } from './group-offers.ts';
 import { linkRoutesOf } from './link-routes.ts';
 import { Linking, createLocalDevice } from './linking.ts';
 import {
-  type DeviceDeps,
+  type DeviceContext,
   joinObstacleFor,
   type SyncedGroup,
   SyncedGroups,
@@ -45,7 +45,7 @@ const DEVICE_BY_ROUTE: Readonly<Record<LinkRoute, TargetDevice>> = {
 export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly linking: Linking;
   readonly sync: DeviceSync;
-  readonly #deps: DeviceDeps;
+  readonly #deps: DeviceContext;
   readonly #deviceStore: DeviceStore;
   readonly #retirer: DeviceRetirer;
   readonly #pairing: Pairing;
@@ -146,10 +146,10 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
-    const refused = await this.sync.run(() => this.#retirer.retire(ids));
+    const failed = await this.sync.run(() => this.#retirer.retire(ids));
     this.#saveAndNotify();
-    if (refused.length === 0) return ok(null);
-    return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
+    if (failed.length === 0) return ok(null);
+    return notReady(t.devices.retire.failed(failed.map(({ session }) => session.card().name)));
   }
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {

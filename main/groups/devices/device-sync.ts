@@ -5,7 +5,7 @@ import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
-import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
+import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type DeviceRetirer } from './device-retirer.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
@@ -21,7 +21,7 @@ const HAND_OVER_POLL_MS = 500;
 const TASK_TIMEOUT_MS = 10_000;
 
 export class DeviceSync {
-  readonly #deps: DeviceDeps;
+  readonly #deps: DeviceContext;
   readonly #retirer: DeviceRetirer;
   readonly #notes: NoteBus<DeviceNote>;
   readonly #reconciler: Reconciler;
@@ -31,7 +31,7 @@ export class DeviceSync {
   readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
-  constructor(deps: DeviceDeps, retirer: DeviceRetirer) {
+  constructor(deps: DeviceContext, retirer: DeviceRetirer) {
     const { deviceStore, logger, store } = deps;
     this.#deps = deps;
     this.#retirer = retirer;

@@ -20,7 +20,7 @@ import {
   notesWithOffers,
 } from './device-note.ts';
 import {
-  type DeviceDeps,
+  type DeviceContext,
   hasLeftAllGroups,
   joinObstacleFor,
   type SyncedGroup,
@@ -35,7 +35,7 @@ const CARRIERS_MAX = 2;
  * for weeks.
  */
 export async function makeOffers(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   device: DeviceProfile,
   groups: readonly SyncedGroup[],
 ): Promise<readonly GroupOffer[]> {
@@ -64,7 +64,7 @@ export async function makeOffers(
  * as issued only after the notes are written, so a crash in between only repeats the offer.
  */
 export async function inviteMissingDevices(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   all: readonly SyncedGroup[],
 ): Promise<void> {
   const { deviceStore, syncedGroups } = deps;
@@ -89,7 +89,7 @@ export async function inviteMissingDevices(
 
 /** Revokes the invites issued to devices that are no longer trusted, have joined with another invite, or have left all groups. */
 export async function revokeUnneededInvites(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   all: readonly SyncedGroup[],
 ): Promise<void> {
   const { trusts } = deps.syncedGroups.trust(all);
@@ -107,7 +107,10 @@ export async function revokeUnneededInvites(
  * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
  * the user again.
  */
-export async function announceLeaving({ syncedGroups }: DeviceDeps, ref: GroupRef): Promise<void> {
+export async function announceLeaving(
+  { syncedGroups }: DeviceContext,
+  ref: GroupRef,
+): Promise<void> {
   const left = syncedGroups.get(ref);
   if (left === null) return;
   await revokeIssued(left, () => true);

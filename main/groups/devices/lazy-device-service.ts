@@ -10,7 +10,7 @@ import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { forward, type Forwarded, OnDemand } from '../user/on-demand.ts';
+import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
@@ -28,13 +28,13 @@ export class LazyDeviceService {
     load: () => this.#load(),
   });
   readonly #deps: DeviceServiceDeps;
-  readonly #service: OnDemand<DeviceService>;
+  readonly #service: LazyService<DeviceService>;
   #hiddenNoteSentAt = 0;
 
   constructor(options: DeviceServiceDeps) {
     const { store } = options;
     this.#deps = options;
-    this.#service = new OnDemand(async () => {
+    this.#service = new LazyService(async () => {
       const { DeviceService } = await import('./device-service.ts');
       return new DeviceService(options);
     });

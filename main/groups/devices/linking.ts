@@ -19,14 +19,14 @@ import { type DeviceServiceDeps, PAIRING_REF } from './device-service-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
-import { type DeviceDeps, joinObstacleFor, type SyncedGroup } from './synced-groups.ts';
+import { type DeviceContext, joinObstacleFor, type SyncedGroup } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
 import { PairingResponder, parsePairingOrDeviceLinks } from './pairing-responder.ts';
 import type { Pairing } from './pairing.ts';
 import * as v from 'valibot';
 
-export interface LinkingDeps extends DeviceDeps {
+export interface LinkingDeps extends DeviceContext {
   readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
   readonly pairing: Pairing;
 }

@@ -6,12 +6,12 @@ import { joinRouteOf } from '../attempt/join-route.ts';
 import { isValidClaim } from './device-key.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
-import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
+import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 import { joinsTo, storeJoin } from '../joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
-export function addOffers({ deviceStore }: DeviceDeps, offers: readonly GroupOffer[]): void {
+export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
   for (const offer of offers) {
     const key = inviteKeyOf(offer.invite);
     if (key !== null && !deviceStore.state.spent.includes(key)) deviceStore.queueOffer(offer);
@@ -19,7 +19,10 @@ export function addOffers({ deviceStore }: DeviceDeps, offers: readonly GroupOff
 }
 
 /** Advances each queued offer by one step, and removes the offers that need no further attempt. */
-export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[]): Promise<void> {
+export async function advanceOffers(
+  deps: DeviceContext,
+  all: readonly SyncedGroup[],
+): Promise<void> {
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
@@ -33,7 +36,7 @@ export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[
 
 /** `memberships` are this device's open ones in the offered group. Resolves with whether the offer needs no further attempt. */
 async function advanceOffer(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   offer: GroupOffer,
   link: ParsedInviteLink,
   memberships: readonly SyncedGroup[],
@@ -71,7 +74,7 @@ async function advanceOffer(
 }
 
 async function join(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   { invite, name, offeredBy = [] }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
@@ -88,7 +91,7 @@ async function join(
 
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */
 async function leaveReplaced(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   earlier: SyncedGroup,
   person: PersonKey,
 ): Promise<void> {

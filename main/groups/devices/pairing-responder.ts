@@ -20,7 +20,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
 import { rejectionText } from '../error-text.ts';
-import { linksIn, offersIn } from './copied-links.ts';
+import { copiedLinksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
@@ -34,7 +34,8 @@ export function parsePairingOrDeviceLinks(text: string): Result<Links, string> {
   const { damaged, isInvitation } = t.devices.request;
   if (!isDeviceOrPairingLink(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
   const pairing = inviteInPairingLink(text);
-  const parsed = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
+  const parsed =
+    pairing === null ? copiedLinksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
   const [first, ...rest] = parsed.flatMap((link) => (link.ok ? [link.value] : []));
   const areAllValid = first !== undefined && parsed.every((link) => link.ok);
   return areAllValid ? ok([first, ...rest]) : err(damaged);

@@ -15,7 +15,7 @@ import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { PAIRING_REF } from './device-service-deps.ts';
-import type { DeviceDeps } from './synced-groups.ts';
+import type { DeviceContext } from './synced-groups.ts';
 
 /** How long a pairing link is valid. */
 export const PAIRING_MS = 10 * 60_000;
@@ -36,12 +36,12 @@ export interface PairingOptions {
 
 /** One pairing at a time: opening ends the one before, whose callbacks stop at once. */
 export class Pairing {
-  readonly #deps: DeviceDeps;
+  readonly #deps: DeviceContext;
   #current: PairingOptions | null = null;
   #peerHandle: PeerHandle | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(deps: DeviceDeps) {
+  constructor(deps: DeviceContext) {
     this.#deps = deps;
   }
 

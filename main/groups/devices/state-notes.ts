@@ -9,19 +9,19 @@ import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
-import { type DeviceDeps, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
+import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 import { type SyncedMutes, mergeMutes, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
 /** This device's claim to its key in a group. */
-export function ownClaimIn(deps: DeviceDeps, { stored, status }: SyncedGroup): DeviceClaim {
+export function ownClaimIn(deps: DeviceContext, { stored, status }: SyncedGroup): DeviceClaim {
   return signClaim(deps.deviceStore.state.secret, stored.origin, status.key);
 }
 
 /** This device's current read marks and mutes. Also timestamps the mutes that have changed, in the group's state. */
 export function marksAndMutesIn(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   { stored, ref, state }: SyncedGroup,
 ): { marks: ReadMarks; choices: SyncedMutes } {
   const settings = deps.store.group(ref) ?? stored;
@@ -43,7 +43,7 @@ export function marksAndMutesIn(
  * Whether this device has read marks that another device may lack. Updates `state.told` if the others are known to be in sync. Ignores a
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
-export function hasUnsentReadMarks(deps: DeviceDeps, membership: SyncedGroup): boolean {
+export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup): boolean {
   const { session, stored, siblings, state, status } = membership;
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
   const { marks } = marksAndMutesIn(deps, membership);
@@ -61,7 +61,7 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: SyncedGroup): b
  * marks also trigger a note. Resolves with whether a note was written.
  */
 export async function sendStateIfDue(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   membership: SyncedGroup,
   includesReadMarks: boolean,
 ): Promise<boolean> {
@@ -89,7 +89,7 @@ export async function sendStateIfDue(
 
 /** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
 export function trackClaim(
-  { deviceStore }: DeviceDeps,
+  { deviceStore }: DeviceContext,
   { stored, state }: SyncedGroup,
   key: PeerKey,
   { device, proof }: StateNote,
@@ -101,7 +101,7 @@ export function trackClaim(
 
 /** Applies another device's note; `seq` is null while it is pending. */
 export function applyStateNote(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   membership: SyncedGroup,
   { author: key, content: note, seq }: ParsedNote<StateNote>,
 ): void {
@@ -124,7 +124,7 @@ export function applyStateNote(
 
 /** Merges another device's read marks and mutes into this device's settings. */
 export function adoptMarksAndMutes(
-  deps: DeviceDeps,
+  deps: DeviceContext,
   membership: SyncedGroup,
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
 ): void {

@@ -28,17 +28,17 @@ export interface SyncedGroup extends ActiveMembership {
   readonly siblings: readonly OwnMember[];
 }
 
-/** The dependencies that the multi-device classes share. */
-export interface DeviceDeps extends DeviceServiceDeps {
+/** What the multi-device classes share. */
+export interface DeviceContext extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
   readonly syncedGroups: SyncedGroups;
 }
 
 export class SyncedGroups {
-  readonly #deps: Omit<DeviceDeps, 'syncedGroups'>;
+  readonly #deps: Omit<DeviceContext, 'syncedGroups'>;
 
-  constructor(deps: Omit<DeviceDeps, 'syncedGroups'>) {
+  constructor(deps: Omit<DeviceContext, 'syncedGroups'>) {
     this.#deps = deps;
   }
 

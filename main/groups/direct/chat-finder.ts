@@ -37,7 +37,7 @@ export type DirectChatStage = 'joined' | 'inviting' | 'joining';
 export interface FoundChat {
   readonly session: GroupSession;
   readonly origin: string;
-  readonly state: DirectChatStage;
+  readonly stage: DirectChatStage;
 }
 
 const PREFERENCE: readonly DirectChatStage[] = ['joined', 'inviting', 'joining'];
@@ -72,7 +72,7 @@ export class ChatFinder {
     );
   }
 
-  /** The chats with a contact, the best one first: by state, then the newest. */
+  /** The chats with a contact, the best one first: by stage, then the newest. */
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
     for (const { invitation } of this.invitationsOf(contact)) {
@@ -80,17 +80,17 @@ export class ChatFinder {
       const session = isAccepted === true ? this.sessionWithOrigin(origin) : null;
       if (session === null || session.hasMembershipEnded) continue;
       const chat = this.chats.find((candidate) => candidate.origin === origin);
-      const state = chat === undefined ? 'joining' : chatStageOf(chat);
-      if (state !== null) found.set(origin, { session, origin, state });
+      const stage = chat === undefined ? 'joining' : chatStageOf(chat);
+      if (stage !== null) found.set(origin, { session, origin, stage });
     }
     for (const chat of this.chats) {
-      const state = chatStageOf(chat);
-      if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
-        found.set(chat.origin, { ...chat, state });
+      const stage = chatStageOf(chat);
+      if (stage !== null && !isOrphan(chat) && this.#isWith(chat, contact))
+        found.set(chat.origin, { ...chat, stage });
     }
     const joinedAt = ({ session }: FoundChat): number =>
       this.#deps.settingsStore.group(session.ref)?.joinedAt ?? 0;
-    const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
+    const rank = ({ stage }: FoundChat): number => PREFERENCE.indexOf(stage);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
   }
 
@@ -206,7 +206,7 @@ export class ChatFinder {
   }
 }
 
-/** A chat's state; null once the other person has left. */
+/** A chat's stage; null once the other person has left. */
 export function chatStageOf({ status }: ActiveMembership): DirectChatStage | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;

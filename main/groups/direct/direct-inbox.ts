@@ -101,7 +101,7 @@ export class DirectInbox {
     if (chat === undefined) return finder.sessionWithOrigin(origin) === null ? 'done' : 'later';
     const isFromPartner = finder
       .chatsWith(sender)
-      .some((found) => found.origin === origin && found.state === 'joined');
+      .some((found) => found.origin === origin && found.stage === 'joined');
     if (isFromPartner) chat.session.directChat.trackPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';

@@ -223,10 +223,10 @@ export class DirectService {
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {
-      const state = chatStageOf(chat);
-      if (state === 'inviting') await this.#advanceInvitation(chat, finder);
+      const stage = chatStageOf(chat);
+      if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
       else await this.#forgetSentInvitation(chat.origin, finder);
-      if (state === 'joined') await this.#addAliases(chat, finder);
+      if (stage === 'joined') await this.#addAliases(chat, finder);
     }
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);
@@ -246,11 +246,11 @@ export class DirectService {
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
     const preferred = others.find(
-      ({ origin, state }) =>
-        state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
+      ({ origin, stage }) =>
+        stage === 'joined' || (stage === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
     if (preferred !== undefined) return this.#merge(chat, activeMembershipOf(preferred.session));
-    if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
+    if (isOrphan(chat) || others.some(({ stage }) => stage === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((received) => finder.isUsable(received));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
     if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });

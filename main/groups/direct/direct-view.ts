@@ -1,5 +1,5 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
-import type { ChatFace, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
+import type { ChatProfile, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { ChatFinder, Contact, ReceivedInvitation } from './chat-finder.ts';
 import { personNameOf } from './chat-opener.ts';
@@ -38,7 +38,7 @@ function viewOf(chat: string, contact: Contact): DirectChatView {
   return { ...faceOf(contact), chat, group: carrier.session.ref, own, texts: [] };
 }
 
-function faceOf({ person, carrier: { status } }: Contact): ChatFace {
+function faceOf({ person, carrier: { status } }: Contact): ChatProfile {
   const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
   return {
     name: personNameOf(person, status),

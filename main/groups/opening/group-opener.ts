@@ -319,7 +319,7 @@ export class GroupOpener {
     if (hasEnded()) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.settings;
-    if (stored !== null && stored.origin !== ready.group) {
+    if (stored !== null && stored.origin !== ready.origin) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.fatalError = DATA_IS_GONE;
       await this.#fail(attempt, DATA_IS_GONE);
@@ -329,7 +329,7 @@ export class GroupOpener {
     const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
     const openGroup = this.#deps.createOpenGroup({
       peerHandle,
-      origin: ready.group,
+      origin: ready.origin,
       selfPerson,
       onFailed,
     });
@@ -344,7 +344,7 @@ export class GroupOpener {
     const { phase, settings } = this.#context;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
-    const { group: origin, id, key, port } = ready;
+    const { origin, id, key, port } = ready;
     const status = peerHandle.status();
     const self = rememberGroup(this.#context, params, ready, status);
     this.#deps.logger.info('group-open', { group: origin, id, port });

@@ -11,7 +11,7 @@ import type { SessionContext } from '../session-context.ts';
 export function rememberGroup(
   { readAsGuestUntil, ref, settings, store }: SessionContext,
   params: OpenParams,
-  { group: origin, host, id, port }: PeerReadyEvent,
+  { origin, host, id, port }: PeerReadyEvent,
   status: PeerStatus,
 ): PeerProfile {
   const name = params.profile.name ?? ownMemberOf(status)?.name ?? settings?.name ?? '';

@@ -36,7 +36,7 @@ const ready = {
   key: 'k',
   host: 'h',
   port: 1,
-  group: 'aa',
+  origin: 'aa',
   invite: 'x',
   commit: 0,
 } as const;

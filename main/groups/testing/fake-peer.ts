@@ -21,7 +21,7 @@ export const ready = {
   key: keyOf(7),
   host: '127.0.0.1',
   port: 6001,
-  group: 'aa',
+  origin: 'aa',
   invite: 'lockstep://x',
   commit: 0,
 } as const;

@@ -32,31 +32,31 @@ interface Route<Table = object> {
 
 /** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
 const ROUTES: readonly Route[] = [
-  inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.controller),
-  inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
-  inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
-  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.drafts),
-  inApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices.requests),
-  inApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
-  inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
-  inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
-  inApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
-  inGroup(ipc.GROUP_REQUESTS, (session) => session),
-  inGroup(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
-  inGroup(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
-  inGroup(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
-  inGroup(ipc.GROUP_LIST_REQUESTS, (session) => session.groupListPreferences),
-  inGroup(ipc.BOOKMARK_REQUESTS, (session) => session.bookmarks),
-  inGroup(ipc.MAILBOX_REQUESTS, (session) => session.mailboxSetup),
-  inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
-  inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
-  inOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
-  inOpenGroup(ipc.FILE_REQUESTS, (open) => open.files),
-  inPeer(ipc.MESSAGE_REQUESTS, (peer) => peer.messages),
-  inPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),
-  inPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
-  inPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
-  inPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
+  toApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.controller),
+  toApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
+  toApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
+  toApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.drafts),
+  toApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices.requests),
+  toApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
+  toApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
+  toApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
+  toApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
+  toSession(ipc.GROUP_REQUESTS, (session) => session),
+  toSession(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
+  toSession(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
+  toSession(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
+  toSession(ipc.GROUP_LIST_REQUESTS, (session) => session.groupListPreferences),
+  toSession(ipc.BOOKMARK_REQUESTS, (session) => session.bookmarks),
+  toSession(ipc.MAILBOX_REQUESTS, (session) => session.mailboxSetup),
+  toOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
+  toOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
+  toOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
+  toOpenGroup(ipc.FILE_REQUESTS, (open) => open.files),
+  toPeer(ipc.MESSAGE_REQUESTS, (peer) => peer.messages),
+  toPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),
+  toPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
+  toPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
+  toPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
 ];
 
 /** Rejects with a text for the user if the arguments are invalid or the handler throws. */
@@ -84,7 +84,7 @@ function call(handler: object, name: RequestName, args: object): unknown {
   return (handler as Record<RequestName, (args: object) => unknown>)[name](args);
 }
 
-function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
+function toApp<Table extends Partial<typeof ipc.REQUESTS>>(
   table: Table,
   handlerOf: (handlers: RequestHandlers) => NoInfer<Handlers<Table>>,
 ): Route<Table> {
@@ -93,15 +93,15 @@ function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
 
 type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
 
-function inGroup<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
+function toSession<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
   return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
 }
 
-function inOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
+function toOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
   return { table, answer: withOpenGroup((open, name, args) => call(handlerOf(open), name, args)) };
 }
 
-function inPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
+function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
   const answer = withOpenGroup((open, name, args) =>
     open.run((peer) => call(handlerOf(peer), name, args) as never),
   );

@@ -21,7 +21,7 @@ import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../network/c
 import { RecordVerifier } from '../record/verification.ts';
 
 export interface GivenInvite {
-  readonly invite: ParsedInviteLink | null;
+  readonly inviteLink: ParsedInviteLink | null;
   /** In the form of `parseJoinCode`. */
   readonly code: string | null;
 }
@@ -47,13 +47,13 @@ export class InviteCredentials {
 
   /** The group id in the invite link; null without a link. */
   get groupId(): Uint8Array | null {
-    return this.#given.invite?.groupId ?? null;
+    return this.#given.inviteLink?.groupId ?? null;
   }
 
   /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
   async keys(): Promise<readonly Uint8Array[]> {
-    const { code, invite } = this.#given;
-    if (invite !== null) return [invite.groupId];
+    const { code, inviteLink } = this.#given;
+    if (inviteLink !== null) return [inviteLink.groupId];
     if (code !== null) {
       this.#derivingCodeKeys ??= deriveJoinCodeKeys(code);
       this.#codeKeys = await this.#derivingCodeKeys;
@@ -72,9 +72,10 @@ export class InviteCredentials {
       return { kind: 'join-code', signature };
     }
     const invite =
-      this.#given.invite ?? this.#localInvites.find(({ groupId }) => bytesEqual(groupId, knock));
+      this.#given.inviteLink ??
+      this.#localInvites.find(({ groupId }) => bytesEqual(groupId, knock));
     const { ticket } = must(invite, 'an accepted key belongs to an invite');
-    const person = this.#given.invite?.person;
+    const person = this.#given.inviteLink?.person;
     return {
       kind: 'invited',
       admission: admissionFor(ticket, this.#identity),
@@ -108,12 +109,12 @@ export class InviteCredentials {
     { code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>,
     now: number,
   ): boolean {
-    const { invite } = this.#given;
-    if (invite !== null && code === 'INVITE_EXPIRED') {
-      const { until } = invite.ticket.invite;
+    const { inviteLink } = this.#given;
+    if (inviteLink !== null && code === 'INVITE_EXPIRED') {
+      const { until } = inviteLink.ticket.invite;
       return until !== 0 && now > until;
     }
-    if (invite !== null && code === 'NOT_INVITED' && !isSignedByMaker(invite.ticket.invite))
+    if (inviteLink !== null && code === 'NOT_INVITED' && !isSignedByMaker(inviteLink.ticket.invite))
       return true;
     return (
       evidence !== undefined &&
@@ -124,12 +125,12 @@ export class InviteCredentials {
   }
 
   #heldInvites(): readonly HeldInvite[] {
-    const { invite } = this.#given;
+    const { inviteLink } = this.#given;
     if (this.#codeKeys !== null) {
       const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
       return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
     }
-    const invites = invite === null ? this.#localInvites : [invite];
+    const invites = inviteLink === null ? this.#localInvites : [inviteLink];
     return invites.map(({ groupId, ticket }) => ({ groupId, invite: ticket.invite }));
   }
 }

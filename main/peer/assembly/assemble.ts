@@ -85,7 +85,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
   const inviteStore = options.inviteStore ?? openInviteStore();
-  const invite = new InviteCredentials(identity, checkedOptions, inviteStore);
+  const inviteCredentials = new InviteCredentials(identity, checkedOptions, inviteStore);
 
   // runtime/
   const lifecycle: Lifecycle = new Lifecycle(logger, {
@@ -97,8 +97,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
-    onAccepted: (message) => outbox.onStored(message),
-    onDropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
+    onAcceptedAfterStop: (message) => outbox.onStored(message),
+    onDroppedAfterStop: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
     rejectsCommands: () => lifecycle.rejectsCommands,
@@ -126,12 +126,16 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   // group/
   const group: GroupState = new GroupState({
     ...runtimeParts,
-    invite,
+    inviteCredentials,
     inviteStore,
     onTurnedAway: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalFor(peer) !== null,
   });
-  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({ runner, group, invite });
+  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({
+    runner,
+    group,
+    inviteCredentials,
+  });
   const detached: DetachedMessages = new DetachedMessages({
     ...runtimeParts,
     folder,
@@ -204,7 +208,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     featureAnnouncer: new FeatureAnnouncer({ ...groupParts, features }),
     forkAnnouncements: new ForkAnnouncements(groupParts),
     readReceipts: new ReadReceipts(groupParts),
-    refusalHandler: new RefusalHandler({ ...groupParts, invite }),
+    refusalHandler: new RefusalHandler({ ...groupParts, inviteCredentials }),
   };
 
   // commands/ and the features
@@ -225,8 +229,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...services,
     folder,
     greetings,
-    invite: checkedOptions.invite,
-    options: options.mailbox ?? null,
+    inviteLink: checkedOptions.inviteLink,
+    mailboxOptions: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
     loadPushSender: pushSender.load,
   });

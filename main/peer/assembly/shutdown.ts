@@ -133,9 +133,9 @@ export class Shutdown {
     await files.close();
     await network.close();
     await this.#deps.detached.close();
-    const { rollbackPromise } = lifecycle;
-    if (rollbackPromise !== null) {
-      await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromise);
+    const { rollbackPromisedEpoch } = lifecycle;
+    if (rollbackPromisedEpoch !== null) {
+      await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromisedEpoch);
     }
     await store.close();
     outbox.rejectAll(OUTCOME_UNKNOWN);

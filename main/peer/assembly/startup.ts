@@ -70,7 +70,8 @@ export class Startup {
     const { knownGroup } = group;
     if (knownGroup === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
-      if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.groupId, null);
+      if (checkedOptions.inviteLink !== null)
+        network.discover(checkedOptions.inviteLink.groupId, null);
     } else if (isFounder) {
       await this.#foundGroup(knownGroup);
     } else if (durable !== null) {
@@ -110,8 +111,8 @@ export class Startup {
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */
   #isFounder(): boolean {
     const { checkedOptions, group, metadata } = this.#deps;
-    const { code, invite, seeds } = checkedOptions;
-    if (group.knownGroup !== null || invite !== null || code !== null) return false;
+    const { code, inviteLink, seeds } = checkedOptions;
+    if (group.knownGroup !== null || inviteLink !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
       return (
@@ -184,7 +185,7 @@ export class Startup {
       ...owner,
       host,
       port,
-      group: hexOf(group.origin),
+      origin: hexOf(group.origin),
       commit,
     });
     const writer = new RecordWriter(group.origin, identity, durable.lastOwn);

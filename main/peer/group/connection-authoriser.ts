@@ -9,7 +9,10 @@ import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
 import type { GroupState, GroupStateDeps } from './group-state.ts';
 
-export interface ConnectionAuthoriserDeps extends Pick<GroupStateDeps, 'invite' | 'runner'> {
+export interface ConnectionAuthoriserDeps extends Pick<
+  GroupStateDeps,
+  'inviteCredentials' | 'runner'
+> {
   readonly group: GroupState;
 }
 
@@ -32,7 +35,7 @@ export class ConnectionAuthoriser {
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
   knockKeys(): Promise<readonly Uint8Array[]> {
     const keys = this.#deps.group.admissionControl?.knockKeys();
-    return keys === undefined ? this.#deps.invite.keys() : Promise.resolve(keys);
+    return keys === undefined ? this.#deps.inviteCredentials.keys() : Promise.resolve(keys);
   }
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
@@ -51,7 +54,9 @@ export class ConnectionAuthoriser {
     this.#trackOutdated(peer.key, features);
     const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
     if (ban !== null) return Promise.resolve(control?.refusalIfRemoved(peer.key) ?? ban);
-    return control?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote));
+    return (
+      control?.authorise(remote) ?? Promise.resolve(this.#deps.inviteCredentials.authorise(remote))
+    );
   }
 
   /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
@@ -82,8 +87,8 @@ export class ConnectionAuthoriser {
   }
 
   isMemberBySignatures(remote: AuthenticatedPeer): boolean {
-    const { group, invite } = this.#deps;
-    return (group.admissionControl ?? invite).isMemberBySignatures(remote);
+    const { group, inviteCredentials } = this.#deps;
+    return (group.admissionControl ?? inviteCredentials).isMemberBySignatures(remote);
   }
 }
 

@@ -36,7 +36,7 @@ export interface GroupStateDeps extends Pick<
   'identity' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
 > {
   /** Used until the group is known. */
-  readonly invite: InviteCredentials;
+  readonly inviteCredentials: InviteCredentials;
   readonly inviteStore: InviteStore;
   readonly onTurnedAway: () => void;
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
@@ -89,7 +89,7 @@ export class GroupState {
 
   /** The group's id; while joining, the one in the invite link. Null if there is neither. */
   get id(): Uint8Array | null {
-    return this.#knownGroup?.id ?? this.#deps.invite.groupId;
+    return this.#knownGroup?.id ?? this.#deps.inviteCredentials.groupId;
   }
 
   /** Null for a founder. */
@@ -255,6 +255,6 @@ export class GroupState {
 
   /** Derives the credentials for joining from this peer's invite, and keeps them. */
   createJoinCredentials(knock: Uint8Array): Credentials {
-    return (this.#joinCredentials = this.#deps.invite.credentials(knock));
+    return (this.#joinCredentials = this.#deps.inviteCredentials.credentials(knock));
   }
 }

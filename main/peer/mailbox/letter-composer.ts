@@ -8,7 +8,7 @@ import {
   type LogSegment,
   type Letter,
 } from '../../../shared/mailbox/letter.ts';
-import type { Decision, PlannerInput } from '../../../shared/mailbox/planner.ts';
+import type { PlannerDecision, PlannerInput } from '../../../shared/mailbox/planner.ts';
 import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
@@ -134,7 +134,7 @@ export class LetterComposer {
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
     given: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
-  ): Promise<Decision> {
+  ): Promise<PlannerDecision> {
     const { detached, topology, mailStore, store } = this.#deps;
     const heads = (pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent)
       .flatMap(({ member }) => mailStore.data.members[member.key]?.heads ?? [])

@@ -51,10 +51,10 @@ export interface MailServiceDeps
       | 'status'
       | 'store'
     >,
-    Pick<FileServerTransfersDeps, 'folder' | 'options'> {
+    Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
-  readonly invite: ParsedInviteLink | null;
+  readonly inviteLink: ParsedInviteLink | null;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
 }
@@ -232,8 +232,8 @@ export function joinerOf(
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 
-function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
+function joinStageOf({ group, inviteLink }: MailServiceDeps): JoinStage | null {
   const { knownGroup, ownAdmission: admission } = group;
-  if (knownGroup === null) return invite && { kind: 'invited', invite };
+  if (knownGroup === null) return inviteLink && { kind: 'invited', inviteLink };
   return admission && { kind: 'admitted', admission, group: knownGroup };
 }

@@ -73,7 +73,7 @@ export class MailSupervisor {
   /** False if this app uses no mailbox, the user has opted out, or the peer can't write. */
   get takesPart(): boolean {
     return (
-      this.#deps.options !== null &&
+      this.#deps.mailboxOptions !== null &&
       this.#mailStore?.data.isOut !== true &&
       !this.#deps.lifecycle.isReadOnly
     );
@@ -86,19 +86,19 @@ export class MailSupervisor {
   }
 
   async open(): Promise<boolean> {
-    const { group, invite, options, store } = this.#deps;
-    const inviteRelays = group.knownGroup === null ? (invite?.relays ?? []) : [];
+    const { group, inviteLink, mailboxOptions, store } = this.#deps;
+    const inviteRelays = group.knownGroup === null ? (inviteLink?.relays ?? []) : [];
     const mayBeJoining =
       group.knownGroup !== null &&
       store.stored.group !== null &&
       (store.stored.durable?.commitIndex ?? 0) === 0;
     const isWanted =
-      options !== null &&
-      (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
+      mailboxOptions !== null &&
+      (inviteRelays.length > 0 || (mailboxOptions.choose ?? []).length > 0 || mayBeJoining);
     const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
     if (mailStore === null) return false;
-    if (invite !== null && inviteRelays.length > 0) {
-      mailStore.beginJoin(invite.ticket.invite.key, inviteRelays);
+    if (inviteLink !== null && inviteRelays.length > 0) {
+      mailStore.beginJoin(inviteLink.ticket.invite.key, inviteRelays);
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
@@ -161,11 +161,11 @@ export class MailSupervisor {
    * before. The options' `choose` lists count as applied, so that they can't override an admin's later choice.
    */
   #recover(mailStore: MailStore, damage: PeerError): void {
-    const { directories, group, lifecycle, options } = this.#deps;
+    const { directories, group, lifecycle, mailboxOptions } = this.#deps;
     mailStore.updateSettings({
       isOut: this.isOn && directories.mail.deviceOf(group.self) === null,
-      chosen: [...(options?.choose ?? [])],
-      chosenServers: [...(options?.fileServers?.choose ?? [])],
+      chosen: [...(mailboxOptions?.choose ?? [])],
+      chosenServers: [...(mailboxOptions?.fileServers?.choose ?? [])],
     });
     lifecycle.emit({ kind: 'error', error: damage });
   }
@@ -258,7 +258,7 @@ export class MailSupervisor {
     const onBacklogApplied = (): void => this.#onBacklogApplied();
     const [{ MailService }, relays, pushSender] = await Promise.all([
       import('./mail-service.ts'),
-      must(this.#deps.options, 'an active mailbox has options').relays(),
+      must(this.#deps.mailboxOptions, 'an active mailbox has options').relays(),
       this.#deps.loadPushSender({
         mail: mailStore.data,
         topology,

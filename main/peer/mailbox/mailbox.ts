@@ -68,7 +68,7 @@ export class Mailbox implements StatusExtension {
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
   async probeRelays(): Promise<readonly ServerProbe[]> {
     const urls = this.#supervisor.service?.relays.map(({ url }) => url) ?? [];
-    const relays = urls.length === 0 ? undefined : await this.#deps.options?.relays();
+    const relays = urls.length === 0 ? undefined : await this.#deps.mailboxOptions?.relays();
     return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
   }
 
@@ -77,7 +77,7 @@ export class Mailbox implements StatusExtension {
     const urls = this.#supervisor.service === null ? [] : this.topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
-    const allowed = this.#deps.options?.fileServers?.allowed ?? [];
+    const allowed = this.#deps.mailboxOptions?.fileServers?.allowed ?? [];
     return Promise.all(urls.map((url) => probeFileServer(url, allowed)));
   }
 

@@ -18,7 +18,7 @@ import type { MailServiceDeps } from './mail-parts.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
-type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'options' | 'outbox'>;
+type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'mailboxOptions' | 'outbox'>;
 
 export class ServerCommands {
   readonly #deps: ServerCommandsDeps;
@@ -59,7 +59,7 @@ export class ServerCommands {
 
   /** Applies the `choose` lists of the options, each only when it has changed. */
   applyOptions(mailStore: MailStore): void {
-    const { group, options, outbox } = this.#deps;
+    const { group, mailboxOptions, outbox } = this.#deps;
     if (!group.isAdmin) return;
     const storeIfChanged = (
       field: 'chosen' | 'chosenServers',
@@ -69,7 +69,10 @@ export class ServerCommands {
       mailStore.updateSettings({ [field]: [...urls] });
       return true;
     };
-    const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
+    const [relays = [], servers = []] = [
+      mailboxOptions?.choose,
+      mailboxOptions?.fileServers?.choose,
+    ];
     if (storeIfChanged('chosen', relays) && this.#topology.relays.join() !== relays.join())
       void outbox.trySendAutomatic(MAILBOX, encodeRelayChoice({ relays }));
     if (

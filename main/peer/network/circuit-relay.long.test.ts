@@ -4,7 +4,7 @@ import { createGroup } from '../keys/group-id.ts';
 import { founder } from '../keys/testing/groups.ts';
 import { relayFrame, CircuitRelay, type CircuitRelayOwner } from './circuit-relay.ts';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
-import { HEADER_BYTES } from './connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES } from './connection/frame-codec.ts';
 import { FRAME } from './connection/handshake.ts';
 import { fullMessage, overTls, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
 import { type AddressInfo, connect, createServer } from 'node:net';
@@ -174,12 +174,12 @@ function end(owner: Partial<CircuitRelayOwner>): CircuitRelay {
 /** A forwarded `call` segment: a call from `peer`, or its answer. */
 function call(peer: PeerId, number = 1, isCaller = true): Uint8Array {
   const frame = relayFrame(FRAME.passed, { peer, number, isCaller }, { kind: 'call' });
-  return frame.subarray(HEADER_BYTES);
+  return frame.subarray(FRAME_HEADER_BYTES);
 }
 
 /** The call number follows the frame's kind and the receiver's id. */
 function numberIn(frame: Uint8Array = new Uint8Array(0)): number {
-  return Buffer.from(frame).readUInt32BE(HEADER_BYTES + 5);
+  return Buffer.from(frame).readUInt32BE(FRAME_HEADER_BYTES + 5);
 }
 
 test('a relay that invents callers does not lock out direct peers or other relays', () => {
@@ -204,12 +204,12 @@ test('one caller’s flood through a relay does not block other callers', () => 
   const middle = end({
     send: (to, frame) => {
       // The caller's id follows the frame's kind.
-      if (to === 3) called.push(Buffer.from(frame).readUInt32BE(HEADER_BYTES + 1));
+      if (to === 3) called.push(Buffer.from(frame).readUInt32BE(FRAME_HEADER_BYTES + 1));
     },
   });
   const callOf = (number: number): Uint8Array =>
     relayFrame(FRAME.pass, { peer: 3, number, isCaller: true }, { kind: 'call' }).subarray(
-      HEADER_BYTES,
+      FRAME_HEADER_BYTES,
     );
   for (let number = 1; number <= 1_000; number++) middle.receive(9, callOf(number));
   middle.receive(1, callOf(1));

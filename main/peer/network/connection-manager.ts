@@ -27,7 +27,7 @@ import { CircuitRelay } from './circuit-relay.ts';
 import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { Connection, type ConnectionOwner, type ConnectionEnd } from './connection/connection.ts';
-import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import {
   badFrame,
   featureFrame,
@@ -213,7 +213,7 @@ export class ConnectionManager {
 
   /** Sends an ephemeral frame to one connected peer, or to all. */
   sendEphemeral(ephemeral: EphemeralFrame, to?: PeerId): void {
-    const frame = sealFrame(encodeEphemeral(ephemeral, HEADER_BYTES));
+    const frame = sealFrame(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
     for (const [id, { connection }] of this.#established) {
       if (to === undefined || id === to) connection.send(frame);
     }
@@ -278,7 +278,7 @@ export class ConnectionManager {
    */
   #frameOf(message: ProtocolMessage): Uint8Array {
     for (const cached of this.#encoded) if (cached.message === message) return cached.frame;
-    const frame = sealFrame(encodeMessage(message, HEADER_BYTES));
+    const frame = sealFrame(encodeMessage(message, FRAME_HEADER_BYTES));
     this.#encoded[this.#encodedNext] = { message, frame };
     this.#encodedNext = (this.#encodedNext + 1) % ENCODED_CACHE_SIZE;
     return frame;

@@ -44,7 +44,7 @@ export interface LocalDiscovery {
    */
   readonly show: (
     name: string,
-    decide: (asker: InviteRequester) => Promise<string | null>,
+    decide: (requester: InviteRequester) => Promise<string | null>,
   ) => Promise<() => void>;
   readonly close: () => void;
 }

@@ -21,9 +21,9 @@ export interface CoreRunnerOwner {
   /** Applies the committed entries and the events of a `Ready`. */
   readonly apply: (ready: Ready) => void;
   /** After {@link CoreRunner.stop}: an own message has become durable. */
-  readonly onAccepted: (message: Message) => void;
+  readonly onAcceptedAfterStop: (message: Message) => void;
   /** After {@link CoreRunner.stop}: an own message never reached the replica. */
-  readonly onDropped: (id: MessageId) => void;
+  readonly onDroppedAfterStop: (id: MessageId) => void;
 }
 
 export class CoreRunner {
@@ -205,7 +205,7 @@ export class CoreRunner {
   /** After {@link stop}: reports each own message in the queue as dropped or accepted. */
   reportQueuedMessages(): void {
     for (const input of this.#inbox.splice(0)) {
-      if (input.kind === 'submit') this.#owner.onDropped(input.id);
+      if (input.kind === 'submit') this.#owner.onDroppedAfterStop(input.id);
       else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
     }
   }
@@ -215,7 +215,7 @@ export class CoreRunner {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
-      if (event.kind === 'accepted') this.#owner.onAccepted(event.message);
+      if (event.kind === 'accepted') this.#owner.onAcceptedAfterStop(event.message);
     }
   }
 }

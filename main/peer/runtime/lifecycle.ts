@@ -26,7 +26,7 @@ export class Lifecycle {
   #isStopping = false;
   #isClosing = false;
   #isSilenced = false;
-  #rollbackPromise: Epoch | null = null;
+  #rollbackPromisedEpoch: Epoch | null = null;
 
   constructor(logger: Logger, owner: LifecycleOwner) {
     this.#logger = logger;
@@ -57,8 +57,8 @@ export class Lifecycle {
   }
 
   /** The promise of the member that detected a rollback of this peer's data; null without a rollback. */
-  get rollbackPromise(): Epoch | null {
-    return this.#rollbackPromise;
+  get rollbackPromisedEpoch(): Epoch | null {
+    return this.#rollbackPromisedEpoch;
   }
 
   enter(state: 'read-only' | 'stopping' | 'closing' | 'silenced'): void {
@@ -93,7 +93,7 @@ export class Lifecycle {
    */
   failAsRolledBack(error: PeerError, theirPromise: Epoch | null): void {
     if (this.#isClosing) return;
-    this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
+    this.#rollbackPromisedEpoch = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });
     this.#owner.close();
   }

@@ -133,7 +133,7 @@ export interface RefusalHandlerDeps extends Pick<
   GroupParts,
   'checkedOptions' | 'group' | 'lifecycle' | 'runner' | 'status'
 > {
-  readonly invite: InviteCredentials;
+  readonly inviteCredentials: InviteCredentials;
 }
 
 export class RefusalHandler {
@@ -176,14 +176,14 @@ export class RefusalHandler {
   }
 
   #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
-    const { group, invite, runner } = this.#deps;
+    const { group, inviteCredentials, runner } = this.#deps;
     const mayBeFatal = mayRefuseFatally(refused.key, group.self, runner.knownPeers);
-    const isInviteInvalid = invite.isInvalid(refused, wallNow());
+    const isInviteInvalid = inviteCredentials.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= REFUSAL_GRACE_MS;
     const context = { mayBeFatal, isInviteInvalid, isUnanimous };
     const error = fatalErrorFor(refused, this.#bindingState(), context);
-    const until = this.#deps.checkedOptions.invite?.ticket.invite.until;
+    const until = this.#deps.checkedOptions.inviteLink?.ticket.invite.until;
     if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
@@ -196,8 +196,8 @@ export class RefusalHandler {
    */
   #isEverySeedWrong({ address, code, isVerifiedMember, seed }: ConnectionRefused): boolean {
     const { checkedOptions, group } = this.#deps;
-    const { invite, seeds } = checkedOptions;
-    if (invite !== null || group.knownGroup !== null) return false;
+    const { inviteLink, seeds } = checkedOptions;
+    if (inviteLink !== null || group.knownGroup !== null) return false;
     if (code !== 'NOT_INVITED' || isVerifiedMember || !seed) return false;
     this.#wrongSeeds.add(address);
     return this.#wrongSeeds.size >= seeds.length;

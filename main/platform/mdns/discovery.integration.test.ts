@@ -178,9 +178,9 @@ describe('on loopback', () => {
   test('a visible group is listed, invites those whom a member accepts, and disappears when it is hidden', async () => {
     const [member, stranger] = [open(), open()];
     const asked: { name: string; number: string }[] = [];
-    const { hide, place } = await showTo(stranger, member, (asker) => {
-      asked.push(asker);
-      return Promise.resolve(asker.name === 'Cleo' ? 'lockstep://join?x' : null);
+    const { hide, place } = await showTo(stranger, member, (requester) => {
+      asked.push(requester);
+      return Promise.resolve(requester.name === 'Cleo' ? 'lockstep://join?x' : null);
     });
     const numbers: string[] = [];
     const ask = (name: string) => {

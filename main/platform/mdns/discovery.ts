@@ -101,7 +101,7 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   async show(
     name: string,
-    decide: (asker: InviteRequester) => Promise<string | null>,
+    decide: (requester: InviteRequester) => Promise<string | null>,
   ): Promise<() => void> {
     const transport = new TlsTransport();
     const limiter = new ConnectionLimiter(() => performance.now());

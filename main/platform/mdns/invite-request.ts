@@ -60,7 +60,7 @@ export async function requestInvite(
 /** The member's side. `decide` resolves with an invite link, or with null to refuse. */
 export async function answerInviteRequest(
   { binding, stream }: Channel<Duplex>,
-  decide: (asker: InviteRequester) => Promise<string | null>,
+  decide: (requester: InviteRequester) => Promise<string | null>,
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
   const lines = new JsonLines(stream);
@@ -87,8 +87,8 @@ export async function answerInviteRequest(
   stream.end();
 }
 
-function shortAuthStringOf(binding: Uint8Array, asker: Uint8Array, member: Uint8Array): string {
-  const mixed = Buffer.from(hmac(binding, Buffer.concat([asker, member])));
+function shortAuthStringOf(binding: Uint8Array, requester: Uint8Array, member: Uint8Array): string {
+  const mixed = Buffer.from(hmac(binding, Buffer.concat([requester, member])));
   return String(mixed.readUInt32BE() % NUMBERS).padStart(4, '0');
 }
 

@@ -4,22 +4,22 @@ import { isSameMonth } from '../../text/month.ts';
 import type { AnyHit } from '../search/new-hits.ts';
 
 /** A message with a file. */
-export type SentFile = AnyHit['row'] & { readonly kind: 'text'; readonly file: Attachment };
+export type GalleryFile = AnyHit['row'] & { readonly kind: 'text'; readonly file: Attachment };
 
 export type GalleryLine =
   | { readonly kind: 'month'; readonly at: number }
-  | { readonly kind: 'files'; readonly files: readonly SentFile[] };
+  | { readonly kind: 'files'; readonly files: readonly GalleryFile[] };
 
-export function hasFile(row: AnyHit['row']): row is SentFile {
+export function hasFile(row: AnyHit['row']): row is GalleryFile {
   return row.kind === 'text' && row.file !== undefined;
 }
 
 export function galleryLinesOf(
-  files: readonly SentFile[],
+  files: readonly GalleryFile[],
   columns: number,
 ): readonly GalleryLine[] {
   const lines: GalleryLine[] = [];
-  let line: SentFile[] = [];
+  let line: GalleryFile[] = [];
   for (const file of files) {
     const startsMonth = line[0] === undefined || !isSameMonth(line[0].sentAt, file.sentAt);
     if (startsMonth) lines.push({ kind: 'month', at: file.sentAt });

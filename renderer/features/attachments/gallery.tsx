@@ -10,7 +10,7 @@ import type { KeyboardEvent, RefObject } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { galleryLinesOf, hasFile, type SentFile } from './gallery-layout.ts';
+import { galleryLinesOf, hasFile, type GalleryFile } from './gallery-layout.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatFull, formatMonth } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
@@ -74,7 +74,7 @@ function FilesTab(props: FilesTabProps & { readonly onClose: () => void }) {
     useVirtualLines(props);
   const [shown, setShown] = useState<MessageId | null>(null);
   const at = files.findIndex(({ id }) => id === shown);
-  const goToFile = (sent: SentFile): void => {
+  const goToFile = (sent: GalleryFile): void => {
     onClose();
     goToRow(actions, sent);
   };
@@ -199,7 +199,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>, columns: number): void {
 }
 
 const Tile = memo(function Tile(props: {
-  readonly sent: SentFile;
+  readonly sent: GalleryFile;
   /** Side length, px. */
   readonly size: number;
   /** Tiles in a line. */

@@ -12,7 +12,7 @@ const groups = [groupCard({ name: 'Lake weekend' }), groupCard({ ref: 'lab', nam
 async function open(): Promise<FakeBridge> {
   const fake = createFakeBridge({
     app: appView({
-      groups: [...groups, groupCard({ ref: 'new', name: 'Club', state: 'joining' })],
+      groups: [...groups, groupCard({ ref: 'new', name: 'Club', phase: 'joining' })],
     }),
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
   });

@@ -88,7 +88,7 @@ function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): s
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;
   if (isShown && removerName(status) !== null) return t.files.closed;
-  const state = isShown ? phase.kind : group.state;
+  const state = isShown ? phase.kind : group.phase;
   if (state === 'open') return null;
   return state === 'ended' ? t.files.closed : t.files.notOpenYet;
 }

@@ -24,7 +24,7 @@ interface Props {
 
 export function ShareDialog({ files, onClose, text }: Props) {
   const { attachFiles, openDialog, selectGroup, setDraftAddition } = useActions();
-  const groups = useChat(({ app }) => app.groups).filter(({ state }) => state === 'open');
+  const groups = useChat(({ app }) => app.groups).filter(({ phase }) => phase === 'open');
   const [chosen, setChosen] = useState<GroupRef | null>(null);
   const [imports, setImports] = useState(false);
   const exported = files.find(({ name }) => EXPORT_NAME.test(name));

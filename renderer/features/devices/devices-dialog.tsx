@@ -80,7 +80,7 @@ function DeviceActions(props: {
 
 function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
   const { offerPairingLink } = useActions();
-  const hasGroups = useChat(({ app }) => app.groups.some(({ state }) => state === 'open'));
+  const hasGroups = useChat(({ app }) => app.groups.some(({ phase }) => phase === 'open'));
   if (routes.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
   }

@@ -79,7 +79,7 @@ test('an accepted chat has faces, ticks and a composer before it opens, and lose
   const card = groupCard({
     sharedId: 'c',
     name: ben.name,
-    state: 'joining',
+    phase: 'joining',
     isDirect: true,
     colours: { own: 2, partner: 9 },
   });

@@ -49,7 +49,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   // As a screen of its own, the list needs a heading.
   const isScreen = useIsTouch() && over;
   const isUpdating = useChat(({ app }) =>
-    app.groups.some(({ isFetching, state }) => isFetching === true || state === 'opening'),
+    app.groups.some(({ isFetching, phase }) => isFetching === true || phase === 'opening'),
   );
   const Title = isScreen ? 'h1' : 'strong';
   const addLabel = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
@@ -189,7 +189,7 @@ function GroupLine(props: {
   readonly onChoose: () => void;
 }) {
   const { group, isSelected } = props;
-  const { early, newest, trouble } = group;
+  const { early, newest, problem } = group;
   const sentAt =
     newest?.sentAt ?? early?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
@@ -217,7 +217,7 @@ function GroupLine(props: {
             aria-current={isSelected ? 'page' : undefined}
             data-ref={group.ref}
             data-muted={muted}
-            data-trouble={trouble !== null}
+            data-problem={problem !== null}
             onClick={props.onChoose}
           >
             <GroupAvatar group={group} size="large" />
@@ -272,16 +272,16 @@ function GroupLine(props: {
 
 /** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
 function GroupPreview({ group }: { readonly group: GroupCard }) {
-  const { early, isDirect, name, ref, state, trouble } = group;
+  const { early, isDirect, name, ref, phase, problem } = group;
   const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
   const own = early?.at(-1);
   const beforeAdmission = own
     ? { ...own, author: '', isSelf: true }
     : first && { ...first, author: name, isSelf: false };
   const newest = group.newest ?? beforeAdmission ?? null;
-  if (trouble !== null || newest === null) {
-    const words = isDirect && state === 'joining' ? t.groups.noMessages : describeState(state);
-    return <span className="group-line">{trouble === null ? words : sanitizeLine(trouble)}</span>;
+  if (problem !== null || newest === null) {
+    const words = isDirect && phase === 'joining' ? t.groups.noMessages : describeState(phase);
+    return <span className="group-line">{problem === null ? words : sanitizeLine(problem)}</span>;
   }
   return (
     <span className="group-line group-said">
@@ -293,7 +293,7 @@ function GroupPreview({ group }: { readonly group: GroupCard }) {
   );
 }
 
-function describeState(state: GroupCard['state']): string {
+function describeState(state: GroupCard['phase']): string {
   if (state === 'opening') return t.cards.opening;
   return state === 'joining' ? t.joining.waiting : t.groups.noMessages;
 }

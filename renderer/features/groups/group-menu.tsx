@@ -60,10 +60,10 @@ export function GroupMenuItems(props: {
   const { notifies } = useCapabilities();
   const isSelected = useChat((state) => state.app.selected === group.ref);
   // A group that is being joined has no stored settings yet.
-  const hasSettings = group.state !== 'joining';
+  const hasSettings = group.phase !== 'joining';
   return (
     <>
-      {isSelected && group.state === 'open' && (
+      {isSelected && group.phase === 'open' && (
         <Menu.Group className="menu-group">
           <MenuItem
             Icon={Info}
@@ -102,7 +102,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const isSelected = useChat((state) => state.app.selected === ref);
   const { exports } = useCapabilities();
   const canImport = useChat((state) => isCommandEnabled(state, 'import'));
-  const isOpen = group.state === 'open';
+  const isOpen = group.phase === 'open';
   const askToLeave = (): void => {
     // The dialog's warnings need the members, which the window knows for the selected group only.
     if (!isSelected) void selectGroup({ group: ref });

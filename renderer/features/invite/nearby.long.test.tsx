@@ -67,22 +67,24 @@ test('if the OS needs permission for discovery, a button starts it', async () =>
 });
 
 test('an invite request shows its verification number, and a click admits the user', async () => {
-  const asker = { id: 3, group: 'here', name: 'Cleo', number: '4711' };
-  const fake = show({ app: appView({ nearby: { ...NOBODY_NEARBY, asker } }) });
+  const request = { id: 3, group: 'here', name: 'Cleo', number: '4711' };
+  const fake = show({ app: appView({ nearby: { ...NOBODY_NEARBY, incomingRequest: request } }) });
   const words = await screen.findByText(/^Cleo would like to join/);
   expect(words.closest('[role=alert]')?.textContent).toContain('4711');
   await press('Let them in');
-  expect(asked(fake, 'answerInviteRequest')).toEqual([{ asker: 3, isAccepted: true }]);
+  expect(asked(fake, 'answerInviteRequest')).toEqual([{ request: 3, isAccepted: true }]);
 });
 
 test('an invite request appears inside the open dialog, which then reports the join', async () => {
   const fake = show({ app: appView({ groups: [groupCard({ reach: 'here' })] }) });
   await press('Invite');
-  const asker = { id: 3, group: 'here', name: 'Edda', number: '4711' };
-  act(() => fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, asker } }));
+  const request = { id: 3, group: 'here', name: 'Edda', number: '4711' };
+  act(() =>
+    fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, incomingRequest: request } }),
+  );
   const dialog = await screen.findByRole('dialog', { name: 'Invite people' });
   await userEvent.click(within(dialog).getByRole('button', { name: 'Let them in' }));
-  expect(asked(fake, 'answerInviteRequest')).toEqual([{ asker: 3, isAccepted: true }]);
+  expect(asked(fake, 'answerInviteRequest')).toEqual([{ request: 3, isAccepted: true }]);
   expect(document.activeElement).toBe(dialog);
   const members = [1, 2, 3, 5].map((id) => ({ ...member(id), voter: true }));
   act(() => fake.emit('status-changed', status({ members })));

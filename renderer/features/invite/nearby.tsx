@@ -120,24 +120,24 @@ export function DiscoverableToggle() {
  */
 export function InviteRequestNotice() {
   const { answerInviteRequest } = useActions();
-  const asker = useChat((state) => state.app.nearby.asker);
+  const request = useChat((state) => state.app.nearby.incomingRequest);
   const groups = useChat((state) => state.app.groups);
   const dialog = useTopDialog();
-  if (asker === null) return null;
-  const group = groups.find(({ ref }) => ref === asker.group)?.name ?? '';
-  const name = asker.name.trim() || t.common.somebody;
+  if (request === null) return null;
+  const group = groups.find(({ ref }) => ref === request.group)?.name ?? '';
+  const name = request.name.trim() || t.common.somebody;
   const answer = (isAccepted: boolean): void => {
     // The focused button is about to unmount.
     dialog?.focus();
-    void answerInviteRequest({ asker: asker.id, isAccepted });
+    void answerInviteRequest({ request: request.id, isAccepted });
   };
   const notice = (
-    <div className="notice asker" role="alert">
+    <div className="notice notice-prompt" role="alert">
       <UserPlus size={20} aria-hidden />
       <p>
         <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare}
       </p>
-      <strong className="asker-number">{asker.number}</strong>
+      <strong className="request-number">{request.number}</strong>
       <Button look="primary" onClick={() => answer(true)}>
         {t.nearby.letIn}
       </Button>

@@ -2,7 +2,7 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { ChatFace } from '../../../shared/ipc/contract.ts';
+import type { ChatProfile } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
@@ -18,7 +18,7 @@ import { Bubble } from '../message/message-touch.tsx';
 import type { PeerKey } from '../../../shared/model.ts';
 
 export interface EarlyRowProps {
-  readonly face: ChatFace;
+  readonly face: ChatProfile;
   /** The author's key, if that is another waiting guest. The label keeps a guest from posing as the inviter. */
   readonly guest?: PeerKey;
   readonly text: string;

@@ -17,7 +17,7 @@ test.each([
   ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
   const phase = { kind: 'joining', target: '', hint: null, mail } as const;
-  const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
+  const app = appView({ groups: [groupCard({ name: 'Hut', phase: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   const title = await screen.findByRole('heading', { level: 1, name: 'Hut' });
   expect(within(title.parentElement!).getByRole('paragraph').textContent).toBe(words);
@@ -61,7 +61,7 @@ test('a waiting guest sees who is in the group, who has been notified, and other
     notified: ['Ada', 'Ben'],
     otherGreetings: [{ who: 'ab', name: 'Ada', text: 'Hi', sentAt: 1 }],
   };
-  const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
+  const app = appView({ groups: [groupCard({ name: 'Hut', phase: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   await screen.findByText(t.mailbox.joining.notified(['Ada', 'Ben']));
   expect(screen.getByRole('article').textContent).toMatch(/Adaguest.*Hi/);

@@ -6,7 +6,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import {
   describeLeader,
   describePeer,
-  describeRole,
+  roleTextOf,
   describeTakeover,
   ownAddress,
 } from '../../store/role.ts';
@@ -28,7 +28,7 @@ export function OwnStatus() {
         <StatusRow name={t.status.you}>
           <bdi>{describePeer(status, status.id)}</bdi>
         </StatusRow>
-        <StatusRow name={t.protocolPanel.role}>{describeRole(status)}</StatusRow>
+        <StatusRow name={t.protocolPanel.role}>{roleTextOf(status)}</StatusRow>
         <StatusRow name={t.protocolPanel.leader}>
           <bdi>{describeLeader(status)}</bdi>
         </StatusRow>

@@ -114,7 +114,7 @@ export class FileSender {
     const { group, sending, topic } = first;
     await store.waitFor(
       ({ app, isCached }) =>
-        !isCached && app.groups.some(({ ref, state }) => ref === group && state === 'open'),
+        !isCached && app.groups.some(({ ref, phase }) => ref === group && phase === 'open'),
     );
     const unsent = await this.#enqueue(() => this.#sendAll(group, batch, sending, true));
     if (unsent === '') return;

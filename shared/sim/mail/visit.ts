@@ -9,7 +9,7 @@ import {
   MailMachine,
   type PostedEvent,
 } from '../../mailbox/machine.ts';
-import type { Decision, Job, RelayAvailability } from '../../mailbox/planner.ts';
+import type { PlannerDecision, Job, RelayAvailability } from '../../mailbox/planner.ts';
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { Member, PeerKey, Seq } from '../../model.ts';
@@ -291,7 +291,7 @@ export class Visit {
     return Math.floor(this.#tokens.get(relay)?.left(this.#world.time) ?? 0);
   }
 
-  #decide(isFlushing: boolean): Decision {
+  #decide(isFlushing: boolean): PlannerDecision {
     const { detached, log, pending } = this.device.replica;
     const viewOf = (relay: SimRelay): RelayAvailability => {
       const isRead = this.machine.cursors.isSynced(relay.url);

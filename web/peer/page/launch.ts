@@ -23,7 +23,7 @@ import { WorkerClient } from './worker-client.ts';
 
 /** The choices that the user can make on the screens shown instead of the chat. `history.state` carries the choice across a reload. */
 const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
-export type Decision = (typeof DECISIONS)[number];
+export type LaunchDecision = (typeof DECISIONS)[number];
 
 /** What the page's URL and history entry say about this visit. */
 type Arrival = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;

@@ -15,12 +15,12 @@ import { BetterPlaceScreen, ObstacleScreen, PageLoading, RetiredScreen } from '.
 import { askAboutHistory, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
-import { type Decision, type Launch, launch } from './launch.ts';
+import { type LaunchDecision, type Launch, launch } from './launch.ts';
 import { PageNotifications } from './notifications.ts';
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
-function reloadWith(decision: Decision | null): void {
+function reloadWith(decision: LaunchDecision | null): void {
   if (decision !== null) history.replaceState(decision, '');
   location.reload();
 }

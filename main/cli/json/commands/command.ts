@@ -43,12 +43,15 @@ export function jsonCommand<Fields>(
   };
 }
 
-export type Submit<Fields> = (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>;
+export type SubmitRecord<Fields> = (
+  fields: Fields,
+  context: JsonCommandContext,
+) => Promise<SendOutcome>;
 
 /** A {@link jsonCommand} that submits a record. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: Submit<Fields>,
+  submit: SubmitRecord<Fields>,
 ): JsonCommand {
   return jsonCommand(schema, (fields, context) =>
     context.events.answerLater(submit(fields, context), context.correlationId),

@@ -3,7 +3,12 @@ import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import { OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import { type JsonCommand, type JsonCommandTable, recordCommand, type Submit } from './command.ts';
+import {
+  type JsonCommand,
+  type JsonCommandTable,
+  recordCommand,
+  type SubmitRecord,
+} from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
 import { storedText } from '../../../../shared/markup/typed-text.ts';
@@ -56,7 +61,7 @@ export function jsonMessageCommands(): JsonCommandTable {
 /** A {@link recordCommand} about the message in its `message` field, which must pass `check`. */
 function messageCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: Submit<Fields>,
+  submit: SubmitRecord<Fields>,
   check?: TargetCheck,
 ): JsonCommand {
   return withTarget('message', recordCommand(schema, submit), check);

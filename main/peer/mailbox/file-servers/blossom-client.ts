@@ -9,7 +9,7 @@ import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { withTimeout } from '../../../util/with-timeout.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
-import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
+import { BLOB_KEY_BYTES, SEALED_PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 
 const TOKEN_KIND = 24_242;
 /** A token is valid from this long before now until this long after it. */
@@ -168,7 +168,7 @@ export class BlossomClient {
       this.#timedOutAt.set(server, monotonicNow());
       abort.abort();
     };
-    const deadline = start + SILENCE_MS + PART_BYTES_MAX / BYTES_PER_MS_MIN;
+    const deadline = start + SILENCE_MS + SEALED_PART_BYTES_MAX / BYTES_PER_MS_MIN;
     let timer = setTimeout(timeOut, SILENCE_MS + (fields.body?.length ?? 0) / BYTES_PER_MS_MIN);
     const allowed = this.#allowed;
     this.#running.add(abort);
@@ -176,7 +176,7 @@ export class BlossomClient {
       ...fields,
       url: `${server}/${path}`,
       isPublicOnly: !(allowed instanceof RegExp ? allowed.test(server) : allowed.includes(server)),
-      responseBytesMax: PART_BYTES_MAX,
+      responseBytesMax: SEALED_PART_BYTES_MAX,
       signal: abort.signal,
       onData: () => {
         onData?.();

@@ -3,7 +3,7 @@ import { DIGEST_BYTES, FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
-import { fileKeyOf, openPart, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
+import { fileKeyOf, openPart, SEALED_PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 
 const KEY = fileKeyOf({
@@ -47,5 +47,5 @@ test('sizes are padded to powers of two, and a chunk fits with the largest manif
   const padded = sizes.map(
     (size) => sealPart(KEY, { ...POSITION, index: 0 }, new Uint8Array(size)).length,
   );
-  expect(padded).toEqual([17_408, 17_408, 33_792, 33_792, 1_049_600, PART_BYTES_MAX]);
+  expect(padded).toEqual([17_408, 17_408, 33_792, 33_792, 1_049_600, SEALED_PART_BYTES_MAX]);
 });

@@ -27,7 +27,7 @@ const TAG_BYTES = 16;
 /** Room for the length, the tag, and the manifest of up to 31 chunks. */
 const HEADROOM_BYTES = 1024;
 const SMALLEST_BYTES = 16 * 1024;
-export const PART_BYTES_MAX = FILE_CHUNK_BYTES + 4 * HEADROOM_BYTES;
+export const SEALED_PART_BYTES_MAX = FILE_CHUNK_BYTES + 4 * HEADROOM_BYTES;
 
 export interface PartPosition {
   readonly index: number;
@@ -57,9 +57,9 @@ function cipherOf(key: Uint8Array, { index, isLast }: PartPosition): Aead {
 export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8Array): Uint8Array {
   let size = position.index === 0 ? SMALLEST_BYTES : FILE_CHUNK_BYTES / 2;
   const needed = LENGTH_BYTES + content.length + TAG_BYTES;
-  assert(needed <= PART_BYTES_MAX, 'the content fits a part');
+  assert(needed <= SEALED_PART_BYTES_MAX, 'the content fits a part');
   while (size + HEADROOM_BYTES < needed) size *= 2;
-  const part = new Uint8Array(Math.min(size + HEADROOM_BYTES, PART_BYTES_MAX));
+  const part = new Uint8Array(Math.min(size + HEADROOM_BYTES, SEALED_PART_BYTES_MAX));
   new DataView(part.buffer).setUint32(0, content.length);
   part.set(content, LENGTH_BYTES);
   return cipherOf(key, position).encrypt(part.subarray(0, -TAG_BYTES), part);

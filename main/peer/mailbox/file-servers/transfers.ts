@@ -41,7 +41,7 @@ export interface FileServerTransfersDeps
     Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly folder: string;
-  readonly options: MailboxOptions | null;
+  readonly mailboxOptions: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */
   readonly onChange: () => void;
 }
@@ -75,8 +75,9 @@ export class FileServerTransfers implements FileMailer {
   #isClosed = false;
 
   constructor(deps: FileServerTransfersDeps) {
-    const { directories, folder, group, identity, logger, options, topology, mailStore } = deps;
-    const { allowed = [], isMetered } = options?.fileServers ?? {};
+    const { directories, folder, group, identity, logger, mailboxOptions, topology, mailStore } =
+      deps;
+    const { allowed = [], isMetered } = mailboxOptions?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
       logger,

@@ -17,13 +17,13 @@ export class InvitePreviewReader {
 
   constructor(
     relays: Pick<Relays, 'statusOf' | 'subscribe'>,
-    invite: ParsedInviteLink,
+    inviteLink: ParsedInviteLink,
     onChange: () => void,
   ) {
     const filter = {
-      relays: invite.relays ?? [],
+      relays: inviteLink.relays ?? [],
       authors: [],
-      tags: [invitePreviewTagOf(invite.ticket)],
+      tags: [invitePreviewTagOf(inviteLink.ticket)],
     };
     const { synced } = this.#progress;
     const check = (): void => {
@@ -33,7 +33,7 @@ export class InvitePreviewReader {
     this.#subscription = relays.subscribe(filter, {
       since: () => 0,
       event: ({ content }) => {
-        const dated = openInvitePreview(content, invite.ticket);
+        const dated = openInvitePreview(content, inviteLink.ticket);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;
         this.#latest = dated;
         onChange();

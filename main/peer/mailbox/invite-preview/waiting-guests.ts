@@ -32,7 +32,7 @@ const GUESTS_MAX = 50;
 const BATCH_MS = 50;
 
 export interface WaitingGuestsDeps {
-  readonly invite: ParsedInviteLink;
+  readonly inviteLink: ParsedInviteLink;
   readonly relays: Pick<Relays, 'statusOf' | 'subscribe'>;
   readonly self: PeerKey;
   readonly onChange: () => void;
@@ -62,7 +62,7 @@ export class WaitingGuests {
   #waiting: readonly Guest[] | null = null;
 
   constructor(deps: WaitingGuestsDeps) {
-    const { groupId, relays = [], ticket } = deps.invite;
+    const { groupId, relays = [], ticket } = deps.inviteLink;
     this.#deps = deps;
     this.#rendezvous = rendezvousOf(groupId, ticket.invite.key);
     this.#filter = { relays, authors: [], tags: [this.#rendezvous.tag] };
@@ -115,7 +115,7 @@ export class WaitingGuests {
 
   /** The greetings and the subscription need no signature check: the Nostr event's signature covers them, and the guest has signed the event's key. */
   #addRequest({ author, content, createdAt }: RelayEvent): void {
-    const { invite, self } = this.#deps;
+    const { inviteLink, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;
     const { admission, keys, pushedAt = 0, signed } = request;
@@ -123,7 +123,7 @@ export class WaitingGuests {
     const known = this.#guests.get(who);
     if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
     if (who === self || createdAt <= (known?.requestedAt ?? 0)) return;
-    if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
+    if (!isAuthenticRequest(request, inviteLink.ticket.invite.key, author)) return;
     const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
@@ -133,7 +133,7 @@ export class WaitingGuests {
     this.#guests.set(who, {
       requestedAt: createdAt,
       pushedAt,
-      welcomeTag: welcomeTagOf(invite.groupId, keys.box),
+      welcomeTag: welcomeTagOf(inviteLink.groupId, keys.box),
       greetings,
       subscription: signed === undefined ? null : subscriptionIn(signed),
     });

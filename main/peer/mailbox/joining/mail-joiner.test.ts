@@ -33,7 +33,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
   const joiner = new MailJoiner({
     joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
-    stage: { kind: 'invited', invite: { groupId: new Uint8Array(32), relays, ticket } },
+    stage: { kind: 'invited', inviteLink: { groupId: new Uint8Array(32), relays, ticket } },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,

@@ -35,7 +35,7 @@ const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
 export type JoinStage =
-  | { readonly kind: 'invited'; readonly invite: ParsedInviteLink }
+  | { readonly kind: 'invited'; readonly inviteLink: ParsedInviteLink }
   | { readonly kind: 'admitted'; readonly admission: Admission; readonly group: GroupIdentity };
 
 export interface MailJoinerDeps extends Pick<
@@ -56,7 +56,7 @@ export class MailJoiner {
    */
   readonly refusalTag: string | null;
   readonly #deps: MailJoinerDeps;
-  readonly #invite: ParsedInviteLink | null;
+  readonly #inviteLink: ParsedInviteLink | null;
   readonly #previewReader: InvitePreviewReader | null;
   readonly #otherGuests: WaitingGuests | null;
   readonly #relaysRead: Promise<void>;
@@ -75,15 +75,15 @@ export class MailJoiner {
 
   constructor(deps: MailJoinerDeps) {
     const { relays, stage, mailStore } = deps;
-    const invite = stage.kind === 'invited' ? stage.invite : null;
+    const inviteLink = stage.kind === 'invited' ? stage.inviteLink : null;
     const onChange = (): void => this.#onChange();
     this.#deps = deps;
-    this.#invite = invite;
-    this.refusalTag = invite && refusalTagOf(invite.groupId);
-    this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
+    this.#inviteLink = inviteLink;
+    this.refusalTag = inviteLink && refusalTagOf(inviteLink.groupId);
+    this.#previewReader = inviteLink && new InvitePreviewReader(relays, inviteLink, onChange);
     const self = deps.keys.identity.publicKey;
-    const isShared = invite !== null && invite.ticket.invite.uses !== 1;
-    this.#otherGuests = isShared ? new WaitingGuests({ invite, onChange, relays, self }) : null;
+    const isShared = inviteLink !== null && inviteLink.ticket.invite.uses !== 1;
+    this.#otherGuests = isShared ? new WaitingGuests({ inviteLink, onChange, relays, self }) : null;
     this.#relaysRead = this.#whenRelaysRead();
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
@@ -134,8 +134,8 @@ export class MailJoiner {
 
   /** Returns false if the event is not a refusal notice. */
   receive({ content, tag }: RelayEvent): boolean {
-    if (this.#invite === null || tag !== this.refusalTag) return false;
-    const { groupId, ticket } = this.#invite;
+    if (this.#inviteLink === null || tag !== this.refusalTag) return false;
+    const { groupId, ticket } = this.#inviteLink;
     const refusalId = refusalIdOf(groupId, ticket.invite.key, this.#deps.keys.identity.publicKey);
     this.#hasRefusalNotice ||= listsRefusal(content, refusalId);
     return true;
@@ -191,7 +191,7 @@ export class MailJoiner {
     if (greeting === undefined || guests === null || this.#isClosed) return;
     this.#greetingToPush = undefined;
     const message = {
-      groupName: this.#invite?.name ?? '',
+      groupName: this.#inviteLink?.name ?? '',
       author: network.member.name,
       text: greeting.text,
     };
@@ -237,7 +237,7 @@ function requestTermsOf({
     const { admission, group } = stage;
     return { admission, deadline: 0, groupId: group.id, origin: group.origin };
   }
-  const { groupId, origin = groupId, ticket } = stage.invite;
+  const { groupId, origin = groupId, ticket } = stage.inviteLink;
   const admission = admissionFor(ticket, keys.identity);
   return { admission, deadline: ticket.invite.until, groupId, origin };
 }

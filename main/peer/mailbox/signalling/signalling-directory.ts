@@ -30,20 +30,20 @@ export interface SignallingDirectory {
 }
 
 export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescriber' | 'status'> {
-  readonly invite: ParsedInviteLink | null;
+  readonly inviteLink: ParsedInviteLink | null;
   readonly topology: MailTopology;
 }
 
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
-  const { group, invite, memberDescriber, topology, status } = deps;
+  const { group, inviteLink, memberDescriber, topology, status } = deps;
   const computers = (): readonly MailDevice[] =>
     topology.others.filter(({ member }) => !memberDescriber.isLearner(member.key));
   return {
-    relays: () => (group.knownGroup === null ? (invite?.relays ?? []) : topology.relays),
+    relays: () => (group.knownGroup === null ? (inviteLink?.relays ?? []) : topology.relays),
     memberTag: () => (group.knownGroup === null ? null : memberTagOf(group.knownGroup.id)),
     ownInvite: () =>
-      group.knownGroup === null && invite !== null
-        ? rendezvousOf(invite.groupId, invite.ticket.invite.key)
+      group.knownGroup === null && inviteLink !== null
+        ? rendezvousOf(inviteLink.groupId, inviteLink.ticket.invite.key)
         : null,
     openInvites: () => {
       const { knownGroup, roster } = group;

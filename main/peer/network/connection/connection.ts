@@ -29,7 +29,7 @@ import {
 import type { ReadTraffic } from '../read-budget.ts';
 import type { Channel } from '../transport.ts';
 import { type Credentials, decodeCredentials } from './credentials.ts';
-import { HEADER_BYTES } from './frame-codec.ts';
+import { FRAME_HEADER_BYTES } from './frame-codec.ts';
 import { FrameReader } from './frame-reader.ts';
 import { FrameWriter } from './frame-writer.ts';
 import {
@@ -251,7 +251,11 @@ export class Connection {
     if (this.#ownHello !== null || this.#knock === null || this.#isEnded()) return;
     this.#ownHello = this.#owner.hello();
     const frame = helloFrame(this.#ownHello);
-    const proven = { side: this.side, binding: this.#binding, hello: frame.subarray(HEADER_BYTES) };
+    const proven = {
+      side: this.side,
+      binding: this.#binding,
+      hello: frame.subarray(FRAME_HEADER_BYTES),
+    };
     this.#write(frame);
     this.#write(proofFrame(this.#owner.identity, proven));
     this.#write(credentialsFrame(this.#owner.credentials(this.#knock)));
@@ -327,7 +331,7 @@ export class Connection {
     const frame = refuseFrame(refusal);
     const acceptsLongRefusal =
       this.#ownHello !== null || hasFeature(this.features, FEATURE.longRefusals);
-    if (acceptsLongRefusal || frame.length <= HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX)
+    if (acceptsLongRefusal || frame.length <= FRAME_HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX)
       return frame;
     const { code, message } = refusal;
     return refuseFrame({ code, message });

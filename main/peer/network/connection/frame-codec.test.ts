@@ -1,12 +1,12 @@
 /** Any split of a stream yields the same frames, and a bad header ends it. */
 import { FRAME_BYTES_MAX } from '../limits.ts';
-import { FrameDecoder, HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FrameDecoder, FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 function frameOf(payload: Uint8Array): Uint8Array {
-  const frame = new Uint8Array(HEADER_BYTES + payload.length);
-  frame.set(payload, HEADER_BYTES);
+  const frame = new Uint8Array(FRAME_HEADER_BYTES + payload.length);
+  frame.set(payload, FRAME_HEADER_BYTES);
   return sealFrame(frame);
 }
 
@@ -57,7 +57,7 @@ test('an incomplete frame’s memory depends on the bytes received, not on its h
     expect(decoder.heldBytes).toBeLessThanOrEqual(2 * (at + 1));
   }
   decoder.push(frame.subarray(10_000));
-  expect(decoder.next()).toEqual(frame.subarray(HEADER_BYTES));
+  expect(decoder.next()).toEqual(frame.subarray(FRAME_HEADER_BYTES));
   expect(decoder.heldBytes).toBe(0);
 });
 
@@ -81,6 +81,8 @@ test('a raised limit applies from the next header', () => {
 });
 
 test('sealFrame rejects an empty or oversized payload', () => {
-  expect(() => sealFrame(new Uint8Array(HEADER_BYTES))).toThrow('0 bytes');
-  expect(() => sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX + 1))).toThrow('bytes');
+  expect(() => sealFrame(new Uint8Array(FRAME_HEADER_BYTES))).toThrow('0 bytes');
+  expect(() => sealFrame(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX + 1))).toThrow(
+    'bytes',
+  );
 });

@@ -5,16 +5,16 @@
 import { assert } from '../../../../shared/util/assert.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 
-export const HEADER_BYTES = 4;
+export const FRAME_HEADER_BYTES = 4;
 
 const NOTHING = new Uint8Array(0);
 
 /**
- * Writes the header of `frame`, whose payload starts at {@link HEADER_BYTES}. Asserts that the payload is neither empty
+ * Writes the header of `frame`, whose payload starts at {@link FRAME_HEADER_BYTES}. Asserts that the payload is neither empty
  * nor too long.
  */
 export function sealFrame(frame: Uint8Array): Uint8Array {
-  const length = frame.length - HEADER_BYTES;
+  const length = frame.length - FRAME_HEADER_BYTES;
   assert(
     length > 0 && length <= FRAME_BYTES_MAX,
     `a frame of ${length} bytes is within the limits`,
@@ -79,11 +79,11 @@ export class FrameDecoder {
     if (this.#error !== null) return null;
     this.#last = NOTHING;
     const left = this.#chunk.length - this.#at;
-    if (this.#held === 0 && left >= HEADER_BYTES) {
+    if (this.#held === 0 && left >= FRAME_HEADER_BYTES) {
       const length = this.#lengthIn(this.#chunk, this.#at);
       if (length === 0) return null;
-      if (left - HEADER_BYTES >= length) {
-        const from = this.#at + HEADER_BYTES;
+      if (left - FRAME_HEADER_BYTES >= length) {
+        const from = this.#at + FRAME_HEADER_BYTES;
         this.#at = from + length;
         return this.#chunk.subarray(from, this.#at);
       }
@@ -93,14 +93,14 @@ export class FrameDecoder {
 
   /** Assembles a frame that spans several chunks. */
   #nextSpanningChunks(): Uint8Array | null {
-    if (!this.#fillUpTo(HEADER_BYTES)) return null;
+    if (!this.#fillUpTo(FRAME_HEADER_BYTES)) return null;
     const length = this.#lengthIn(this.#buffer, 0);
-    if (length === 0 || !this.#fillUpTo(HEADER_BYTES + length)) return null;
+    if (length === 0 || !this.#fillUpTo(FRAME_HEADER_BYTES + length)) return null;
     const frame = this.#buffer;
     this.#buffer = NOTHING;
     this.#held = 0;
     this.#last = frame;
-    return frame.subarray(HEADER_BYTES, HEADER_BYTES + length);
+    return frame.subarray(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + length);
   }
 
   /** Releases the last frame's buffer for the next one: a file has thousands of frames of the same length. */

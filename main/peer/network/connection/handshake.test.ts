@@ -6,7 +6,7 @@ import {
   sha256,
 } from '../../keys/identity.ts';
 import { UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
-import { HEADER_BYTES } from './frame-codec.ts';
+import { FRAME_HEADER_BYTES } from './frame-codec.ts';
 import {
   decodeHello,
   decodeRefuse,
@@ -44,7 +44,7 @@ function hello(change: Partial<Hello> = {}): Hello {
   };
 }
 
-const payloadOf = (frame: Uint8Array): Uint8Array => frame.slice(HEADER_BYTES);
+const payloadOf = (frame: Uint8Array): Uint8Array => frame.slice(FRAME_HEADER_BYTES);
 
 describe('HELLO', () => {
   test.each([

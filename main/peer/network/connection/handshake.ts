@@ -38,10 +38,10 @@ import {
 } from '../../keys/identity.ts';
 import type { Refusal, RefusalCode } from '../connections.ts';
 import { type Credentials, writeCredentials } from './credentials.ts';
-import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
 
 /** The frame header, the kind and the feature number. */
-export const FEATURE_HEADER_BYTES = HEADER_BYTES + 2;
+export const FEATURE_HEADER_BYTES = FRAME_HEADER_BYTES + 2;
 
 /** The first payload byte of the connection's own frames; protocol messages stay below 0xf0. */
 export const FRAME = {
@@ -101,7 +101,7 @@ export interface Hello {
 /** Builds a sealed frame of this kind. `write` adds the rest of its payload. */
 export function buildFrame(kind: number, write?: (writer: ByteWriter) => void): Uint8Array {
   const writer = new ByteWriter();
-  writer.reset(HEADER_BYTES);
+  writer.reset(FRAME_HEADER_BYTES);
   writer.u8(kind);
   write?.(writer);
   return sealFrame(writer.take());
@@ -122,8 +122,8 @@ export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
 
 /** Builds a feature frame in place. It takes all of `frame`; bytes after the content are left unchanged. */
 export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Uint8Array): void {
-  frame[HEADER_BYTES] = FRAME.feature;
-  frame[HEADER_BYTES + 1] = feature;
+  frame[FRAME_HEADER_BYTES] = FRAME.feature;
+  frame[FRAME_HEADER_BYTES + 1] = feature;
   frame.set(content, FEATURE_HEADER_BYTES);
   sealFrame(frame);
 }

@@ -3,7 +3,7 @@
  * it is for. If it matches no group here it is closed without a reply, so an outsider does not even learn whether a group exists.
  */
 import { ConnectionLimiter, type LimiterSlot } from '../connection-limiter.ts';
-import { HEADER_BYTES } from '../connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES } from '../connection/frame-codec.ts';
 import { verifyKnock } from '../connection/handshake.ts';
 import { HANDSHAKE_MS, UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
 import type { NoiseStream } from '../noise/noise-stream.ts';
@@ -32,7 +32,7 @@ export class SharedListener implements Pick<TransportOwner<NoiseStream>, 'enter'
 
   async #endpointFor({ binding, stream }: Channel<NoiseStream>): Promise<GroupEndpoint | null> {
     // The dialler writes its KNOCK alone and in one piece, and Noise keeps that together.
-    const knock = (await stream.peek())?.subarray(HEADER_BYTES);
+    const knock = (await stream.peek())?.subarray(FRAME_HEADER_BYTES);
     if (knock === undefined || knock.length > UNAUTHENTICATED_FRAME_BYTES_MAX) return null;
     // Newest first: a user who has rejoined a group still has its read-only copy open.
     for (const endpoint of [...this.#endpoints].toReversed()) {

@@ -9,7 +9,7 @@ import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import type { ByteStream } from '../byte-stream.ts';
 import type { Credentials } from '../connection/credentials.ts';
-import { FrameDecoder, HEADER_BYTES, sealFrame } from '../connection/frame-codec.ts';
+import { FrameDecoder, FRAME_HEADER_BYTES, sealFrame } from '../connection/frame-codec.ts';
 import {
   credentialsFrame,
   decodeHello,
@@ -122,13 +122,13 @@ export class RawPeer {
 
   /** Sends any bytes as the payload of one frame. */
   sendPayload(payload: Uint8Array): void {
-    const frame = new Uint8Array(HEADER_BYTES + payload.length);
-    frame.set(payload, HEADER_BYTES);
+    const frame = new Uint8Array(FRAME_HEADER_BYTES + payload.length);
+    frame.set(payload, FRAME_HEADER_BYTES);
     this.write(sealFrame(frame));
   }
 
   send(message: ProtocolMessage): void {
-    this.write(sealFrame(encodeMessage(message, HEADER_BYTES)));
+    this.write(sealFrame(encodeMessage(message, FRAME_HEADER_BYTES)));
   }
 
   /** Bytes that the other side has not taken yet. */
@@ -165,7 +165,7 @@ export class RawPeer {
     const proven: ProofContent = {
       side: 'dialler',
       binding: this.#binding,
-      hello: own.subarray(HEADER_BYTES),
+      hello: own.subarray(FRAME_HEADER_BYTES),
       ...change,
     };
     this.write(own);

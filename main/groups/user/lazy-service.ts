@@ -7,7 +7,7 @@ export type Forwarded<Table> = {
   readonly [Name in keyof Table & RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
 };
 
-export class OnDemand<Service> {
+export class LazyService<Service> {
   loaded: Service | null = null;
   readonly #make: () => Promise<Service>;
   #loading: Promise<Service> | null = null;
