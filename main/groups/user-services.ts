@@ -3,7 +3,7 @@
  * built on user/. This class loads the services lazily, and triggers their reconciliation.
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
-import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
+import { RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
@@ -11,7 +11,8 @@ import { sleep } from '../util/clock.ts';
 import { withTimeout } from '../util/with-timeout.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
-import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
+import type { DirectServiceDeps } from './direct/direct-service.ts';
+import { LazyDirectService } from './direct/lazy-direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
@@ -30,12 +31,11 @@ export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'
 export class UserServices implements GroupListener, DraftListener {
   readonly windows = new Windows();
   readonly devices: LazyDeviceService;
-  readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
+  readonly direct: LazyDirectService['requests'];
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
   readonly #logger: UserServicesDeps['logger'];
   readonly #manager: UserServicesDeps['manager'];
-  readonly #store: UserServicesDeps['store'];
-  readonly #direct: LazyService<DirectService>;
+  readonly #direct: LazyDirectService;
   readonly #recovery: LazyService<RecoveryService>;
   readonly #afterFirstScreen = lazy(() => sleep(SERVICE_LOAD_DELAY_MS));
   /** For each peer, the part of its last status that the services depend on. */
@@ -50,26 +50,27 @@ export class UserServices implements GroupListener, DraftListener {
     });
     this.#logger = logger;
     this.#manager = manager;
-    this.#store = settingsStore;
-    this.#direct = new LazyService(async () => {
-      const { DirectService } = await import('./direct/direct-service.ts');
-      return new DirectService({ ...deps, settingsStore, devices, windows: this.windows });
+    this.#direct = new LazyDirectService({
+      ...deps,
+      settingsStore,
+      devices,
+      windows: this.windows,
+      afterFirstScreen: this.#afterFirstScreen,
     });
     this.#recovery = new LazyService(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
       return new RecoveryService({ manager, settingsStore, devices, logger });
     });
     this.devices = devices;
-    this.direct = forward(DIRECT_REQUESTS, this.#direct);
+    this.direct = this.#direct.requests;
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
   }
 
   view(): Pick<AppView, 'devices' | 'direct' | 'recovery'> {
-    const [direct, recovery] = [this.#direct.loaded?.view, this.#recovery.loaded?.view];
-    const hasDirect = Object.values(direct ?? {}).some(({ length }: []) => length > 0);
+    const [direct, recovery] = [this.#direct.view(), this.#recovery.loaded?.view];
     return {
       devices: this.devices.view(),
-      ...(direct && hasDirect && { direct }),
+      ...(direct && { direct }),
       ...(recovery && { recovery }),
     };
   }
@@ -80,9 +81,7 @@ export class UserServices implements GroupListener, DraftListener {
    */
   async announceAndLeave(session: GroupSession): Promise<void> {
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
-    const toPartner = session.directChat.isDirect
-      ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
-      : undefined;
+    const toPartner = this.#direct.announceLeaving(session);
     await withTimeout(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
   }
@@ -92,34 +91,20 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
-    if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
-      this.#direct.loaded?.onMessages(ref);
-    if (event.kind === 'deliveries-changed' || event.kind === 'status-changed')
-      this.#direct.loaded?.onProgress(ref);
+    this.#direct.onGroupEvent(ref, event);
     if (event.kind !== 'status-changed') return;
     const peer = this.#manager.get(ref)?.peerHandle?.latestInstance;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;
     this.#summaries.set(peer, summary);
-    void this.#reconcile(this.#recovery);
-    // While the user has no direct chat, that service is loaded only once a note arrives.
-    if (this.#direct.loaded !== null || event.payload.direct !== undefined)
-      void this.#reconcile(this.#direct);
-    else if (before === undefined)
-      void this.#reconcile(this.#direct, () => peer.notes.whenAnyStored());
+    void this.#reconcileRecovery();
+    void this.#direct.onMembersChanged(peer, event.payload, before === undefined);
   }
 
-  async #reconcile(
-    service: LazyService<DirectService> | LazyService<RecoveryService>,
-    untilNeeded?: () => Promise<void>,
-  ): Promise<void> {
-    // Skip the delay while a direct chat is being joined, because its screen shows the first texts, which the service holds.
-    const isJoiningDirectChat =
-      service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
-    if (service.loaded === null && !isJoiningDirectChat) await this.#afterFirstScreen();
-    if (!this.#manager.isShutDown) await untilNeeded?.();
-    if (!this.#manager.isShutDown) (await service.tryLoad(this.#logger))?.reconcile();
+  async #reconcileRecovery(): Promise<void> {
+    if (this.#recovery.loaded === null) await this.#afterFirstScreen();
+    if (!this.#manager.isShutDown) (await this.#recovery.tryLoad(this.#logger))?.reconcile();
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that is waiting for one of them has to reconcile after every change. */

@@ -269,7 +269,7 @@ export const MAILBOX_REQUESTS = {
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
   switchFileServersOff: inGroup({}, outcome<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
-  stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
+  setMailboxOptOut: inGroup({ isOut: v.boolean() }, outcome<null>),
   dismissMailboxPrompt: inGroup({}, done),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
   probeRelays: inGroup({}, orNone<ServerProbe>),

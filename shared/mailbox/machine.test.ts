@@ -4,7 +4,7 @@ import { shortKeyOf } from '../short-key.ts';
 import { DAY_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
 import { PostingNeeds } from './needs.ts';
-import { deviceProgressOf, freshState } from './state.ts';
+import { ensureProgress, freshState } from './state.ts';
 import { expect, test } from 'vitest';
 
 const START = 1_000 * DAY_MS;
@@ -318,7 +318,7 @@ test.each([
   ['a head that is final here', [[null, 9]], [9], ['unposted', 'unposted', 'unposted']],
 ])('what a receipt with %s lacks', (_, heads, committed, kinds) => {
   const { machine, state } = adaWith();
-  deviceProgressOf(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
+  ensureProgress(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
     author: ada.member.key,
     first: first && idOf(first),
     last: idOf(last),
@@ -334,7 +334,7 @@ test.each([
   [1_000_000, START, 997_953, 'unposted'],
 ])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
   const { machine, state } = adaWith({ commit });
-  deviceProgressOf(state, ben.member.key, 0).refillAt = refillAt;
+  ensureProgress(state, ben.member.key, 0).refillAt = refillAt;
   const needs = new PostingNeeds(state, machine.group, START);
   expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
 });

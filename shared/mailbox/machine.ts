@@ -32,10 +32,10 @@ import {
 import {
   CLOCK_ERROR_MS,
   type DeviceProgress,
-  deviceProgressOf,
+  ensureProgress,
   type MailDeviceInfo,
   type MailGroup,
-  progressOrDefault,
+  ensureProgressFor,
   type MailState,
   RETENTION_MS,
   subscriptionsOf,
@@ -154,7 +154,7 @@ export class MailMachine {
   }
 
   #progressOf(device: MailDeviceInfo): DeviceProgress {
-    return progressOrDefault(this.#state, this.#group, device);
+    return ensureProgressFor(this.#state, this.#group, device);
   }
 
   /** Call it for each event that a relay serves, whether or not this device can decrypt the event. */
@@ -232,7 +232,7 @@ export class MailMachine {
     const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
-    const progress = deviceProgressOf(state, sender.key, seen);
+    const progress = ensureProgress(state, sender.key, seen);
     const current = new Set(this.#group.devices.map(({ member }) => shortKeyOf(member.key)));
     const { knows, letterAt } = progress;
     progress.knows = [...new Set([...knows.filter((known) => current.has(known)), ...recipients])];
@@ -317,7 +317,7 @@ export class MailMachine {
 
   /** A connected device has reported its commit index. */
   onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
-    const progress = deviceProgressOf(this.#state, key, commit);
+    const progress = ensureProgress(this.#state, key, commit);
     const seen = Math.max(progress.seen, commit);
     const isIn = progress.isIn || commit > 0;
     Object.assign(progress, { commit, seen, heardAt: wall, isIn });

@@ -15,7 +15,7 @@ import {
   type Deposit,
   type MailDeviceInfo,
   type MailGroup,
-  progressOrDefault,
+  ensureProgressFor,
   type MailState,
   type OwnRecord,
   RETENTION_MS,
@@ -134,7 +134,7 @@ export class PostingNeeds {
 
   #absentOn(device: MailDeviceInfo, relays: readonly string[], wall: number): AbsentRecipient {
     const { key } = device.member;
-    const progress = progressOrDefault(this.#state, this.#group, device);
+    const progress = ensureProgressFor(this.#state, this.#group, device);
     const recipient = shortKeyOf(key);
     const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const isJoining = device.publishedBy !== key && !progress.isIn;

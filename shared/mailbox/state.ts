@@ -30,7 +30,7 @@ export interface MailGroup {
   readonly relays: readonly string[];
   /** Oldest first. */
   readonly replaced: readonly ReplacedRelays[];
-  /** When a member's invite was made. Tells which relays that member may be reading: those of that time, or later ones. */
+  /** When a member's invite was made. The member may be reading any list of relays that has been current since then. */
   readonly invitedAt: (member: PeerKey) => number;
   /** The time of the oldest open invite; Infinity if there is none. */
   readonly oldestInviteAt: number;
@@ -199,7 +199,7 @@ export function freshState(wall: number): MailState {
 }
 
 /** The state kept for a device, created if missing. A new one assumes that the device has the log up to `seen`. */
-export function deviceProgressOf(state: MailState, key: PeerKey, seen: Seq): DeviceProgress {
+export function ensureProgress(state: MailState, key: PeerKey, seen: Seq): DeviceProgress {
   return (state.members[key] ??= {
     letterAt: 0,
     commit: 0,
@@ -217,15 +217,15 @@ export function deviceProgressOf(state: MailState, key: PeerKey, seen: Seq): Dev
 }
 
 /**
- * Like {@link deviceProgressOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
+ * Like {@link ensureProgress}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
  * pending, up to this peer's commit index.
  */
-export function progressOrDefault(
+export function ensureProgressFor(
   state: MailState,
   group: MailGroup,
   device: MailDeviceInfo,
 ): DeviceProgress {
-  return deviceProgressOf(state, device.member.key, device.seq ?? group.commit);
+  return ensureProgress(state, device.member.key, device.seq ?? group.commit);
 }
 
 /** The push subscriptions of the current devices. */

@@ -46,7 +46,7 @@ export function shareIn(form: FormData): Share {
   const files = form
     .getAll('files')
     .filter((file): file is File => typeof file !== 'string' && file.name !== '');
-  // Apps repeat the title and the link in the text. The title of files is only their name.
+  // Apps repeat the title and the link in the text. For shared files, the title is just the file name.
   const lines = [
     text.includes(title) || title === url || files.length > 0 ? '' : title,
     text,

@@ -332,6 +332,7 @@ const openPeer = async (options, onEvent) => {
     verdictsFrom: () => NO_VERDICTS,
     clocks: NO_CLOCKS,
     sendEphemeral: () => undefined,
+    sendReadReceipt: () => undefined,
     status: () => status,
     diagnose: async () => [],
     setTraceListener: () => {},

@@ -17,7 +17,7 @@ import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
-import type { View, ViewClient, ViewOptions } from '../../view/view-client.ts';
+import type { Projection, ViewClient, ViewOptions } from '../../view/view-client.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,
@@ -65,7 +65,7 @@ export class Conversation {
   readonly unread: UnreadCounter;
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
-  readonly #projection: View;
+  readonly #projection: Projection;
   readonly #pending: PendingList;
   #allTopics = NO_CONVERSATION_ROWS;
   /**
@@ -90,7 +90,7 @@ export class Conversation {
     this.unread = new UnreadCounter(deps, {
       pending: this.#pending,
       topic: () => this.#topic?.topic,
-      view: () => this.#projection,
+      projection: () => this.#projection,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
@@ -204,8 +204,8 @@ export class Conversation {
     const { clocks, selfPerson } = this.#deps;
     const arrivedAt = message.author === selfPerson ? undefined : lateArrival(message, clocks());
     const arrived = this.#registerArrival(message);
-    if (this.unread.wasShownEarlier(arrived)) return { ...arrived, isRead: true };
-    return arrivedAt === undefined || this.unread.isAlreadySeen(message.id)
+    if (this.unread.isReplayOfShownMessage(arrived)) return { ...arrived, isRead: true };
+    return arrivedAt === undefined || this.unread.isOldDetachedMessage(message.id)
       ? arrived
       : { ...arrived, arrivedAt };
   }
@@ -265,7 +265,7 @@ export class Conversation {
   }
 
   /** Queries the projection of the final rows. */
-  get query(): View['query'] {
+  get query(): Projection['query'] {
     return this.#projection.query;
   }
 

@@ -79,7 +79,7 @@ export class IncomingMessages {
     }
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     for (const row of rows.filter(({ sentAt }) => sentAt > readAsGuestUntil))
-      if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
+      if (row.kind === 'text' && !this.#conversation.unread.isOldDetachedMessage(row.id))
         void this.#reportText(row);
   }
 

@@ -5,7 +5,7 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
-import type { View } from '../../view/view-client.ts';
+import type { Projection } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingList } from './pending-list.ts';
 
@@ -57,7 +57,7 @@ interface MessageSource {
   readonly pending: Pick<PendingList, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
-  readonly view: () => Pick<View, 'query'>;
+  readonly projection: () => Pick<Projection, 'query'>;
 }
 
 export class UnreadCounter {
@@ -75,7 +75,7 @@ export class UnreadCounter {
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
   /** Detached messages that are never unread: they predate the user's admission, or were shown before the app last started. */
-  readonly #alreadySeen = new Set<MessageId>();
+  readonly #oldDetachedIds = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
   readonly #mentions = new Set<MessageId>();
   readonly #recount = new Alarm(() => void this.recount());
@@ -101,7 +101,8 @@ export class UnreadCounter {
 
   /** Call with each new message, after its time has been corrected for clock skew. */
   trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
-    if (isDetached === true && sentAt < this.#deps.readState.joinedAt()) this.#alreadySeen.add(id);
+    if (isDetached === true && sentAt < this.#deps.readState.joinedAt())
+      this.#oldDetachedIds.add(id);
   }
 
   /** Records that a pending message mentions or replies to the user. */
@@ -113,7 +114,7 @@ export class UnreadCounter {
   /** Call when a message has its final row, and is no longer pending. */
   trackFinalized(id: MessageId): void {
     this.#mentions.delete(id);
-    this.#alreadySeen.delete(id);
+    this.#oldDetachedIds.delete(id);
   }
 
   /** Call when final texts were added. The counts lack them until the next recount. */
@@ -128,14 +129,14 @@ export class UnreadCounter {
 
   /** Marks a message as read. For a detached message, that lasts only until it is final. */
   markMessageRead({ id, isDetached }: PendingMessage): void {
-    (isDetached === true ? this.#alreadySeen : this.#readIds).add(id);
+    (isDetached === true ? this.#oldDetachedIds : this.#readIds).add(id);
   }
 
   /**
    * Whether the message was shown before the app last started. A browser that keeps its log only in memory receives such messages again. A
    * detached message has no seq, so its timestamp is compared with `activeAt` instead.
    */
-  wasShownEarlier(message: PendingMessage): boolean {
+  isReplayOfShownMessage(message: PendingMessage): boolean {
     const { commit } = this.#deps;
     const { activeAt = 0, readPending, readTo } = this.#deps.readState;
     if (commit > 0 || (readTo ?? 0) === 0) return false;
@@ -145,8 +146,8 @@ export class UnreadCounter {
   }
 
   /** Whether a detached message predates the user's admission, or was shown before the app last started. */
-  isAlreadySeen(id: MessageId): boolean {
-    return this.#alreadySeen.has(id);
+  isOldDetachedMessage(id: MessageId): boolean {
+    return this.#oldDetachedIds.has(id);
   }
 
   /** Only entries after this seq can be unread. */
@@ -198,7 +199,7 @@ export class UnreadCounter {
       (row) =>
         row.sentAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
-        !this.#alreadySeen.has(row.id) &&
+        !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
         !this.#readIds.has(row.id),
     );
@@ -241,8 +242,8 @@ export class UnreadCounter {
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { pending, view } = this.#source;
-    const { query } = view();
+    const { pending, projection } = this.#source;
+    const { query } = projection();
     const { topics, ...readState } = this.#deps.readState.topics();
     const criteria = {
       after: this.unreadAfterSeq,

@@ -190,7 +190,7 @@ test('after the retirement, a chat that the thief has begun is not the one with 
   await thief.join(peerIn(laptop, 'Ben').direct.link(), 'Laptop', 'Ben');
   await desktop.untilSettled('Ben');
   const [{ ref }, choir] = [desktop.group('Ben'), desktop.group('Choir').ref];
-  peerIn(laptop, 'Choir').sendEphemeral({ kind: 'has-read', seq: 2 ** 40 });
+  peerIn(laptop, 'Choir').sendReadReceipt({ kind: 'has-read', seq: 2 ** 40 });
   await until(() => expect(desktop.store.group(choir)?.readTo).toBe(2 ** 40));
 
   await desktop.retire('Laptop');

@@ -5,7 +5,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenPeerHandle } from '../peer-handle/peer-handle.ts';
+import type { PeerHandleOpener } from '../peer-handle/peer-handle.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 
 /** The pairing's folder, beside the groups' folders. A valid ref has no dot, so no request can name it, and backups skip it. */
@@ -17,7 +17,7 @@ export const DEVICES_FILE = 'devices.json';
 export interface DeviceServiceDeps {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
-  readonly openPeerHandle: OpenPeerHandle;
+  readonly openPeerHandle: PeerHandleOpener;
   readonly logger: Logger;
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */

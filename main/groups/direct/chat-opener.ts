@@ -86,7 +86,7 @@ export async function joinChat(
   const join = { ref, requested, route: joinRouteOf({ invite }) };
   const opened = await beginJoin({ manager, store: settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
-  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.stayOutOfMailbox({ isOut: true });
+  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOut: true });
   return ok(ref);
 }
 

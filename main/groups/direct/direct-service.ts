@@ -153,13 +153,13 @@ export class DirectService {
   }
 
   /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
-  onMessages(ref: GroupRef): void {
+  onMessagesChanged(ref: GroupRef): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
     if (origin !== undefined && origin in this.#directStore.sentInvitations) this.reconcile();
   }
 
   /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
-  onProgress(ref: GroupRef): void {
+  onDeliveryChanged(ref: GroupRef): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
     const sentInvitations = Object.values(this.#directStore.sentInvitations);
     if (sentInvitations.some(({ group, unsent }) => group === origin && unsent !== undefined))

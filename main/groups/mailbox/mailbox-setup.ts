@@ -11,7 +11,8 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import { localised, notReady } from '../error-text.ts';
+import { notReady } from '../error-text.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import type { SessionContext } from '../session-context.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';
@@ -87,7 +88,7 @@ export class MailboxSetup {
     return this.#setFileServers([]);
   }
 
-  stayOutOfMailbox({ isOut }: GroupArgs<'stayOutOfMailbox'>): Promise<Answer<'stayOutOfMailbox'>> {
+  setMailboxOptOut({ isOut }: GroupArgs<'setMailboxOptOut'>): Promise<Answer<'setMailboxOptOut'>> {
     return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut })));
   }
 
@@ -188,10 +189,8 @@ export class MailboxSetup {
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
-    const peer = await this.#context.peerHandle?.whenRunning();
-    if (peer === undefined) return notReady(t.errors.notOpen);
-    const answer = await command(peer);
-    return answer.ok ? ok(null) : localised<null>(answer);
+    const answer = await runCommand(this.#context.peerHandle, command);
+    return answer.ok ? ok(null) : answer;
   }
 }
 

@@ -6,8 +6,8 @@ import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 
 export interface GroupInvitesDeps {
   readonly peerHandle: PeerHandle;
@@ -23,9 +23,10 @@ export class GroupInvites {
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const { membership } = await this.#deps.peerHandle.whenRunning();
-    const made = await membership.makeInvite(terms);
-    return made.ok ? ok(this.#withSiteLink(made.value)) : localised(made);
+    const made = await runCommand(this.#deps.peerHandle, (peer) =>
+      peer.membership.makeInvite(terms),
+    );
+    return made.ok ? ok(this.#withSiteLink(made.value)) : made;
   }
 
   getInvites(): Answer<'getInvites'> {

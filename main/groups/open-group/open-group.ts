@@ -3,8 +3,8 @@ import type { PeerError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Conversation } from '../conversation/conversation.ts';
-import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
@@ -38,10 +38,10 @@ export class OpenGroup {
     await conversation.show(peerHandle.status().topics?.find(({ id }) => id === topic)?.id ?? null);
   }
 
-  /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
-  async run<Value>(
+  /** Waits while the peer is suspended, and translates the command's error for the user. */
+  run<Value>(
     command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return localised(await command(await this.peerHandle.whenRunning()));
+    return runCommand(this.peerHandle, command);
   }
 }

@@ -21,7 +21,7 @@ import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
-import type { OpenPeerHandle, PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
@@ -36,7 +36,7 @@ export interface ReadyPeer {
 }
 
 export interface GroupOpenerDeps {
-  readonly openPeerHandle: OpenPeerHandle;
+  readonly openPeerHandle: PeerHandleOpener;
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
   /** The result lives as long as the attempt. */

@@ -8,7 +8,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */
 export interface PeerHandle extends Pick<
   Peer,
-  'sendEphemeral' | 'status' | 'setTraceListener' | 'stop' | 'close'
+  'sendEphemeral' | 'sendReadReceipt' | 'status' | 'setTraceListener' | 'stop' | 'close'
 > {
   /** The running instance, or the last one while suspended. */
   readonly latestInstance: Peer;
@@ -17,7 +17,7 @@ export interface PeerHandle extends Pick<
 }
 
 /** A handle's status, whether it is asked for or emitted, has passed `completeStatus`. */
-export type OpenPeerHandle = (
+export type PeerHandleOpener = (
   options: PeerOptions,
   onEvent: (event: PeerEvent) => void,
   completeStatus?: (status: PeerStatus) => PeerStatus,

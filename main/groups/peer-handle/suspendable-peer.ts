@@ -5,14 +5,14 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import { endsGroup, type PeerError, type PeerId } from '../../../shared/model.ts';
-import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { openPeer, Peer, PeerTraceListener, StopMode } from '../../peer/assembly/peer.ts';
 import { disconnectedStatus } from '../../peer/idle-status.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { sleep } from '../../util/clock.ts';
-import type { OpenPeerHandle, PeerHandle } from './peer-handle.ts';
+import type { PeerHandleOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer. */
 const RETRY_MS = 1_000;
@@ -29,7 +29,7 @@ export class SuspendablePeers {
     this.#open = open;
   }
 
-  readonly openPeerHandle: OpenPeerHandle = async (
+  readonly openPeerHandle: PeerHandleOpener = async (
     options,
     onEvent,
     completeStatus = (status) => status,
@@ -119,8 +119,12 @@ class SuspendablePeer implements PeerHandle {
   }
 
   /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
-  sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+  sendEphemeral(frame: Exclude<EphemeralFrame, ReadReceipt>, to?: PeerId): void {
     this.#peer.sendEphemeral(frame, to);
+  }
+
+  sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
+    this.#peer.sendReadReceipt(receipt, to);
   }
 
   /**

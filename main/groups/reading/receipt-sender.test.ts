@@ -7,7 +7,7 @@ test('continuous reading is throttled, and the last receipt has the final positi
   onTestFinished(() => vi.useRealTimers());
   const sent = [];
   const stored = { readTo: 0 };
-  const peer = { sendEphemeral: (one) => sent.push(one) };
+  const peer = { sendReadReceipt: (one) => sent.push(one) };
   const receipts = new ReceiptSender(fakeSession({ stored, peer }));
   for (let time = 0; time < 6_000; time += 100) {
     stored.readTo += 1;

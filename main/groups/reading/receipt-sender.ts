@@ -45,6 +45,6 @@ export class ReceiptSender {
     if (JSON.stringify(receipt) === this.#sent) return;
     this.#sent = JSON.stringify(receipt);
     this.#sentAt = performance.now();
-    this.#context.openGroup?.peerHandle.sendEphemeral(receipt);
+    this.#context.openGroup?.peerHandle.sendReadReceipt(receipt);
   }
 }

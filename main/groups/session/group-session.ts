@@ -25,10 +25,10 @@ import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type ReadyPeer } from '../opening/group-opener.ts';
 import type { OpenFailure } from '../opening/open-failure.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
-import type { OpenPeerHandle, PeerHandle } from '../peer-handle/peer-handle.ts';
-import { ClockOffsets } from '../presence/clock-offsets.ts';
+import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
+import { ClockOffsets } from './clock-offsets.ts';
 import { PresenceTracker } from '../presence/presence.ts';
-import { TraceSharing } from '../presence/trace-sharing.ts';
+import { TraceSharing } from './trace-sharing.ts';
 import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { Bookmarks } from './bookmarks.ts';
@@ -46,7 +46,7 @@ import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
 
 export interface GroupSessionDeps extends SessionContextDeps {
-  readonly openPeerHandle: OpenPeerHandle;
+  readonly openPeerHandle: PeerHandleOpener;
   readonly views: Pick<ViewClient, 'open'>;
   readonly logger: Logger;
   /** The URL of the site, which the user may change; null if there is none. */

@@ -1,11 +1,12 @@
 /** Opens a session's `Conversation` on its peer's log. */
 import { ownMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
 import type { ReadyPeer } from '../opening/group-opener.ts';
-import type { ClockOffsets } from '../presence/clock-offsets.ts';
+import type { ClockOffsets } from './clock-offsets.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 
@@ -18,7 +19,7 @@ export function openConversation(
   { onFailed, origin, peerHandle, selfPerson }: ReadyPeer,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
-  const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
+  const status = (): PeerStatus => must(context.status, 'the session has a peer');
   return new Conversation({
     listener,
     onFailed,
@@ -33,6 +34,7 @@ export function openConversation(
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isAdmin: (who) => {
+      // An appointment and the admin's first act may become final in one turn.
       const { members } = peerHandle.status();
       return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
     },

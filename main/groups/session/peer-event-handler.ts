@@ -11,7 +11,7 @@ import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
-import type { TraceSharing } from '../presence/trace-sharing.ts';
+import type { TraceSharing } from './trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { DirectChatState } from './direct-chat-state.ts';

@@ -110,6 +110,7 @@ export class FakePeer {
       verdictsFrom: () => NO_VERDICTS,
       clocks: NO_CLOCKS,
       sendEphemeral: (frame) => this.sentFrames.push(frame),
+      sendReadReceipt: (receipt) => this.sentFrames.push(receipt),
       status: () => this.status(this.finalEntries.length),
       diagnose: () => Promise.resolve([]),
       setTraceListener: () => {},

@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
-import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
 import type { Verdicts } from '../../../shared/record/roster/roster.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -160,9 +160,14 @@ function publicApiOf(parts: AssembledPeer) {
     ...publicParts,
 
     /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
-    sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+    sendEphemeral(frame: Exclude<EphemeralFrame, ReadReceipt>, to?: PeerId): void {
       parts.network.sendEphemeral(frame, to);
-      if (frame.kind === 'has-read') parts.mailbox.trackReadMark();
+    },
+
+    /** Tells one connected peer, or all, how far the user has read. Absent members learn it from the next letter. */
+    sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
+      parts.network.sendEphemeral(receipt, to);
+      parts.mailbox.trackReadMark();
     },
 
     /** Tests connectivity to and from the other members. It takes a few seconds. */

@@ -85,7 +85,7 @@ test.each([
     detached: { flush: nothing },
     onLetter: () => undefined,
     onReceipt: nothing,
-    topology: { view: mailStore.machine.group },
+    topology: { mailGroup: mailStore.machine.group },
     mailStore,
   } as unknown as LetterApplierDeps);
   await reader.apply([historyBy(signer, welcome)]);

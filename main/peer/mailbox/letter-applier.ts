@@ -38,7 +38,7 @@ export interface LetterApplierDeps extends Pick<
   ServiceParts,
   'access' | 'detached' | 'directories' | 'forkAnnouncements' | 'group' | 'runner' | 'store'
 > {
-  readonly topology: Pick<MailTopology, 'view'>;
+  readonly topology: Pick<MailTopology, 'mailGroup'>;
   readonly mailStore: MailStore;
   /**
    * Called with each letter, in the same tick in which its records are applied. `isNewest`: the letter has another member's newest
@@ -85,7 +85,7 @@ export class LetterApplier {
     this.#applyRecords(letters);
     // Pass the letters to the state machine before the next await. Otherwise a plan could see the records without their deposits, and post
     // them again.
-    this.#deps.mailStore.machine.onGroup(this.#deps.topology.view);
+    this.#deps.mailStore.machine.onGroup(this.#deps.topology.mailGroup);
     for (const mail of kept) this.#trackLetter(mail);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);

@@ -149,8 +149,8 @@ export class LetterComposer {
       PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
-    const { hasQuorum, isPoster, view } = topology;
-    mailStore.machine.onGroup({ ...view, commit });
+    const { hasQuorum, isPoster, mailGroup } = topology;
+    mailStore.machine.onGroup({ ...mailGroup, commit });
     const planning = mailStore.machine.plan({
       ...given,
       now: now(),

@@ -139,7 +139,7 @@ export class MailService {
     const { welcomeTag } = inbox;
     const wasSynced = feed.isSynced;
     const { data, machine } = mailStore;
-    machine.onGroup(topology.view);
+    machine.onGroup(topology.mailGroup);
     feed.update({
       relays: [...new Set([...machine.relays, ...(data.joining?.relays ?? [])])],
       authors: [...new Set(topology.devices.map(({ nostr }) => nostr))],

@@ -208,7 +208,7 @@ export class MailSupervisor {
   deliveryReport(): DeliveryReport {
     const machine = this.#mailStore?.machine;
     if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
-    return machine.deliveryReport(this.#context.topology.view, wallNow());
+    return machine.deliveryReport(this.#context.topology.mailGroup, wallNow());
   }
 
   statusWith(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {

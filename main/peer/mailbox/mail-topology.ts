@@ -75,7 +75,7 @@ export class MailTopology {
     return this.others.filter(({ member }) => !present.has(member.key));
   }
 
-  get view(): MailGroup {
+  get mailGroup(): MailGroup {
     const { group, status } = this.#deps;
     const { commit } = status.current();
     const { absent, devices, relays } = this;

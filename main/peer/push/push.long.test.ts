@@ -144,7 +144,7 @@ test('a phone stays silent if its person has read the message on another device,
   await finalAt(ada, ben.messages.sendText({ text: 'Who brings bread?' }));
   // Ada reads on her computer, which tells nobody. Dora reads in a browser, which sends no pushes. Cleo does not read.
   localReadMark = ada.status().commit;
-  dora.sendEphemeral({ kind: 'has-read', seq: localReadMark });
+  dora.sendReadReceipt({ kind: 'has-read', seq: localReadMark });
   await until(() => expect(phones[2].bodies()).toEqual(['peer_1: Who brings bread?']));
   expect(service.statuses).toEqual([201]);
 });

@@ -18,7 +18,7 @@ import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
 
-export interface SendRequest {
+export interface SendCompletion {
   /** Receives the outcome, before the `accepted` event. */
   readonly settle: (outcome: SendOutcome) => void;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
@@ -38,8 +38,8 @@ export interface OutboxOwner {
 export class Outbox {
   readonly #owner: OutboxOwner;
   readonly #clock = new HybridClock();
-  readonly #submitted = new Map<MessageId, SendRequest>();
-  #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
+  readonly #submitted = new Map<MessageId, SendCompletion>();
+  #queue: { readonly record: RecordRequest; readonly completion: SendCompletion }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   readonly #onDrained: (() => void)[] = [];
 
@@ -60,16 +60,16 @@ export class Outbox {
   /** Queues a record for the next {@link flush}. */
   enqueue(
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
-    request: SendRequest,
+    completion: SendCompletion,
   ): void {
     if (this.#owner.rejectsCommands()) {
-      this.#reject(request, CLOSED_BEFORE_STORED);
+      this.#reject(completion, CLOSED_BEFORE_STORED);
       return;
     }
     const now = wallNow();
     const sentAt =
       unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
-    this.#queue.push({ record: { ...unsigned, sentAt }, request });
+    this.#queue.push({ record: { ...unsigned, sentAt }, completion });
     this.#owner.onQueued();
   }
 
@@ -112,8 +112,8 @@ export class Outbox {
     const queued = this.#queue;
     this.#queue = [];
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
-      const request = queued[i]?.request;
-      if (request !== undefined) this.#submitted.set(submission.id, request);
+      const completion = queued[i]?.completion;
+      if (completion !== undefined) this.#submitted.set(submission.id, completion);
       this.#owner.submit(submission);
     }
   }
@@ -121,12 +121,12 @@ export class Outbox {
   /** Called when a submitted message is durable. */
   onStored(message: Message): void {
     const { id } = message;
-    const request = this.#submitted.get(id);
-    if (request === undefined) return;
+    const completion = this.#submitted.get(id);
+    if (completion === undefined) return;
     this.#submitted.delete(id);
     const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
-    request.settle(ok(id));
-    if (request.isAutomatic !== true) this.#owner.onAccepted(pending);
+    completion.settle(ok(id));
+    if (completion.isAutomatic !== true) this.#owner.onAccepted(pending);
     this.#notifyIfDrained();
   }
 
@@ -145,7 +145,7 @@ export class Outbox {
 
   /** Rejects the requests that are not submitted yet. */
   rejectQueued(error: PeerError): void {
-    for (const { request } of this.#queue.splice(0)) this.#reject(request, error);
+    for (const { completion } of this.#queue.splice(0)) this.#reject(completion, error);
   }
 
   /** Rejects every open request. */
@@ -156,13 +156,13 @@ export class Outbox {
 
   /** Rejects one submitted message, unless it is accepted already. */
   reject(id: MessageId, error: PeerError): void {
-    const request = this.#submitted.get(id);
+    const completion = this.#submitted.get(id);
     this.#submitted.delete(id);
-    if (request !== undefined) this.#reject(request, error);
+    if (completion !== undefined) this.#reject(completion, error);
   }
 
-  #reject(request: SendRequest, error: PeerError): void {
-    request.settle(err(error));
+  #reject(completion: SendCompletion, error: PeerError): void {
+    completion.settle(err(error));
     this.#notifyIfDrained();
   }
 }

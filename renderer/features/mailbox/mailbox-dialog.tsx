@@ -168,7 +168,7 @@ function OwnServers(props: {
 }
 
 function OptOut({ isOut }: { readonly isOut: boolean }) {
-  const { stayOutOfMailbox } = useActions();
+  const { setMailboxOptOut } = useActions();
   const { problem, run } = useCommand();
   return (
     <>
@@ -176,7 +176,7 @@ function OptOut({ isOut }: { readonly isOut: boolean }) {
         label={t.mailbox.stayOut}
         hint={t.mailbox.stayOutHint}
         checked={isOut}
-        onChange={(checked) => void run(() => stayOutOfMailbox({ isOut: checked }))}
+        onChange={(checked) => void run(() => setMailboxOptOut({ isOut: checked }))}
       />
       {problem !== null && <p role="alert">{problem}</p>}
     </>

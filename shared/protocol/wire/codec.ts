@@ -46,7 +46,7 @@ type Kind = ProtocolMessage['kind'];
 type MessageOf<K extends Kind> = Extract<ProtocolMessage, { kind: K }>;
 
 interface Codec<Message> {
-  /** The kind byte. Those from 0xe0 belong to presence.ts, those from 0xf0 to connection-level frames. */
+  /** The kind byte. Those from 0xe0 belong to ephemeral.ts, those from 0xf0 to connection-level frames. */
   readonly code: number;
   readonly write: (w: ByteWriter, message: Message) => void;
   readonly read: (r: ByteReader) => Message;

@@ -1,4 +1,4 @@
-/** `WebSockets` on the browser's own. A page cannot resolve names, so its SSRF guard judges the URL alone. */
+/** Implements `WebSockets` with the browser's WebSocket. A page cannot resolve names, so its SSRF guard judges the URL alone. */
 import type { WebSocketEnd, WebSockets } from '../../../main/peer/platform/websocket.ts';
 import { runtime } from './runtime.ts';
 

@@ -116,7 +116,7 @@ export class HistoryUploader {
     if (servers === '') return;
     const due = this.#dueDevices;
     this.#dueAt =
-      due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(topology.view));
+      due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(topology.mailGroup));
     if (this.#dueAt === null) return;
     if (isFlushing || this.#dueAt <= monotonicNow())
       this.jobs.tryStart(JOB, '', () => this.#seal(due));

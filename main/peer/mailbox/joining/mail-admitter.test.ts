@@ -37,7 +37,10 @@ test('the last of 25 devices waits for its turn, except with a request that it f
     },
     outbox: { trySendAutomatic: vi.fn() },
     topology: {
-      view: { self: 24, devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })) },
+      mailGroup: {
+        self: 24,
+        devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })),
+      },
     },
     mailStore: { data: { seen: 0 } },
     onAdmitted,

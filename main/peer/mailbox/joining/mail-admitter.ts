@@ -35,7 +35,7 @@ export interface MailAdmitterDeps extends Pick<
   GroupParts,
   'directories' | 'group' | 'online' | 'outbox' | 'runner'
 > {
-  readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
+  readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
   readonly mailStore: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
@@ -130,7 +130,7 @@ export class MailAdmitter {
     if (!isValid || isLowOrderKey(keys.box)) return true;
     const isLive =
       this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
-    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.view) : 0);
+    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
     const received = { ...request, createdAt, dueAt, firstAt: createdAt };
     this.#requests.set(
       admission.who,

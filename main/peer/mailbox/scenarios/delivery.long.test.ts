@@ -179,7 +179,7 @@ test.each([true, false])(
       const session = fakeSession({
         settings,
         stored: { readPending },
-        peer: { sendEphemeral: (frame) => started.peer?.sendEphemeral(frame) },
+        peer: { sendReadReceipt: (frame) => started.peer?.sendReadReceipt(frame) },
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const receipts = new ReceiptSender(session);

@@ -1,0 +1,66 @@
+/** Loads direct-service.ts only once the user has a direct chat or a note has arrived, and tells it when to reconcile. */
+import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
+import { DIRECT_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { Logger } from '../../util/logger.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
+import type { DirectService, DirectServiceDeps } from './direct-service.ts';
+
+interface LazyDirectServiceDeps extends DirectServiceDeps {
+  readonly logger: Logger;
+  readonly afterFirstScreen: () => Promise<void>;
+}
+
+export class LazyDirectService {
+  readonly requests: Forwarded<typeof DIRECT_REQUESTS>;
+  readonly #deps: LazyDirectServiceDeps;
+  readonly #service: LazyService<DirectService>;
+
+  constructor(deps: LazyDirectServiceDeps) {
+    this.#deps = deps;
+    this.#service = new LazyService(
+      async () => new (await import('./direct-service.ts')).DirectService(deps),
+    );
+    this.requests = forward(DIRECT_REQUESTS, this.#service);
+  }
+
+  get loaded(): DirectService | null {
+    return this.#service.loaded;
+  }
+
+  /** Null if there is nothing to show. */
+  view(): DirectView | null {
+    const view = this.loaded?.view ?? null;
+    return Object.values(view ?? {}).some(({ length }: []) => length > 0) ? view : null;
+  }
+
+  /** Tells the partner that the user is leaving, if the group is a direct chat. */
+  async announceLeaving(session: GroupSession): Promise<void> {
+    if (!session.directChat.isDirect) return;
+    await (await this.#service.tryLoad(this.#deps.logger))?.announceLeaving(session);
+  }
+
+  onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
+    if (kind === 'message-accepted' || kind === 'rows-changed') this.loaded?.onMessagesChanged(ref);
+    if (kind === 'deliveries-changed' || kind === 'status-changed')
+      this.loaded?.onDeliveryChanged(ref);
+  }
+
+  /** A group's members or its mailbox have changed. `isFirst`: this is the peer's first status. */
+  async onMembersChanged(peer: Peer, status: PeerStatus, isFirst: boolean): Promise<void> {
+    const { afterFirstScreen, logger, manager } = this.#deps;
+    const isNeeded = this.loaded !== null || status.direct !== undefined;
+    if (!isNeeded && !isFirst) return;
+    // The screen of a chat that is being joined shows the first texts, which the service holds.
+    const isJoining = manager
+      .list()
+      .some(
+        ({ directChat, ref }) => directChat.isDirect && this.#deps.settingsStore.join(ref) !== null,
+      );
+    if (this.loaded === null && !isJoining) await afterFirstScreen();
+    if (!isNeeded && !manager.isShutDown) await peer.notes.whenAnyStored();
+    if (!manager.isShutDown) (await this.#service.tryLoad(logger))?.reconcile();
+  }
+}
