@@ -48,7 +48,7 @@ function post(member: (typeof members)[number], now: number): void {
   const heldByAll = Math.min(...readers.map(({ holds }) => holds));
   const planned = pending.map((item, index): Planned<Message> => ({
     item,
-    urgency: index < heldByAll ? 'held' : posted.has(item.id) ? 'repeat' : 'due',
+    urgency: index < heldByAll ? 'acknowledged' : posted.has(item.id) ? 'repeat' : 'due',
   }));
   const heads = ackRangesOf(pending, [], false);
   member.reader.holds = pending.length;

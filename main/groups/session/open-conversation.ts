@@ -1,7 +1,6 @@
 /** Opens a session's `Conversation` on its peer's log. */
 import { ownMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { must } from '../../../shared/util/assert.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
@@ -19,7 +18,8 @@ export function openConversation(
   { onFailed, origin, peerHandle, selfPerson }: ReadyPeer,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
-  const status = (): PeerStatus => must(context.status, 'the session has a peer');
+  // The conversation still counts while it closes, when the session has no peer any more.
+  const status = (): PeerStatus => context.status ?? peerHandle.status();
   return new Conversation({
     listener,
     onFailed,
