@@ -4,7 +4,7 @@
  * user is notified anyway, or two forks could continue side by side unnoticed.
  */
 import type { PeerKey, Seq } from './model.ts';
-import { viewQuorum } from './quorum-view.ts';
+import { statusQuorumOf } from './quorum-view.ts';
 import type { PeerStatus } from './status/peer.ts';
 
 /**
@@ -67,5 +67,5 @@ function comesAlong(
   const wasConnected = partedAt !== null && now - partedAt < RECENTLY_CONNECTED_MS;
   if (forker === undefined || !wasConnected || from <= commit) return false;
   const present = { id: forker.id, connected: true, suspected: false };
-  return !viewQuorum({ id, lists, peers: [...peers, present] }).isQuorum;
+  return !statusQuorumOf({ id, lists, peers: [...peers, present] }).isQuorum;
 }

@@ -180,9 +180,9 @@ export interface MemberDevice extends Member {
   readonly since?: Seq;
   /** The timestamp of the admission, by the admitter's clock; milliseconds since 1970. Orders namesakes while `since` is absent. */
   readonly admittedAt?: number;
-  /** Seq of the entry with which the member joined, equal on all peers; absent until it is final. */
+  /** Seq of the entry that shows as the member's join: its first voter set or name record, or a learner's admission. Absent until that is final. */
   readonly joined?: Seq;
-  /** Seq of the member's admission; absent for the founder, and until it is final. */
+  /** Seq of the admission record that another member has written for it; absent for the founder, and until it is final. */
   readonly admitted?: Seq;
 }
 

@@ -1,6 +1,6 @@
 /** Which absent voters the UI names, checked against a brute-force search of all subsets. */
 import type { PeerId, PeerView } from './model.ts';
-import { viewQuorum } from './quorum-view.ts';
+import { statusQuorumOf } from './quorum-view.ts';
 import { expect, test } from 'vitest';
 
 /** What peer 1 sees while these others are connected. */
@@ -9,7 +9,7 @@ function viewOf(lists: readonly (readonly PeerId[])[], connected: readonly PeerI
     const seen = { connected: true, suspected: false, phi: 0.2, rttMs: 2, commit: 41 };
     return { id, key: String(id), ...seen };
   });
-  return viewQuorum({ id: 1, lists, peers });
+  return statusQuorumOf({ id: 1, lists, peers });
 }
 
 function subsets(ids: readonly PeerId[]): readonly (readonly PeerId[])[] {
@@ -49,8 +49,8 @@ test('names exactly the voters that can help to complete the quorum', () => {
 });
 
 test('a stale peer that would be a quorum by itself waits for another voter', () => {
-  const alone = viewQuorum({ id: 2, lists: [[1, 2]], peers: [], stale: true });
+  const alone = statusQuorumOf({ id: 2, lists: [[1, 2]], peers: [], stale: true });
   expect(alone).toMatchObject({ isQuorum: false, anyOneOf: [1], wanted: [1] });
   const peers = [{ id: 1, connected: true, suspected: false }];
-  expect(viewQuorum({ id: 2, lists: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
+  expect(statusQuorumOf({ id: 2, lists: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
 });

@@ -37,7 +37,7 @@ interface QuorumStatus extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
 }
 
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */
-export function viewQuorum(status: QuorumStatus): QuorumView {
+export function statusQuorumOf(status: QuorumStatus): QuorumView {
   const { lists: voterSets } = status;
   const heard = new Set(status.peers.filter(isLive).map((p) => p.id));
   const members = ascending(new Set(voterSets.flat()));

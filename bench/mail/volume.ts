@@ -50,7 +50,7 @@ function post(member: (typeof members)[number], now: number): void {
     item,
     urgency: index < heldByAll ? 'acknowledged' : posted.has(item.id) ? 'repeat' : 'due',
   }));
-  const heads = ackRangesOf(pending, [], false);
+  const ackRanges = ackRangesOf(pending, [], false);
   member.reader.holds = pending.length;
   const promised = { number: 1, leader: 1 };
   const blank = {
@@ -58,7 +58,7 @@ function post(member: (typeof members)[number], now: number): void {
     sender: member.sender,
     sentAt: now,
     recipients: members.map(({ sender }) => shortKeyOf(sender.key)),
-    receipt: { commit: 0, promised, seen: 0, heads, wantsRefill: false, readTo: 0 },
+    receipt: { commit: 0, promised, coveredTo: 0, ackRanges, wantsRefill: false, readTo: 0 },
     segment: null,
     checkpoints: [],
     messages: [],

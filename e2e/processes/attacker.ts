@@ -28,7 +28,7 @@ import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connectio
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import { decodeMessage, encodeVoters } from '../../shared/protocol/wire/codec.ts';
-import type { Heartbeat, ProtocolMessage } from '../../shared/protocol/messages.ts';
+import type { Heartbeat, ProtocolFrame } from '../../shared/protocol/messages.ts';
 import {
   type Entry,
   type Message,
@@ -189,11 +189,11 @@ export async function acknowledged(link: RawPeer): Promise<void> {
   await nextOf(link, 'ack');
 }
 
-async function nextOf<Kind extends ProtocolMessage['kind']>(
+async function nextOf<Kind extends ProtocolFrame['kind']>(
   link: RawPeer,
   kind: Kind,
-): Promise<Extract<ProtocolMessage, { kind: Kind }>> {
-  const isIt = (message: ProtocolMessage): message is Extract<ProtocolMessage, { kind: Kind }> =>
+): Promise<Extract<ProtocolFrame, { kind: Kind }>> {
+  const isIt = (message: ProtocolFrame): message is Extract<ProtocolFrame, { kind: Kind }> =>
     message.kind === kind;
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
     const decoded = decodeMessage(frame);
@@ -203,7 +203,7 @@ async function nextOf<Kind extends ProtocolMessage['kind']>(
 }
 
 /** The heartbeat of an honest peer without a leader, with overrides. */
-export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolMessage {
+export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolFrame {
   return {
     kind: 'heartbeat',
     leader: null,

@@ -8,7 +8,7 @@ import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connectio
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { encodeEphemeral } from '../../shared/protocol/ephemeral.ts';
-import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../shared/protocol/messages.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import {
   acknowledged,
@@ -39,7 +39,7 @@ import {
 import type { Member } from '../../shared/model.ts';
 
 describe('with an old invite', () => {
-  test.each<[string, ProtocolMessage]>([
+  test.each<[string, ProtocolFrame]>([
     ['a coordinator', { kind: 'coordinator', lead: { kind: 'established', epoch: maxEpoch } }],
     ['a heartbeat', heartbeat({ leader: 9, established: true, epoch: maxEpoch })],
     ['a candidate', { kind: 'prepare', epoch: maxEpoch }],
@@ -262,7 +262,7 @@ describe('floods', () => {
     await group.final(group.ids, group.send(1, 300, 'x'.repeat(1_000)));
   }
 
-  test.each<[string, ProtocolMessage, number]>([
+  test.each<[string, ProtocolFrame, number]>([
     ['requests for history', { kind: 'fetch', request: 1, after: start, epoch: null }, 10_000],
     ['signs of life', heartbeat({ intervalMs: 1 }), 25_000],
     ['offers', { kind: 'offer', ids: inventedIds(8_000) }, 100],

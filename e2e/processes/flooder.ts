@@ -10,7 +10,7 @@ import type { Credentials } from '../../main/peer/network/connection/credentials
 import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
-import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../shared/protocol/messages.ts';
 import type { Message, PeerKey } from '../../shared/protocol/types.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import {
@@ -57,7 +57,7 @@ function spam(origin: Uint8Array, author: string, n: number): Message {
 }
 
 /** Frames of this kind, each different from the one before. */
-function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolMessage {
+function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolFrame {
   let n = 0;
   const start = { seq: 0, epoch: { number: 0, leader: 0 } };
   switch (kind) {

@@ -353,7 +353,7 @@ test('each message of another member since the user joined notifies once', async
   };
   fakePeer.emit({ kind: 'pending', message: waiting });
   say(5, 'waits');
-  const told = news.map(({ isMissed, text }) => [text, isMissed]);
+  const told = news.map(({ wasSentWhileOffline, text }) => [text, wasSentWhileOffline]);
   expect(told).toEqual([
     ['hi', false],
     ['waits', false],
@@ -367,10 +367,10 @@ test('a message with an old timestamp counts as missed only during a catch-up, s
   for (const seq of [1, 2, 3]) {
     fakePeer.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 })]);
   }
-  expect(news.map(({ isMissed }) => isMissed)).toEqual([true, true, false]);
+  expect(news.map(({ wasSentWhileOffline }) => wasSentWhileOffline)).toEqual([true, true, false]);
   await vi.waitFor(() => {
     const told = sent.flatMap(({ kind, payload }) =>
-      kind === 'rows-changed' ? [[payload.seq, payload.missedTo]] : [],
+      kind === 'rows-changed' ? [[payload.seq, payload.caughtUpAt]] : [],
     );
     expect(told).toContainEqual([3, 2]);
   });

@@ -134,19 +134,19 @@ export class GroupManager {
   }
 
   /**
-   * Opens a new group, and lists it once its peer has started. With `isAnyPort`, falls back to a free port if the
+   * Opens a new group, and lists it once its peer has started. With `mayUseOtherPort`, falls back to a free port if the
    * requested one is in use.
    */
   async addAndOpen(
     ref: GroupRef,
     opening: OpenParams,
-    isAnyPort: boolean,
+    mayUseOtherPort: boolean,
   ): Promise<Result<null, FormError>> {
     if (this.#isShutDown) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
     const session = this.#createSession(ref);
     this.#unlisted.add(session);
     let opened = await session.open(opening);
-    if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
+    if (!opened.ok && opened.error.code === 'PORT_IN_USE' && mayUseOtherPort) {
       opened = await session.open({ ...opening, profile: { ...opening.profile, port: 0 } });
     }
     this.#unlisted.delete(session);

@@ -55,15 +55,15 @@ export function renewMailJoin(
 
 /**
  * Starts a peer, and cancels the older joins to its group. The join is stored only once the peer runs, so that a failure, which the user
- * sees, leaves nothing to resume. With `isAnyPort`, a free port replaces one that is in use.
+ * sees, leaves nothing to resume. With `mayUseOtherPort`, a free port replaces one that is in use.
  */
 export async function beginJoin(
   { manager, store }: JoinsDeps,
   { ref, requested, route }: NewJoin,
-  isAnyPort: boolean,
+  mayUseOtherPort: boolean,
 ): Outcome {
   const opening = joinParams(requested, route);
-  const opened = await manager.addAndOpen(ref, opening, isAnyPort);
+  const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
   for (const older of joinsTo(store, route)) {
     const session = manager.get(older.ref);

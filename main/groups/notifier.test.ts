@@ -12,7 +12,7 @@ const news: NotifiableMessage = {
   by: 'b',
   text: 'who drives?',
   isMention: false,
-  isMissed: false,
+  wasSentWhileOffline: false,
 };
 
 let settings: Pick<Settings, 'notifications' | 'previews'>;
@@ -102,7 +102,7 @@ test.each([
   ['they are off', { notifications: 'off' }, false, {}],
   ['only those that call the reader are wanted', { notifications: 'calls' }, false, {}],
   ['somebody looks at the conversation', {}, true, { group: 'lab' }],
-  ['somebody has just turned to the window', {}, true, { isMissed: true }],
+  ['somebody has just turned to the window', {}, true, { wasSentWhileOffline: true }],
 ] as const)('there is no notification when %s', (_, chosen, isFocused, part) => {
   settings = { ...settings, ...chosen };
   focused = isFocused;
@@ -128,8 +128,8 @@ test("a group's level overrides the global setting in both directions", () => {
 
 test('missed messages give one summary, however long the catch-up takes', () => {
   for (let second = 0; second < 10; second += 1) {
-    hear({ isMissed: true });
-    hear({ group: 'lab', isMissed: true });
+    hear({ wasSentWhileOffline: true });
+    hear({ group: 'lab', wasSentWhileOffline: true });
     vi.advanceTimersByTime(1_000);
   }
   expect(story).toEqual([]);
@@ -161,8 +161,8 @@ test('a deletion withdraws and dequeues a message, and an edit updates the queue
 });
 
 test('a deletion also withdraws a missed message', () => {
-  hear({ message: 'deleted', isMissed: true });
-  hear({ message: 'missed', isMissed: true });
+  hear({ message: 'deleted', wasSentWhileOffline: true });
+  hear({ message: 'missed', wasSentWhileOffline: true });
   notifier.onCorrection('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
   vi.advanceTimersByTime(60_000);
   notifier.onCorrection('lake', { kind: 'deletion', message: 'missed', author: 'b' });
@@ -219,7 +219,7 @@ test('a device that is not in use waits ten seconds, and stays silent if the mes
 });
 
 test('missed messages that were read on another device get no summary', () => {
-  hear({ isMissed: true });
+  hear({ wasSentWhileOffline: true });
   notifier.onRead('lake', 'elsewhere');
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual(['- lake']);

@@ -29,7 +29,7 @@ export interface NotifiableMessage {
   /** The message mentions the user or replies to one of their messages. */
   readonly isMention: boolean;
   /** The message was sent while this peer was offline or partitioned. */
-  readonly isMissed: boolean;
+  readonly wasSentWhileOffline: boolean;
   /** The message belongs to a topic other than the one selected in its group. */
   readonly isInOtherTopic?: boolean;
   /** Another of the user's devices is online in its group. */
@@ -96,8 +96,8 @@ export class Notifier {
       return;
     const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
     // With the window focused, the group list already shows what was missed.
-    if (isFocused() && (isOnScreen || incoming.isMissed)) return;
-    if (incoming.isMissed) {
+    if (isFocused() && (isOnScreen || incoming.wasSentWhileOffline)) return;
+    if (incoming.wasSentWhileOffline) {
       if (this.#missed === null) {
         this.#missed = new Map();
         this.#summariseWhenQuiet(this.#missed, 0);
@@ -136,7 +136,7 @@ export class Notifier {
   ): void {
     const text = describeListNotification(event, question);
     const notifiable = { ...list, message, author: '', by: '', text };
-    this.onMessage({ ...notifiable, isMention: true, isMissed: false });
+    this.onMessage({ ...notifiable, isMention: true, wasSentWhileOffline: false });
   }
 
   /** Notifies of an invite request from the local network. */

@@ -53,7 +53,7 @@ export class SessionContext {
     this.onCardChanged();
   }
 
-  /** For what may change with every message: a crash may lose the change, and the card follows with the event that caused it. */
+  /** For what may change with every message: writes later, so a crash may lose the change, and does not refresh the card. */
   updateSettingsLater(change: GroupChange): void {
     this.store.updateGroupLater(this.ref, change);
   }

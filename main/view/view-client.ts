@@ -44,7 +44,7 @@ export class ViewClient {
   }
 
   /** Opens or creates the view of a group. */
-  open(options: ViewOptions): Projection {
+  open(options: ViewOptions): ViewHandle {
     this.#lastNumber += 1;
     const view = this.#lastNumber;
     this.#open.set(view, options);
@@ -114,7 +114,7 @@ export class ViewClient {
 }
 
 /** A handle to one open view. */
-export interface Projection {
+export interface ViewHandle {
   /** Advances the commit index; the view then reads the entries that it lacks. */
   readonly commitTo: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */

@@ -9,7 +9,7 @@ import { isMentioned } from '../../shared/mute.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../shared/view/fold.ts';
+import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type FoldState } from '../../shared/view/fold.ts';
 import type {
   SearchResult,
   ListNotice,
@@ -49,7 +49,7 @@ import {
   createViewSchema,
   openViewFile,
   stateAsStored,
-  type StoredViewState,
+  type StoredFoldState,
 } from './view-file.ts';
 import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 
@@ -66,11 +66,11 @@ export class ViewDatabase {
   readonly #tables: Tables;
   readonly #unread: UnreadRows;
   readonly #writer: RowWriter;
-  #state: StoredViewState;
+  #state: StoredFoldState;
   /** Rows written in the open transaction. */
   #written = 0;
 
-  private constructor(db: SqlDatabase, state: StoredViewState) {
+  private constructor(db: SqlDatabase, state: StoredFoldState) {
     this.#db = db;
     this.#sql = prepare(db);
     this.#signatures = new RecordVerifier(bytesOfHex(state.group));
@@ -93,7 +93,7 @@ export class ViewDatabase {
   }
 
   /** A view in memory that continues the fold from `state`. */
-  static inMemory(origin: Uint8Array, state: ViewState): ViewDatabase {
+  static inMemory(origin: Uint8Array, state: FoldState): ViewDatabase {
     const db = sql.openTemporary('memory');
     return new ViewDatabase(db, createViewSchema(db, hexOf(origin), state));
   }

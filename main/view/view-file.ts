@@ -1,6 +1,6 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
-import { EMPTY_VIEW, type ViewState } from '../../shared/view/fold.ts';
+import { EMPTY_VIEW, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
@@ -58,10 +58,10 @@ PRAGMA user_version = ${VERSION};
 `;
 
 /** The JSON value in the `state` table. */
-export interface StoredViewState {
+export interface StoredFoldState {
   /** The group's origin, hex. */
   readonly group: string;
-  readonly view: ViewState;
+  readonly view: FoldState;
   /** Chain hash of the last applied entry, hex; empty if unknown. */
   readonly hash: string;
   /** Rows up to this index are in the search index. */
@@ -72,7 +72,7 @@ export interface StoredViewState {
 export function openViewFile<T>(
   folder: string,
   origin: string,
-  begin: (db: SqlDatabase, state: StoredViewState) => T,
+  begin: (db: SqlDatabase, state: StoredFoldState) => T,
 ): T {
   const existing = closeOnError(sql.open(folder, VIEW_FILE), (db) => {
     const isNew = isEmpty(db);
@@ -94,8 +94,8 @@ export function openViewFile<T>(
 export function createViewSchema(
   db: SqlDatabase,
   origin: string,
-  view: ViewState,
-): StoredViewState {
+  view: FoldState,
+): StoredFoldState {
   db.transaction(() => db.exec(LAYOUT)).immediate();
   return { group: origin, view, hash: '', indexed: 0 };
 }
@@ -133,7 +133,7 @@ function configure(db: SqlDatabase): void {
 }
 
 /** Null for a file of another version, and for one without a state. */
-function storedState(db: SqlDatabase): StoredViewState | null {
+function storedState(db: SqlDatabase): StoredFoldState | null {
   if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
   if (value === undefined) return null;
@@ -147,7 +147,7 @@ function storedState(db: SqlDatabase): StoredViewState | null {
 }
 
 /** The state with the keys of the released file format. */
-export function stateAsStored(state: StoredViewState) {
+export function stateAsStored(state: StoredFoldState) {
   const { rowCount: places, topicAssignments: filings, trailingSummary: end, ...view } = state.view;
   const people = mapPeople(view.people, ({ hasOwnName, ...person }) => ({
     ...person,

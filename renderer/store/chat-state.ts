@@ -164,7 +164,7 @@ export interface ChatState {
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */
   readonly draft: string;
   /** Text to append to the draft. The composer clears this field once it has done so. */
-  readonly draftAddition: string;
+  readonly textToAppend: string;
   /** The composer's reply or edit target; null for a plain message. */
   readonly draftTarget: DraftTarget | null;
   /** Download states of the visible files, by digest. */

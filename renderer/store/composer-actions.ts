@@ -25,7 +25,7 @@ export function createComposerActions(
       reportReadByWriting(requests, store.getState());
       return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
     },
-    setDraftAddition: (draftAddition) => store.setFields({ draftAddition }),
+    setDraftAddition: (textToAppend) => store.setFields({ textToAppend }),
     setDraftTarget,
     deleteMessage: (args) => {
       const { draftTarget } = store.getState();

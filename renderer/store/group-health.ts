@@ -5,7 +5,7 @@
 import { partnerOf } from '../../shared/direct-partner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
-import { viewQuorum } from '../../shared/quorum-view.ts';
+import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { nameOf, offlineNamesText, peopleOf, type Person, removerName } from './selectors.ts';
@@ -102,7 +102,7 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (status.voters.length === 0)
     return { ...busy, kind: 'opening', headline: t.conversation.earlierLoading(0) };
   // From the start of an election until its winner is established.
-  if (status.synchronising || viewQuorum(status).isQuorum)
+  if (status.synchronising || statusQuorumOf(status).isQuorum)
     return { ...busy, kind: 'electing', headline: t.health.electing };
   // Others are online, but no quorum.
   return { kind: 'few', tone: 'calm', label, headline: label, detail: t.health.few };

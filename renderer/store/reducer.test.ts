@@ -47,7 +47,7 @@ function missed(...rowIndexes: readonly number[]): ChatEvent {
   const rows = rowIndexes.map((rowIndex) => textRow(rowIndex));
   return {
     kind: 'rows-changed',
-    payload: { ...changeTo(...rows), missedTo: rowIndexes.at(-1) ?? 0 },
+    payload: { ...changeTo(...rows), caughtUpAt: rowIndexes.at(-1) ?? 0 },
   };
 }
 
@@ -330,7 +330,7 @@ describe('the unread divider', () => {
     ['all were read', 12, { dividerIndex: null, unreadCount: 0, hasMissedMessages: false }],
     ['two are unread', 10, { dividerIndex: 11, unreadCount: 2, hasMissedMessages: true }],
   ])('a log that is fetched again, where %s', (_, readTo, expected) => {
-    const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
+    const payload = { ...changeTo(...textRows(1, 12)), caughtUpAt: 12, readTo };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
       expected,
     );
@@ -352,7 +352,7 @@ describe('the unread divider', () => {
       changeTo(...textRows(5_851, 6_050)),
     ].map((payload) => ({
       kind: 'rows-changed',
-      payload: { ...payload, missedTo: payload.seq },
+      payload: { ...payload, caughtUpAt: payload.seq },
     }));
     const behind: ChatEvent = {
       kind: 'status-changed',

@@ -75,7 +75,7 @@ type PlainField =
   | 'scrollRequest'
   | 'dialog'
   | 'discardedRecording'
-  | 'draftAddition'
+  | 'textToAppend'
   | 'groupListSearch'
   | 'highlightedQuery'
   | 'isCached'
@@ -112,7 +112,7 @@ const NO_GROUP = {
   writtenWhileAlone: NO_MESSAGE_IDS,
   lastSent: null,
   draft: '',
-  draftAddition: '',
+  textToAppend: '',
   draftTarget: null,
   selection: null,
   referencedRows: new Map<MessageId, Row | null>(),
@@ -479,12 +479,12 @@ function predatesAdmission(
 }
 
 /** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation. */
-const MISSED_AFTER_MS = 60_000;
+const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 
 /** Whether a message was written while the user was away. Judged by its timestamp, because it may arrive after the user has returned. */
 function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number): boolean {
   if (status === null) return false;
-  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - MISSED_AFTER_MS;
+  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - SENT_WHILE_OFFLINE_AFTER_MS;
   return sentAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
 }
 
@@ -525,7 +525,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(
     ({ sentAt = Infinity, seq }) =>
-      seq <= change.missedTo || (usesMailbox(state.status) && isMissed(state, sentAt)),
+      seq <= change.caughtUpAt || (usesMailbox(state.status) && isMissed(state, sentAt)),
   );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   // While `isViewingEnd`, mark new rows as seen, unless messages were missed: a catch-up may deliver more than fits on screen.

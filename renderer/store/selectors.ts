@@ -22,7 +22,7 @@ import {
   personOf,
   personsOf,
 } from '../../shared/persons.ts';
-import { viewQuorum } from '../../shared/quorum-view.ts';
+import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
@@ -289,7 +289,7 @@ export function offlineNamesText(offline: readonly Person[]): string {
  * enough, or if more than two are offline: they may have shrunk the voter set since this peer last saw them.
  */
 export function awaitedVoters(status: PeerStatus): string {
-  const { absent, anyOneOf } = viewQuorum(status);
+  const { absent, anyOneOf } = statusQuorumOf(status);
   if (absent.length > OFFLINE_NAMES_MAX) return '';
   const voters = status.members.filter(
     (member) => anyOneOf.includes(member.id) && !isFormerMember(member),
@@ -316,7 +316,7 @@ export function lostVoters(
   if (status === null || status.established || status.diverged) return [];
   // Another member has already forked the group.
   if (phase.kind !== 'open' || phase.forkedBy !== undefined) return [];
-  const { absent, isQuorum } = viewQuorum(status);
+  const { absent, isQuorum } = statusQuorumOf(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
   const names = [...new Set(lost.map(({ key }) => deviceName(status, key)))];

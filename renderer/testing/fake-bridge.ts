@@ -178,7 +178,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
     getFile: ({ message }) => answers.files[message] ?? null,
-    evictFile: ({ evenLast }) => evenLast,
+    evictFile: ({ evenIfLastCopy }) => evenIfLastCopy,
     getSeqGap: () => [
       { cause: 'election', times: 1 },
       { cause: 'reaction', times: 3 },

@@ -141,7 +141,7 @@ export function conversationOf(
 /** A live change that appends these rows and settles the pending messages with their ids. */
 export function changeTo(...rows: readonly Row[]): RowsChange {
   const finalized = rows.map(({ id }) => id);
-  return { ...conversationOf(rows), finalized, skipped: null, missedTo: 0 };
+  return { ...conversationOf(rows), finalized, skipped: null, caughtUpAt: 0 };
 }
 
 let made = 0;

@@ -510,7 +510,7 @@ export interface RowsChange extends ConversationRows {
   /** New messages from other members that are omitted from `rows`; null if there are none. */
   readonly skipped: SkippedRows | null;
   /** Entries up to this sequence number became final before this peer had caught up. */
-  readonly missedTo: Seq;
+  readonly caughtUpAt: Seq;
   /** Entries up to here are not new even if they arrive now: the user has read them, or had not joined yet. */
   readonly readTo?: Seq;
   /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */

@@ -438,10 +438,10 @@ export const FILE_REQUESTS = {
   /** Records that the user has played an audio message. This stays local. */
   markPlayed: inGroup({ message }, done),
   /**
-   * Deletes the local copy of a message's file until the user requests it again. Without `evenLast`, it keeps the file and returns false if
+   * Deletes the local copy of a message's file until the user requests it again. Without `evenIfLastCopy`, it keeps the file and returns false if
    * no other online peer has a copy, or only recently joined peers do.
    */
-  evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
+  evictFile: inGroup({ message, evenIfLastCopy: v.boolean() }, (): boolean => true),
 };
 
 /** Sending and drafts; handled by main/groups/composer/draft-manager.ts. */

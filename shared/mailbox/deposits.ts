@@ -111,7 +111,7 @@ export class Deposits {
       Object.assign(alike, { event: added.event, createdAt: added.createdAt });
     alike.sentAt = Math.min(alike.sentAt, added.sentAt);
     alike.ids = [...new Set([...alike.ids, ...added.ids])];
-    alike.runs = unionOf([...alike.runs, ...added.runs]);
+    alike.seqRanges = unionOf([...alike.seqRanges, ...added.seqRanges]);
   }
 
   /** Forgets the records that no device can still be missing, and merges the expired deposits. */
@@ -119,9 +119,9 @@ export class Deposits {
     const all = this.#state.deposits;
     for (const deposit of all) {
       deposit.ids = deposit.ids.filter(isKept);
-      deposit.runs = deposit.runs.filter(([, last]) => last >= firstSeq);
+      deposit.seqRanges = deposit.seqRanges.filter(([, last]) => last >= firstSeq);
     }
-    const hasRecords = ({ ids, runs }: Deposit): boolean => ids.length + runs.length > 0;
+    const hasRecords = ({ ids, seqRanges }: Deposit): boolean => ids.length + seqRanges.length > 0;
     this.#state.deposits = all.filter(
       (deposit) => isOnRelay(deposit, wall) && (deposit.isWelcome || hasRecords(deposit)),
     );
@@ -161,9 +161,9 @@ export class Deposits {
   }
 }
 
-function unionOf(runs: Deposit['runs']): Deposit['runs'] {
+function unionOf(seqRanges: Deposit['seqRanges']): Deposit['seqRanges'] {
   const union: [Seq, Seq][] = [];
-  for (const [first, last] of runs.toSorted(([a], [b]) => a - b)) {
+  for (const [first, last] of seqRanges.toSorted(([a], [b]) => a - b)) {
     const before = union.at(-1);
     if (before !== undefined && first <= before[1] + 1) before[1] = Math.max(before[1], last);
     else union.push([first, last]);

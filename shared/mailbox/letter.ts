@@ -72,8 +72,8 @@ export interface Receipt {
    * The sender needs no entries up to this seq by mail. It exceeds `commit` only if the sender lacks more history than mail can bring,
    * and follows the newest entries without that history.
    */
-  readonly seen: Seq;
-  readonly heads: readonly AckRange[];
+  readonly coveredTo: Seq;
+  readonly ackRanges: readonly AckRange[];
   /** The sender has found a gap, and asks for everything that it lacks. */
   readonly wantsRefill: boolean;
   /** The user's read mark; 0 if it is private. */
@@ -189,10 +189,10 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
 function writeReceipt(w: ByteWriter, receipt: Receipt): void {
   w.u53(receipt.commit);
   writeEpoch(w, receipt.promised);
-  w.u53(receipt.seen);
-  const heads = receipt.heads.slice(0, ACK_RANGES_MAX);
-  w.u16(heads.length);
-  for (const { author, first, last } of heads) {
+  w.u53(receipt.coveredTo);
+  const ackRanges = receipt.ackRanges.slice(0, ACK_RANGES_MAX);
+  w.u16(ackRanges.length);
+  for (const { author, first, last } of ackRanges) {
     w.key(author);
     writeOptional(w, first, (id) => w.uuid(id));
     w.uuid(last);
@@ -205,8 +205,8 @@ function readReceipt(r: ByteReader): Receipt {
   return {
     commit: r.u53(),
     promised: readEpoch(r),
-    seen: r.u53(),
-    heads: readList(r, r.u16(), ACK_RANGES_MAX, () => ({
+    coveredTo: r.u53(),
+    ackRanges: readList(r, r.u16(), ACK_RANGES_MAX, () => ({
       author: r.key(),
       first: r.flag() ? r.uuid() : null,
       last: r.uuid(),

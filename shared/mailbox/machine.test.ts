@@ -51,7 +51,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
     welcome: null,
     ...part,
     recipients: machine.group.devices.map(({ member }) => shortKeyOf(member.key)),
-    receipt: { commit: 0, seen: 0, heads: [], wantsRefill: false, ...part.receipt },
+    receipt: { commit: 0, coveredTo: 0, ackRanges: [], wantsRefill: false, ...part.receipt },
   });
   const post = (storedAt = ['a', 'b'], readTo = 0) => {
     const job = plan({ isFlushing: true, readTo });
@@ -134,7 +134,7 @@ test('a text is left for a device that may lack a choice only once both lists ha
   expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
   machine.onLost('a', `${START}`);
   expect(report().deliveries).toMatchObject([{ leftFor: [] }]);
-  hear({ receipt: { commit: 7, seen: 7 } });
+  hear({ receipt: { commit: 7, coveredTo: 7 } });
   expect(machine.relays).toEqual(RELAYS);
 });
 
@@ -211,7 +211,7 @@ test('a text goes before a receipt, which leaves the last tokens alone', () => {
 
 test('the read mark is posted again until it covers the mail', () => {
   const { hear, plan, post, state } = adaWith({ commit: 5 });
-  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, seen: 5 } });
+  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, coveredTo: 5 } });
   post(['a', 'b'], 3);
   const owed = (readTo) => plan({ readTo }) && state.receipt;
   expect([owed(3), owed(5)]).toEqual(['none', 'due']);
@@ -221,7 +221,7 @@ test('the read mark is posted again until it covers the mail', () => {
 
 test('the read mark is posted for mail that has got its number here', () => {
   const { hear, machine, plan, post, state } = adaWith({ commit: 5 });
-  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, seen: 5 } });
+  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, coveredTo: 5 } });
   machine.onGroup({ ...machine.group, commit: 6 });
   machine.onHeartbeat(ben.member.key, 6, { wall: START });
   machine.onHeartbeat(cleo.member.key, 6, { wall: START });
@@ -277,7 +277,7 @@ test('another member’s welcome is believed only as far as the log reaches', ()
   };
   const recipients = [shortKeyOf(cleo.member.key)];
   machine.onOthersWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
-  expect(state.members[cleo.member.key].seen).toBe(5);
+  expect(state.members[cleo.member.key].coveredTo).toBe(5);
 });
 
 test.each([
@@ -316,9 +316,9 @@ test.each([
   ['a head without its beginning', [[2, 3]], [], ['unposted', 'acknowledged', 'acknowledged']],
   ['a head that is ahead', [[null, 9]], [], ['acknowledged', 'acknowledged', 'acknowledged']],
   ['a head that is final here', [[null, 9]], [9], ['unposted', 'unposted', 'unposted']],
-])('what a receipt with %s lacks', (_, heads, committed, kinds) => {
+])('what a receipt with %s lacks', (_, ackRanges, committed, kinds) => {
   const { machine, state } = adaWith();
-  ensureProgress(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
+  ensureProgress(state, ben.member.key, 0).ackRanges = ackRanges.map(([first, last]) => ({
     author: ada.member.key,
     first: first && idOf(first),
     last: idOf(last),
@@ -409,7 +409,11 @@ test.each([
 test.each([
   ['nothing more', {}, false],
   ['a longer log', { commit: 3 }, true],
-  ['another message', { heads: [{ author: ben.member.key, first: null, last: idOf(7) }] }, true],
+  [
+    'another message',
+    { ackRanges: [{ author: ben.member.key, first: null, last: idOf(7) }] },
+    true,
+  ],
   ['a request for a refill', { wantsRefill: true }, true],
   ['a request for a refill, from the only other device', { wantsRefill: true }, false, [ada, ben]],
 ])(
@@ -484,6 +488,6 @@ test('a text that another device has is reposted, not sent for the first time', 
   const { hear, report, write } = adaWith({ devices: [ada, ben, cleo] });
   write();
   write();
-  hear({ receipt: { heads: [{ author: ada.member.key, first: null, last: text(1).id }] } });
+  hear({ receipt: { ackRanges: [{ author: ada.member.key, first: null, last: text(1).id }] } });
   expect(report()).toMatchObject({ unposted: 2, reposting: 1 });
 });

@@ -167,7 +167,7 @@ export class MailMachine {
     const keptMs = this.#keptMs.get(relay);
     if (keptMs !== undefined) this.#keptMs.set(relay, Math.max(keptMs, now.wall - createdAt));
     if (device.member.key === this.#group.self) this.onStored(createdAt);
-    else if (tag === null) this.#progressOf(device).isIn = true;
+    else if (tag === null) this.#progressOf(device).hasJoined = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
 
@@ -176,7 +176,7 @@ export class MailMachine {
     const progress = this.#progressOf(device);
     if (createdAt === progress.askedAt)
       progress.askedOn = [...new Set([...progress.askedOn, relay])];
-    if (progress.isIn || createdAt <= progress.askedAt) return;
+    if (progress.hasJoined || createdAt <= progress.askedAt) return;
     Object.assign(progress, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
     const recipient = shortKeyOf(device.member.key);
     for (const deposit of this.#state.deposits) {
@@ -217,7 +217,7 @@ export class MailMachine {
         ...contents,
         to,
         isWelcome: false,
-        runs: [[1, receipt.commit]],
+        seqRanges: [[1, receipt.commit]],
       });
     }
     if (!isOwn) this.deliveries.postedBy(sender.key, new Set(contents.ids));
@@ -230,14 +230,23 @@ export class MailMachine {
 
   #applyReceipt(letter: LetterSummary, now: Now): boolean {
     const { push, receipt, recipients, sender, sentAt } = letter;
-    const { commit, heads, seen, wantsRefill } = receipt;
+    const { commit, ackRanges, coveredTo, wantsRefill } = receipt;
     const state = this.#state;
-    const progress = ensureProgress(state, sender.key, seen);
+    const progress = ensureProgress(state, sender.key, coveredTo);
     const current = new Set(this.#group.devices.map(({ member }) => shortKeyOf(member.key)));
-    const { knows, letterAt } = progress;
-    progress.knows = [...new Set([...knows.filter((known) => current.has(known)), ...recipients])];
+    const { knownSenders, letterAt } = progress;
+    progress.knownSenders = [
+      ...new Set([...knownSenders.filter((known) => current.has(known)), ...recipients]),
+    ];
     if (sentAt <= letterAt && letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
-    const update = { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true };
+    const update = {
+      letterAt: sentAt,
+      commit,
+      coveredTo,
+      ackRanges,
+      heardAt: now.wall,
+      hasJoined: true,
+    };
     Object.assign(progress, update);
     progress.push =
       push === undefined ? null : { canPush: push.canPush, held: push.held.slice(0, DEVICES_MAX) };
@@ -248,7 +257,7 @@ export class MailMachine {
       ? state.clock
       : Math.min(sentAt, state.clock) - LETTER_MISSED_AFTER_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
-    const own = heads.find(({ author }) => author === this.#group.self);
+    const own = ackRanges.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
@@ -275,18 +284,18 @@ export class MailMachine {
         ...recordsIn(letter).map(({ id }) => id),
         ...(letter.push?.subscriptions ?? []).map(subscriptionIdOf),
       ],
-      runs: first <= last ? [[first, last]] : [],
+      seqRanges: first <= last ? [[first, last]] : [],
     };
   }
 
   #trackStored(letter: LetterSummary, events: readonly string[], contents: LetterContents): void {
-    if (contents.ids.length === 0 && contents.runs.length === 0) return;
+    if (contents.ids.length === 0 && contents.seqRanges.length === 0) return;
     this.#deposits.trackLetter(events, contents);
     if (letter.welcome === null) return;
     for (const device of this.#group.devices) {
       const progress =
         contents.to.includes(shortKeyOf(device.member.key)) && this.#progressOf(device);
-      if (progress && !progress.isIn) progress.seen = letter.receipt.commit;
+      if (progress && !progress.hasJoined) progress.coveredTo = letter.receipt.commit;
     }
   }
 
@@ -311,16 +320,16 @@ export class MailMachine {
       to,
       isWelcome: true,
       ids: [],
-      runs: [],
+      seqRanges: [],
     });
   }
 
   /** A connected device has reported its commit index. */
   onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
     const progress = ensureProgress(this.#state, key, commit);
-    const seen = Math.max(progress.seen, commit);
-    const isIn = progress.isIn || commit > 0;
-    Object.assign(progress, { commit, seen, heardAt: wall, isIn });
+    const coveredTo = Math.max(progress.coveredTo, commit);
+    const hasJoined = progress.hasJoined || commit > 0;
+    Object.assign(progress, { commit, coveredTo, heardAt: wall, hasJoined });
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
@@ -373,8 +382,8 @@ export class MailMachine {
       (receipts.length === this.#group.absent.length ||
         receipts.some(({ letterAt, missedUpTo }) => missedUpTo < letterAt)) &&
       receipts.every(
-        ({ commit, heads }) =>
-          commit <= this.#group.commit && heads.every(({ last }) => held.has(last)),
+        ({ commit, ackRanges }) =>
+          commit <= this.#group.commit && ackRanges.every(({ last }) => held.has(last)),
       )
     );
   }
@@ -388,7 +397,7 @@ export class MailMachine {
     const senders = this.#group.absent.map((device) => this.#progressOf(device));
     return (
       keeping.length >= Math.max(1, this.#keptMs.size - 1) &&
-      senders.every(({ isIn, push }) => !isIn || push !== null)
+      senders.every(({ hasJoined, push }) => !hasJoined || push !== null)
     );
   }
 
@@ -442,8 +451,11 @@ export class MailMachine {
       ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
-    const seen = Math.min(commit, ...others.map((device) => this.#progressOf(device).seen));
-    const firstSeq = Math.max(seen + 1, commit - REFILL_ENTRIES_MAX);
+    const coveredTo = Math.min(
+      commit,
+      ...others.map((device) => this.#progressOf(device).coveredTo),
+    );
+    const firstSeq = Math.max(coveredTo + 1, commit - REFILL_ENTRIES_MAX);
     this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
   }
 

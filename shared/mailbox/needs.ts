@@ -70,8 +70,8 @@ interface AbsentRecipient {
   readonly welcomeLists: readonly (readonly string[])[];
 }
 
-const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
-  seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
+const hasSeq = ({ seqRanges }: Deposit, seq: Seq | null): boolean =>
+  seq !== null && seqRanges.some(([first, last]) => first <= seq && seq <= last);
 
 const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
   relay !== null && relays.includes(relay);
@@ -85,12 +85,12 @@ function knowsSender(
   progress: DeviceProgress,
   sender: MailDeviceInfo,
 ): boolean {
-  // A device that was admitted by mail may have no log yet, so trust its `seen` only after it has reported a commit index above 0.
+  // A device that was admitted by mail may have no log yet, so trust its `coveredTo` only after it has reported a commit index above 0.
   const hasLog = reader.publishedBy === reader.member.key || progress.commit > 0;
   return (
     sender.member.key === reader.member.key ||
-    (hasLog && (sender.seq ?? Infinity) <= progress.seen) ||
-    progress.knows.includes(shortKeyOf(sender.member.key))
+    (hasLog && (sender.seq ?? Infinity) <= progress.coveredTo) ||
+    progress.knownSenders.includes(shortKeyOf(sender.member.key))
   );
 }
 
@@ -137,7 +137,7 @@ export class PostingNeeds {
     const progress = ensureProgressFor(this.#state, this.#group, device);
     const recipient = shortKeyOf(key);
     const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
-    const isJoining = device.publishedBy !== key && !progress.isIn;
+    const isJoining = device.publishedBy !== key && !progress.hasJoined;
     const askedOn = isJoining && progress.askedOn.length > 0 ? progress.askedOn : relays;
     const live = sealedDeposits.filter(
       (deposit) =>
@@ -188,7 +188,7 @@ export class PostingNeeds {
   ): Deposit[] {
     // A device accepts a welcome from an unknown sender only while joining. Assume that it is still joining only if its join request is
     // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
-    const isWaiting = !progress.isIn && wall - progress.askedAt < CLOCK_ERROR_MS;
+    const isWaiting = !progress.hasJoined && wall - progress.askedAt < CLOCK_ERROR_MS;
     let unknownSenders = this.#group.devices.filter(
       (sender) => !knowsSender(device, progress, sender),
     );
@@ -244,7 +244,7 @@ export class PostingNeeds {
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
     const held = this.#absent.map(({ progress }) => {
-      const ranges = progress.heads.map(
+      const ranges = progress.ackRanges.map(
         ({ author, first, last }) =>
           [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
       );
@@ -275,10 +275,10 @@ export class PostingNeeds {
     );
   }
 
-  #firstSeqOf({ progress: { refillAt, seen } }: AbsentRecipient): Seq {
+  #firstSeqOf({ progress: { refillAt, coveredTo } }: AbsentRecipient): Seq {
     const { commit } = this.#group;
-    const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
-    return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
+    const isRefilled = refillAt > 0 && commit - coveredTo <= REFILL_ENTRIES_MAX;
+    return isRefilled ? coveredTo + 1 : Math.max(coveredTo, commit - WINDOW_ENTRIES) + 1;
   }
 
   /** The need of each entry from {@link firstSeq} to the commit index. */
@@ -288,7 +288,7 @@ export class PostingNeeds {
     const own = new Set(this.#state.own.map(({ seq }) => seq));
     const bySeq = Array.from({ length: commit + 1 - first }, (): Deposit[] => []);
     for (const deposit of this.#state.deposits) {
-      for (const [from, to] of deposit.runs)
+      for (const [from, to] of deposit.seqRanges)
         for (let seq = Math.max(from, first); seq <= Math.min(to, commit); seq++)
           bySeq[seq - first]?.push(deposit);
     }
@@ -312,7 +312,7 @@ export class PostingNeeds {
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#absent.filter(
       (absent) =>
-        (seq ?? Infinity) > absent.progress.seen && !deliveredTo.includes(absent.recipient),
+        (seq ?? Infinity) > absent.progress.coveredTo && !deliveredTo.includes(absent.recipient),
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((deposit) => hasSeq(deposit, seq));

@@ -28,14 +28,14 @@ export function relayListsOf(
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;
   const progress = state.members[key];
-  if (device.publishedBy !== key && progress?.isIn !== true)
+  if (device.publishedBy !== key && progress?.hasJoined !== true)
     return listsOfLink(group, group.invitedAt(key));
   return listsAfter(
     group,
     ({ author, ids, seq }) =>
       author === key ||
-      (seq !== null && seq <= (progress?.seen ?? device.seq ?? 0)) ||
-      progress?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
+      (seq !== null && seq <= (progress?.coveredTo ?? device.seq ?? 0)) ||
+      progress?.ackRanges.some(({ first, last }) => first === null && ids.includes(last)) === true,
   );
 }
 

@@ -104,9 +104,9 @@ export function ackRangesOf(
   detached: readonly Message[],
   isPartial: boolean,
 ): readonly AckRange[] {
-  const heads = new Map<PeerKey, AckRange>();
-  for (const { author, id } of attached) heads.set(author, { author, first: null, last: id });
-  if (!isPartial) return [...heads.values()];
+  const ackRanges = new Map<PeerKey, AckRange>();
+  for (const { author, id } of attached) ackRanges.set(author, { author, first: null, last: id });
+  if (!isPartial) return [...ackRanges.values()];
   const byId = new Map(detached.map((message) => [message.id, message]));
   const newest = new Map<PeerKey, Message>();
   const followed = new Set(detached.map(({ after }) => after));
@@ -118,7 +118,7 @@ export function ackRangesOf(
     let first = last;
     for (let before = byId.get(last.after ?? ''); before; before = byId.get(before.after ?? ''))
       first = before;
-    heads.set(author, { author, first: first.id, last: last.id });
+    ackRanges.set(author, { author, first: first.id, last: last.id });
   }
-  return [...heads.values()];
+  return [...ackRanges.values()];
 }

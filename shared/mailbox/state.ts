@@ -66,11 +66,11 @@ export const DEVICE_PROGRESS = v.object({
   /** The commit index that it has reported last; 0 if none. */
   commit: count,
   /** The device needs no entries up to this seq by mail. */
-  seen: count,
+  coveredTo: count,
   /** For each author, the range of pending records that the device holds. */
-  heads: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
+  ackRanges: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
   /** The devices whose letters it fetches, by `shortKeyOf`. */
-  knows: v.optional(counts, []),
+  knownSenders: v.optional(counts, []),
   /** When the device last reported a gap; 0 if never. */
   refillAt: count,
   /** Letters up to this letter time count as missed by the device, so their records are retransmitted. */
@@ -85,7 +85,7 @@ export const DEVICE_PROGRESS = v.object({
    */
   askedOn: v.optional(strings, []),
   /** Whether the device has finished joining: it has connected or posted a letter, so it needs no welcome. */
-  isIn: v.boolean(),
+  hasJoined: v.boolean(),
   /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
   push: v.nullish(v.object({ canPush: v.optional(v.boolean(), false), held: counts }), null),
 });
@@ -112,7 +112,7 @@ const DEPOSIT = v.object({
   /** The records, final or not, and the push subscriptions. */
   ids: strings,
   /** The entries that it makes final, as inclusive ranges. */
-  runs: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
+  seqRanges: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
 });
 
 /** How far one relay has been read. Author keys and tags are abbreviated to their first hex digits. */
@@ -198,20 +198,20 @@ export function freshState(wall: number): MailState {
   };
 }
 
-/** The state kept for a device, created if missing. A new one assumes that the device has the log up to `seen`. */
-export function ensureProgress(state: MailState, key: PeerKey, seen: Seq): DeviceProgress {
+/** The state kept for a device, created if missing. A new one assumes that the device has the log up to `coveredTo`. */
+export function ensureProgress(state: MailState, key: PeerKey, coveredTo: Seq): DeviceProgress {
   return (state.members[key] ??= {
     letterAt: 0,
     commit: 0,
-    seen,
-    heads: [],
-    knows: [],
+    coveredTo,
+    ackRanges: [],
+    knownSenders: [],
     refillAt: 0,
     missedUpTo: 0,
     heardAt: 0,
     askedAt: 0,
     askedOn: [],
-    isIn: false,
+    hasJoined: false,
     push: null,
   });
 }

@@ -4,7 +4,7 @@
  */
 import type { ReplicaStatus } from '../model.ts';
 import { assertNever } from '../util/assert.ts';
-import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from './messages.ts';
+import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from './messages.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';
 import { decodeVoters } from './wire/codec.ts';
@@ -76,12 +76,12 @@ export function describeEntries(
 }
 
 /** One line for a frame: its kind, then its significant fields. */
-export function describeMessage(message: ProtocolMessage, nameOf: NameOf = shortId): string {
+export function describeMessage(message: ProtocolFrame, nameOf: NameOf = shortId): string {
   const details = describeDetails(message, nameOf);
   return details === '' ? message.kind : `${message.kind} ${details}`;
 }
 
-function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
+function describeDetails(message: ProtocolFrame, nameOf: NameOf): string {
   switch (message.kind) {
     case 'heartbeat': {
       const { leader, established, epoch, last, commitIndex, hears, synchronising } = message;

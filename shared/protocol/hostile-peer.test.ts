@@ -2,7 +2,7 @@
 import { VOTERS_MAX } from '../model.ts';
 import { ScriptedCluster } from '../sim/scripted.ts';
 import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
-import type { Heartbeat, ProtocolMessage } from './messages.ts';
+import type { Heartbeat, ProtocolFrame } from './messages.ts';
 import { memberOf, messageOf } from './testing/entries.ts';
 import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
 import { decodeMessage, encodeMessage } from './wire/codec.ts';
@@ -264,7 +264,7 @@ test('an entry of another kind is never served as a message', () => {
   const now = stage.host(1).localTime(stage.now);
   const { last } = replica.inspect();
   const [leader] = stage.host(1).disk.log.filter(({ kind }) => kind === 'leader');
-  const take = (message: ProtocolMessage): void =>
+  const take = (message: ProtocolFrame): void =>
     replica.step(now, { kind: 'message', from: 9, message });
   take(heartbeatOf({ last, knowsYou: false }));
   take({ kind: 'want', ids: [(leader as Entry).id] });

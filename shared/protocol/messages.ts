@@ -220,7 +220,7 @@ export interface Addresses {
   readonly members: readonly Member[];
 }
 
-export type ProtocolMessage =
+export type ProtocolFrame =
   | Heartbeat
   | Election
   | Answer
@@ -247,7 +247,7 @@ export type ProtocolMessage =
 const NONE: readonly Message[] = [];
 
 /** The chat messages or entries that a frame carries, final or not. */
-export function messagesIn(frame: ProtocolMessage): readonly Message[] {
+export function messagesIn(frame: ProtocolFrame): readonly Message[] {
   switch (frame.kind) {
     case 'submit':
     case 'tentative':

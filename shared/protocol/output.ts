@@ -5,7 +5,7 @@
  * This file also enforces persist-before-send: a frame that depends on a promise, on stored entries or on an own
  * message is held until that write is durable (I12).
  */
-import type { ProtocolMessage, ProvisionalRun, Submit, Tentative } from './messages.ts';
+import type { ProtocolFrame, ProvisionalRun, Submit, Tentative } from './messages.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
@@ -15,7 +15,7 @@ import { framedBytes } from './wire/entry-codec.ts';
 export interface OutputBuffer {
   ops: WriteOp[];
   urgent: boolean;
-  sends: { to: PeerId; message: ProtocolMessage }[];
+  sends: { to: PeerId; message: ProtocolFrame }[];
   /** The latest SUBMIT frame, which further messages may be batched into, and its size. */
   submit: Submit | null;
   submitBytes: number;
@@ -32,7 +32,7 @@ export interface OutputBuffer {
 
 /** An action deferred until a write is durable. */
 export type AfterWrite =
-  | { readonly kind: 'send'; readonly to: PeerId; readonly message: ProtocolMessage }
+  | { readonly kind: 'send'; readonly to: PeerId; readonly message: ProtocolFrame }
   | { readonly kind: 'own-stored'; readonly epoch: Epoch; readonly seq: Seq }
   /** A promise of this peer is on disk. */
   | { readonly kind: 'promise-stored'; readonly epoch: Epoch }
@@ -123,13 +123,13 @@ export function afterWrites(s: ReplicaState, action: AfterWrite): void {
 }
 
 /** Sends at once if the peer has a connection. Delivery is best effort: the protocol recovers from lost frames. */
-export function send(s: ReplicaState, to: PeerId, message: ProtocolMessage): void {
+export function send(s: ReplicaState, to: PeerId, message: ProtocolFrame): void {
   if (s.peers.get(to)?.isTransportOpen === true)
     (s.out as OutputBuffer).sends.push({ to, message });
 }
 
 /** Sends once everything queued so far is on disk. */
-export function sendAfterWrites(s: ReplicaState, to: PeerId, message: ProtocolMessage): void {
+export function sendAfterWrites(s: ReplicaState, to: PeerId, message: ProtocolFrame): void {
   afterWrites(s, { kind: 'send', to, message });
 }
 
@@ -143,7 +143,7 @@ export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
 }
 
 /** Sends to every peer that has a connection. */
-export function broadcast(s: ReplicaState, message: ProtocolMessage): void {
+export function broadcast(s: ReplicaState, message: ProtocolFrame): void {
   const { sends } = s.out as OutputBuffer;
   for (const peer of s.peers.values())
     if (peer.isTransportOpen) sends.push({ to: peer.id, message });

@@ -9,7 +9,7 @@
  */
 import type { Member, ReplicaStatus } from '../model.ts';
 import type { ProtocolConfig } from './config.ts';
-import type { ProtocolMessage } from './messages.ts';
+import type { ProtocolFrame } from './messages.ts';
 import type { RoleState } from './roles.ts';
 import type {
   ChainHash,
@@ -77,7 +77,7 @@ export type Input =
   | { readonly kind: 'dial-failed'; readonly peer: PeerId }
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
-  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
+  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolFrame }
   | { readonly kind: 'mail'; readonly mail: Mail }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
@@ -203,7 +203,7 @@ export interface Disconnect {
 /** The output that the host must process, in the order given at the top of this file. */
 export interface Ready {
   readonly write: Write | null;
-  readonly sends: readonly { readonly to: PeerId; readonly message: ProtocolMessage }[];
+  readonly sends: readonly { readonly to: PeerId; readonly message: ProtocolFrame }[];
   readonly reads: readonly Read[];
   readonly disconnects: readonly Disconnect[];
   /** Newly final entries, ascending, without gaps. */

@@ -52,7 +52,7 @@ import {
   onMoved,
   onRename,
 } from './membership/membership.ts';
-import type { ProtocolMessage, Reject } from './messages.ts';
+import type { ProtocolFrame, Reject } from './messages.ts';
 import {
   type AfterWrite,
   afterWrites,
@@ -185,7 +185,7 @@ export class Replica {
   }
 
   /** False if the core would ignore this frame because its sender is untrusted (V8); the host then need not verify it. */
-  acceptsFrom(from: PeerId, message: ProtocolMessage): boolean {
+  acceptsFrom(from: PeerId, message: ProtocolFrame): boolean {
     const peer = this.#state.peers.get(from);
     return peer === undefined || isAllowedUntrusted(message) || isTrustedPeer(this.#state, peer);
   }
@@ -305,7 +305,7 @@ function dispatch(s: ReplicaState, input: Input): void {
   }
 }
 
-function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): void {
+function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolFrame): void {
   if (!isPlausibleEpoch(s, epochIn(message), peer)) return;
   if (!isAllowedUntrusted(message) && !isTrustedPeer(s, peer)) return;
   const from = peer.id;

@@ -4,7 +4,7 @@
  * old invite therefore cannot lead, stall or split the group. All functions are read-only.
  */
 import { assertNever } from '../util/assert.ts';
-import type { Heartbeat, ProtocolMessage } from './messages.ts';
+import type { Heartbeat, ProtocolFrame } from './messages.ts';
 import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
@@ -69,7 +69,7 @@ export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
 }
 
 /** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
-export function isAllowedUntrusted(message: ProtocolMessage): boolean {
+export function isAllowedUntrusted(message: ProtocolFrame): boolean {
   switch (message.kind) {
     case 'heartbeat':
     case 'submit':
@@ -128,7 +128,7 @@ export function isReachableEpoch(s: ReplicaState, { number }: Epoch): boolean {
 }
 
 /** The highest epoch in a message that the recipient would act on. */
-export function epochIn(message: ProtocolMessage): Epoch {
+export function epochIn(message: ProtocolFrame): Epoch {
   switch (message.kind) {
     case 'heartbeat':
     case 'prepare':

@@ -4,7 +4,7 @@
  * wins an election.
  */
 import { type Member, PEER_ID_MAX } from '../model.ts';
-import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../protocol/messages.ts';
+import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../protocol/messages.ts';
 import type { Inspection } from '../protocol/ready.ts';
 import {
   type Entry,
@@ -23,7 +23,7 @@ import type { Random } from '../util/random.ts';
 import { cheapChainHash } from './cheap-hash.ts';
 import type { RefusalReason } from './host.ts';
 
-type Kind = ProtocolMessage['kind'];
+type Kind = ProtocolFrame['kind'];
 
 /** Frames remembered per kind, for replay. */
 const REMEMBERED = 16;
@@ -53,7 +53,7 @@ interface Knowledge {
 /** A received frame and its sender. */
 interface ReceivedFrame {
   readonly from: PeerId;
-  readonly message: ProtocolMessage;
+  readonly message: ProtocolFrame;
 }
 
 /** The kinds of reply to each kind of frame. */
@@ -70,7 +70,7 @@ const REPLY_KINDS: { readonly [K in Kind]?: readonly Kind[] } = {
 
 /** Generates one Byzantine peer's frames from those that it has observed. */
 export class ByzantinePeer {
-  readonly #seen = new Map<Kind, ProtocolMessage[]>();
+  readonly #seen = new Map<Kind, ProtocolFrame[]>();
   /** The latest request received. */
   #request: ReceivedFrame | null = null;
   /** The latest unanswered FETCH. */
@@ -86,7 +86,7 @@ export class ByzantinePeer {
   }
 
   /** Remembers a frame that was received, or honestly sent, for later mutation or replay. */
-  track(message: ProtocolMessage): void {
+  track(message: ProtocolFrame): void {
     const seen = this.#seen.get(message.kind) ?? [];
     this.#seen.set(message.kind, seen);
     seen.push(message);
@@ -115,7 +115,7 @@ export class ByzantinePeer {
   }
 
   /** A frame that keeps all, most or none of the fields of a real one. */
-  #fabricate(kind: Kind, random: Random, fuzzer: FieldFuzzer): ProtocolMessage {
+  #fabricate(kind: Kind, random: Random, fuzzer: FieldFuzzer): ProtocolFrame {
     const invented = GENERATORS[kind](fuzzer);
     const seen = this.#seen.get(kind);
     // The requester awaits these entries, and would ignore a replayed reply.
@@ -128,7 +128,7 @@ export class ByzantinePeer {
       const keeps = name === 'prev' || name === 'entries' ? keepsEntries : random.chance(share);
       return [name, keeps ? truth.get(name) : value] as const;
     });
-    return Object.fromEntries(fields) as unknown as ProtocolMessage;
+    return Object.fromEntries(fields) as unknown as ProtocolFrame;
   }
 }
 
@@ -139,7 +139,7 @@ export class ByzantinePeer {
  * Everything else may be a lie.
  */
 function isBeyondLimits(
-  message: ProtocolMessage,
+  message: ProtocolFrame,
   to: PeerId,
   { finalAt, isVoter, inspection, self }: Knowledge,
 ): boolean {
@@ -180,7 +180,7 @@ function isIn(inspection: Inspection, { seq, hash }: Entry): boolean {
 }
 
 /** Encodes a frame; null if the decoder would reject it. */
-function encodeIfValid(message: ProtocolMessage): Uint8Array | null {
+function encodeIfValid(message: ProtocolFrame): Uint8Array | null {
   try {
     const frame = encodeMessage(message);
     return decodeMessage(frame).ok ? frame : null;
@@ -190,7 +190,7 @@ function encodeIfValid(message: ProtocolMessage): Uint8Array | null {
 }
 
 const GENERATORS: {
-  readonly [K in Kind]: (fuzzer: FieldFuzzer) => Extract<ProtocolMessage, { kind: K }>;
+  readonly [K in Kind]: (fuzzer: FieldFuzzer) => Extract<ProtocolFrame, { kind: K }>;
 } = {
   heartbeat: (f) => ({
     kind: 'heartbeat',
@@ -262,9 +262,9 @@ class FieldFuzzer {
   readonly random: Random;
   readonly knowledge: Knowledge;
   /** The request being answered, if any. */
-  readonly #request: ProtocolMessage | null;
+  readonly #request: ProtocolFrame | null;
 
-  constructor(random: Random, knowledge: Knowledge, request: ProtocolMessage | null) {
+  constructor(random: Random, knowledge: Knowledge, request: ProtocolFrame | null) {
     this.random = random;
     this.knowledge = knowledge;
     this.#request = request;

@@ -4,7 +4,7 @@
  * incremental, because it runs after every event. A broken rule throws a Violation.
  */
 import { describeEntry } from '../protocol/describe.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { Inspection, WriteOp } from '../protocol/ready.ts';
 import {
   type ChainHash,
@@ -328,7 +328,7 @@ export class Checkers {
   }
 
   /** Persist-before-send: whatever a frame reports must already be on disk. */
-  onSend(host: Host, message: ProtocolMessage): void {
+  onSend(host: Host, message: ProtocolFrame): void {
     switch (message.kind) {
       case 'promise':
       case 'prepare':

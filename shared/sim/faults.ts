@@ -3,7 +3,7 @@
  * a no-op, so that a shrunk list stays replayable. Faults that are indistinguishable from a correct peer, and that the
  * specification therefore excludes, are skipped too.
  */
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import { type PeerId, type PeerKey, compareEpochs } from '../protocol/types.ts';
 import { decodeMessage } from '../protocol/wire/codec.ts';
 import { isQuorum } from './checkers.ts';
@@ -351,7 +351,7 @@ export class FaultInjector {
   }
 
   /** Triggers a trap that matches this frame; false if the sender crashes before sending it. */
-  onSend(from: Host, to: PeerId, message: ProtocolMessage): boolean {
+  onSend(from: Host, to: PeerId, message: ProtocolFrame): boolean {
     from.liar?.track(message);
     // A requester accepts the first reply, so the honest one must sometimes be suppressed.
     if (from.liar !== null && message.kind === 'entries' && from.random.chance(0.5)) return false;

@@ -3,7 +3,7 @@
  * two hosts. Data only: machines.ts runs the hosts, network.ts the connections.
  */
 import type { InvariantChecker } from '../protocol/invariants.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { Disconnect, ConnectedPeer } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import { type Epoch, EPOCH_ZERO, type PeerId, type Seq, type VoterSet } from '../protocol/types.ts';
@@ -171,7 +171,7 @@ export type RefusalReason =
 
 /** An item delivered to a host over a connection. */
 export type NetworkItem =
-  | ProtocolMessage
+  | ProtocolFrame
   | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   | {
       readonly kind: 'link-down';

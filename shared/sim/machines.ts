@@ -6,7 +6,7 @@
 import type { ProtocolConfig } from '../protocol/config.ts';
 import { InvariantChecker } from '../protocol/invariants.ts';
 import { createForkEntry } from '../protocol/membership/membership.ts';
-import { messagesIn, type ProtocolMessage } from '../protocol/messages.ts';
+import { messagesIn, type ProtocolFrame } from '../protocol/messages.ts';
 import type {
   CoreEvent,
   Input,
@@ -73,7 +73,7 @@ export interface SimulationHooks {
   /** Receives one log line; null if logging is off. */
   readonly log: ((line: string) => void) | null;
   /** Called before a frame is sent; false drops the frame. */
-  onSend: (from: Host, to: PeerId, message: ProtocolMessage) => boolean;
+  onSend: (from: Host, to: PeerId, message: ProtocolFrame) => boolean;
   /** A process exited by itself. */
   onStopped: (host: Host) => void;
   /** Receives every trace event of the run; none by default. */

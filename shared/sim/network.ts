@@ -3,7 +3,7 @@
  * the connection breaks, and then only a suffix; connections have independent latencies. Broken connections are
  * redialled as in the real network layer. This file only schedules delivery and does not interpret frames.
  */
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { ConnectedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';
 import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
@@ -48,7 +48,7 @@ export interface FrameObserver {
   readonly sent: (
     direction: NetworkDirection,
     frame: number,
-    message: ProtocolMessage,
+    message: ProtocolFrame,
     due: number | null,
   ) => void;
   readonly arrived: (frame: number) => void;
@@ -124,7 +124,7 @@ export class SimNetwork {
   }
 
   /** Sends on the connection that `from` considers open; if it is actually closed, the frame is lost. */
-  send(from: Host, to: PeerId, message: ProtocolMessage): void {
+  send(from: Host, to: PeerId, message: ProtocolFrame): void {
     const direction = from.links.get(to);
     if (direction === undefined) return;
     const { drop, duplicate, wire } = this.#options;
@@ -147,7 +147,7 @@ export class SimNetwork {
     }
   }
 
-  #traceDropped(direction: NetworkDirection, message: ProtocolMessage): void {
+  #traceDropped(direction: NetworkDirection, message: ProtocolFrame): void {
     const { observer } = this.#hooks;
     if (!observer) return;
     const frame = this.#queue.nextOrder();
@@ -433,7 +433,7 @@ export class SimNetwork {
   }
 }
 
-function isFrame(item: NetworkItem): item is ProtocolMessage {
+function isFrame(item: NetworkItem): item is ProtocolFrame {
   return item.kind !== 'link-up' && item.kind !== 'link-down';
 }
 
@@ -453,7 +453,7 @@ function isWanted({ a, b }: HostPair): boolean {
 }
 
 /** Round-trips a message through the codec. */
-function overTheWire(message: ProtocolMessage): ProtocolMessage {
+function overTheWire(message: ProtocolFrame): ProtocolFrame {
   const decoded = decodeMessage(encodeMessage(message));
   if (!decoded.ok) violated('integrity', `${message.kind} does not decode: ${decoded.error}`);
   return decoded.value;

@@ -4,7 +4,7 @@
  * running peer, is a no-op. Hosts are identified by index, because two hosts can share a peer id.
  */
 import { describeMessage } from '../protocol/describe.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { RefusalReason } from './host.ts';
 
@@ -94,7 +94,7 @@ export type SimAction =
   /** Arms a trap that triggers on the `nth` frame of this kind from sender to receiver (-1: any host). */
   | {
       readonly kind: 'trap';
-      readonly message: ProtocolMessage['kind'];
+      readonly message: ProtocolFrame['kind'];
       readonly sender: number;
       readonly receiver: number;
       readonly nth: number;

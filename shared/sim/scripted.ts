@@ -5,7 +5,7 @@
  */
 import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
@@ -23,7 +23,7 @@ import { type Frame, Transcript } from './transcript.ts';
 
 /** Selects the frames that a rule applies to; null matches anything. */
 export interface FramePattern {
-  readonly kind: ProtocolMessage['kind'] | null;
+  readonly kind: ProtocolFrame['kind'] | null;
   readonly from: PeerId | null;
   readonly to: PeerId | null;
 }
@@ -87,7 +87,7 @@ export class ScriptedCluster extends SimCluster {
   constructor() {
     const hooks = {
       log: null,
-      onSend: (from: Host, to: PeerId, message: ProtocolMessage) =>
+      onSend: (from: Host, to: PeerId, message: ProtocolFrame) =>
         this.#applyRules(from, { from: from.id, to, message }),
       onStopped: () => {},
     };

@@ -8,7 +8,7 @@ import {
   describeMessage,
   describeRole,
 } from '../protocol/describe.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { CoreEvent, Inspection, Ready } from '../protocol/ready.ts';
 import type { Entry, MessageId, PeerId } from '../protocol/types.ts';
 
@@ -19,7 +19,7 @@ export type LogLevel = 'none' | 'roles' | 'frames' | 'all';
 export interface Frame {
   readonly from: PeerId;
   readonly to: PeerId;
-  readonly message: ProtocolMessage;
+  readonly message: ProtocolFrame;
 }
 
 /** The lines of one script. */

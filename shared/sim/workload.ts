@@ -3,7 +3,7 @@
  * apply. Operations are recorded as plain data, and a recorded list replays without randomness. faults.ts applies them
  * to the hosts.
  */
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import { type PeerId, type Seq, compareEpochs } from '../protocol/types.ts';
 import { must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
@@ -42,7 +42,7 @@ export function recorded(operations: readonly Operation[]): OperationSource {
 }
 
 /** Frame kinds that can trigger a trap; the critical ones are weighted higher. */
-const TRAP_KINDS: readonly ProtocolMessage['kind'][] = [
+const TRAP_KINDS: readonly ProtocolFrame['kind'][] = [
   ...(['prepare', 'promise', 'coordinator', 'accept', 'ack'] as const),
   ...(['prepare', 'promise', 'coordinator', 'accept', 'ack'] as const),
   ...(['election', 'support', 'answer', 'refuse', 'reject', 'submit', 'tentative'] as const),

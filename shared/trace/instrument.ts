@@ -3,7 +3,7 @@
  * step; they do not affect the protocol.
  */
 import type { Member, ReplicaStatus } from '../model.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/messages.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
 import type { Entry, Epoch, Message } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
@@ -145,7 +145,7 @@ export function tracedStatusOf(status: ReplicaStatus): TracedStatus {
  */
 const messageCache = new WeakMap<Uint8Array, TracedMessage>();
 const entryCache = new WeakMap<Entry, TracedEntry>();
-const frameCache = new WeakMap<ProtocolMessage, FrameContent>();
+const frameCache = new WeakMap<ProtocolFrame, FrameContent>();
 
 function tracedMessageOf({ id, author, body }: Message, read: PayloadTextReader): TracedMessage {
   const traced = messageCache.get(body);
@@ -183,7 +183,7 @@ function epochTuple({ number, leader }: Epoch): readonly [number, number] {
 }
 
 /** Reduces a protocol message to the fields that the views show. */
-export function frameContentOf(message: ProtocolMessage, read: PayloadTextReader): FrameContent {
+export function frameContentOf(message: ProtocolFrame, read: PayloadTextReader): FrameContent {
   const traced = frameCache.get(message);
   if (traced !== undefined) return traced;
   const content = readFrame(message, read);
@@ -191,7 +191,7 @@ export function frameContentOf(message: ProtocolMessage, read: PayloadTextReader
   return content;
 }
 
-function readFrame(message: ProtocolMessage, read: PayloadTextReader): FrameContent {
+function readFrame(message: ProtocolFrame, read: PayloadTextReader): FrameContent {
   const { kind } = message;
   switch (kind) {
     case 'heartbeat':

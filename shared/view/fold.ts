@@ -20,7 +20,7 @@ import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. It is stored in `view.db` as JSON, so a renamed key must be mapped in `stateAsStored`. */
-export interface ViewState {
+export interface FoldState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
   /** The row count, which is also the index of the last row. */
@@ -54,7 +54,7 @@ const NEVER_SIGNED: SignatureCheck = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, hasJoined: false };
 
-export const EMPTY_VIEW: ViewState = {
+export const EMPTY_VIEW: FoldState = {
   seq: 0,
   rowCount: 0,
   trailingSummary: null,
@@ -68,7 +68,7 @@ export const EMPTY_VIEW: ViewState = {
  * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from row index
  * 1.
  */
-export function emptyViewAfter(seq: Seq): ViewState {
+export function emptyViewAfter(seq: Seq): FoldState {
   return { ...EMPTY_VIEW, seq, voters: null };
 }
 
@@ -79,7 +79,7 @@ export type FoldChange =
   | (MessageChange & { readonly seq: Seq });
 
 /** The state during one batch. Its maps are private copies, and are mutated in place. */
-type BatchState = ViewState & {
+type BatchState = FoldState & {
   readonly people: Record<PersonKey, KnownPerson>;
   readonly topicAssignments: TopicAssignments;
 };
@@ -101,11 +101,11 @@ export const NO_VERDICTS: Verdicts = {
 
 /** Folds the entries that follow `before.seq`. The roster's `verdicts` must cover all of them. */
 export function foldEntries(
-  before: ViewState,
+  before: FoldState,
   entries: readonly Entry[],
   hasValidSignature: SignatureCheck,
   verdicts = NO_VERDICTS,
-): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
+): { readonly state: FoldState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
   let state: BatchState = {

@@ -53,8 +53,8 @@ const receiptOnly: Letter = {
   receipt: {
     commit: 2,
     promised: epoch(1, 3),
-    seen: 2,
-    heads: [{ author: keyOf(2), first: idOf(3), last: idOf(4) }],
+    coveredTo: 2,
+    ackRanges: [{ author: keyOf(2), first: idOf(3), last: idOf(4) }],
     wantsRefill: true,
     readTo: 1,
   },

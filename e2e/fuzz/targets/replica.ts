@@ -9,7 +9,7 @@ import {
   encodeMessage,
 } from '../../../shared/protocol/wire/codec.ts';
 import { defaultConfig } from '../../../shared/protocol/config.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import type { Input as Happening } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
@@ -30,7 +30,7 @@ const chainHash = chainHashWith(sha256);
 
 /** Captures the frames of a real group, and its members' final storage. */
 class Original extends ScriptedCluster {
-  readonly messages = new Map<ProtocolMessage['kind'], ProtocolMessage[]>();
+  readonly messages = new Map<ProtocolFrame['kind'], ProtocolFrame[]>();
 
   constructor() {
     super();
@@ -85,7 +85,7 @@ export function replica(): FuzzTarget {
 }
 
 /** Replaces some numbers in the message with boundary values. */
-function strangeFrame(random: Random, message: ProtocolMessage): Uint8Array {
+function strangeFrame(random: Random, message: ProtocolFrame): Uint8Array {
   const changed = structuredClone(message);
   const places = numbersIn(changed);
   for (let change = random.below(3); change > 0 && places.length > 0; change--) {
@@ -181,7 +181,7 @@ class Victim {
   }
 
   /** Rewrites the message to this peer's current or next epoch, with valid hashes. */
-  aimed(from: PeerId, aim: string, message: ProtocolMessage): ProtocolMessage {
+  aimed(from: PeerId, aim: string, message: ProtocolFrame): ProtocolFrame {
     if (aim === 'as-is') return message;
     const { promised, entryAt } = this.#replica.inspect();
     const epoch: Epoch = aim === 'now' ? promised : { number: promised.number + 1, leader: from };

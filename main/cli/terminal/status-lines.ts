@@ -1,7 +1,7 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
 import type { MemberDevice, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { defaultNameOf, displayNamesOf, plainName } from '../../../shared/names.ts';
-import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
+import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
@@ -71,7 +71,7 @@ function quorumOf(status: PeerStatus): string {
   if (status.stale === true) {
     return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';
   }
-  const quorum = viewQuorum(status);
+  const quorum = statusQuorumOf(status);
   if (quorum.isQuorum || status.lists.length === 0) return 'messages wait to be final';
   // The voter set may have changed since this peer last saw it.
   return `no quorum: by the voters known here, messages become final when ${neededPeers(quorum)}`;

@@ -17,7 +17,7 @@ import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
-import type { Projection, ViewClient, ViewOptions } from '../../view/view-client.ts';
+import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,
@@ -65,7 +65,7 @@ export class Conversation {
   readonly unread: UnreadCounter;
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
-  readonly #projection: Projection;
+  readonly #viewHandle: ViewHandle;
   readonly #pending: PendingList;
   #allTopics = NO_CONVERSATION_ROWS;
   /**
@@ -77,8 +77,8 @@ export class Conversation {
   #topic: ConversationRows | null = null;
   /** Topic assignments that arrived before their messages. */
   readonly #topicAssignments: TopicAssignments = {};
-  /** See {@link RowsChange.missedTo}. */
-  #missedTo: Seq = 0;
+  /** See {@link RowsChange.caughtUpAt}. */
+  #caughtUpAt: Seq = 0;
   #newest: Row | null = null;
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
@@ -90,7 +90,7 @@ export class Conversation {
     this.unread = new UnreadCounter(deps, {
       pending: this.#pending,
       topic: () => this.#topic?.topic,
-      projection: () => this.#projection,
+      viewHandle: () => this.#viewHandle,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
@@ -105,7 +105,7 @@ export class Conversation {
       arrivals: this.#arrivalContext,
       readTo: this.unread.unreadAfterSeq,
     });
-    this.#projection = views.open({
+    this.#viewHandle = views.open({
       folder,
       origin,
       wasTruncated,
@@ -124,7 +124,7 @@ export class Conversation {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
-    this.#projection.commitTo(commit);
+    this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
@@ -148,8 +148,8 @@ export class Conversation {
     }
     const last = entries.at(-1);
     if (last === undefined) return;
-    if (this.#deps.isBehind()) this.#missedTo = last.seq;
-    this.#projection.commitTo(last.seq);
+    if (this.#deps.isBehind()) this.#caughtUpAt = last.seq;
+    this.#viewHandle.commitTo(last.seq);
   }
 
   /**
@@ -180,7 +180,7 @@ export class Conversation {
     const deletions = pending.flatMap(({ author, payload }) =>
       payload.kind === 'deletion' ? [{ ...payload, author }] : [],
     );
-    if (deletions.length > 0) this.#projection.erase(deletions);
+    if (deletions.length > 0) this.#viewHandle.erase(deletions);
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
@@ -240,7 +240,7 @@ export class Conversation {
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
   async show(topic: TopicId | null): Promise<void> {
     if (topic !== null || this.#topic !== null)
-      await this.#projection.query({ kind: 'show', topic });
+      await this.#viewHandle.query({ kind: 'show', topic });
   }
 
   /** The pending and detached messages, in the order in which they are shown. */
@@ -265,21 +265,21 @@ export class Conversation {
   }
 
   /** Queries the projection of the final rows. */
-  get query(): Projection['query'] {
-    return this.#projection.query;
+  get query(): ViewHandle['query'] {
+    return this.#viewHandle.query;
   }
 
   /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
     this.unread.close();
-    this.#closing ??= this.#projection.close();
+    this.#closing ??= this.#viewHandle.close();
     this.#onProjected();
     return this.#closing;
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
     const known =
-      this.#pending.get(id) ?? (await this.#projection.query({ kind: 'find', ids: [id] }))[0];
+      this.#pending.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 
@@ -304,7 +304,7 @@ export class Conversation {
       topicChange === null
         ? { ...this.#allTopics, rows, skipped: change.skipped }
         : this.#onTopicChange(topicChange, seq);
-    const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
+    const marks = { caughtUpAt: this.#caughtUpAt, readTo: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of change.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
@@ -312,7 +312,7 @@ export class Conversation {
   }
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */
-  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'finalized'> {
+  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'caughtUpAt' | 'finalized'> {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
     const before = isRenumbered ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];

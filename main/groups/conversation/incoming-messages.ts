@@ -13,7 +13,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { UnreadCounter, UnreadCounterDeps } from './unread-counter.ts';
 
 /** Age threshold: while the peer is catching up, an older message is reported as missed. */
-const MISSED_AFTER_MS = 60_000;
+const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 
 /** A message as the group list and notifications show it. */
 export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { readonly text: string };
@@ -24,7 +24,7 @@ export interface UnreadMessage extends MessageSummary {
   /** The message mentions the user or replies to one of their messages. */
   readonly isMention: boolean;
   /** The message was sent while this peer was offline or partitioned. */
-  readonly isMissed: boolean;
+  readonly wasSentWhileOffline: boolean;
   /** The message is in a topic other than the selected one. */
   readonly isInOtherTopic: boolean;
 }
@@ -87,7 +87,7 @@ export class IncomingMessages {
     const { author, id: message, re, sentAt } = row;
     const { isBehind, listener, selfPerson } = this.#deps;
     // Age alone is not enough, because the author's clock may be slow.
-    const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
+    const wasSentWhileOffline = isBehind() && wallNow() - sentAt > SENT_WHILE_OFFLINE_AFTER_MS;
     let isMention = isMentioned(row, selfPerson);
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined)
@@ -99,6 +99,14 @@ export class IncomingMessages {
       this.#conversation.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = !this.#conversation.showsTopic(row.topic);
-    listener.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
+    listener.onUnread({
+      author,
+      message,
+      sentAt,
+      text,
+      isMention,
+      wasSentWhileOffline,
+      isInOtherTopic,
+    });
   }
 }

@@ -5,7 +5,7 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
-import type { Projection } from '../../view/view-client.ts';
+import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingList } from './pending-list.ts';
 
@@ -57,7 +57,7 @@ interface MessageSource {
   readonly pending: Pick<PendingList, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
-  readonly projection: () => Pick<Projection, 'query'>;
+  readonly viewHandle: () => Pick<ViewHandle, 'query'>;
 }
 
 export class UnreadCounter {
@@ -242,8 +242,8 @@ export class UnreadCounter {
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { pending, projection } = this.#source;
-    const { query } = projection();
+    const { pending, viewHandle } = this.#source;
+    const { query } = viewHandle();
     const { topics, ...readState } = this.#deps.readState.topics();
     const criteria = {
       after: this.unreadAfterSeq,

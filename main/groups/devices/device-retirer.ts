@@ -5,7 +5,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
-import { viewQuorum } from '../../../shared/quorum-view.ts';
+import { statusQuorumOf } from '../../../shared/quorum-view.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { personCountOf, revokeDeviceInvites } from '../user/active-membership.ts';
@@ -165,7 +165,7 @@ function mustFork(membership: SyncedGroup): boolean {
   const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
   if (!isVoteLost || personCountOf(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
-  if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
+  if (statusQuorumOf({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
   // Exactly one device forks, and the others follow. Voters rank before non-voters, and then the highest id wins.
   const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
   return siblings.every(({ id }) => rank(id) < rank(status.id));

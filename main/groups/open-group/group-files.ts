@@ -110,8 +110,8 @@ export class GroupFiles {
     return null;
   }
 
-  async evictFile({ evenLast, message }: GroupArgs<'evictFile'>): Promise<boolean> {
-    return (await this.#whenFilesLoaded()).evict(message, evenLast);
+  async evictFile({ evenIfLastCopy, message }: GroupArgs<'evictFile'>): Promise<boolean> {
+    return (await this.#whenFilesLoaded()).evict(message, evenIfLastCopy);
   }
 
   /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */

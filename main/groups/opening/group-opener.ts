@@ -44,7 +44,7 @@ export interface GroupOpenerDeps {
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
   readonly readPosition: () => ReadPosition;
-  /** Adds to each status of the peer what the session knows apart from the log. */
+  /** Adds the departure of a direct chat's partner to each status of the peer. */
   readonly completeStatus: (status: PeerStatus) => PeerStatus;
 }
 

@@ -24,7 +24,7 @@ export function createConversationListener(
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: () => readTracker.onCounted(),
-    onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
+    onUnread: ({ isInOtherTopic, isMention, wasSentWhileOffline, message, ...unread }) => {
       const [summary, settings] = [newestMessageOf(unread, context.lastStatus), context.settings];
       if (summary === null || settings === null) return;
       groupListPreferences.onReceived({ isMention });
@@ -35,7 +35,7 @@ export function createConversationListener(
         by: unread.author,
         text: summary.text,
         isMention,
-        isMissed,
+        wasSentWhileOffline,
         ...(isInOtherTopic && { isInOtherTopic }),
         ...(readTracker.sync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
       });

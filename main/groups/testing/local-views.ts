@@ -1,9 +1,9 @@
 /** Projections that run in the test's thread instead of a worker. */
 import { Projector } from '../../view/projector.ts';
-import type { Projection, ViewOptions, ViewClient } from '../../view/view-client.ts';
+import type { ViewHandle, ViewOptions, ViewClient } from '../../view/view-client.ts';
 
 export const localViews: Pick<ViewClient, 'open'> = {
-  open: ({ onChange, onFailed, read, ...source }: ViewOptions): Projection => {
+  open: ({ onChange, onFailed, read, ...source }: ViewOptions): ViewHandle => {
     let isOpen = true;
     /** Like a worker's messages, callbacks are asynchronous and stop after close. */
     const later = (tell: () => void): void => {

@@ -40,7 +40,7 @@ function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
   return {
     kind: 'rows-changed',
     group,
-    payload: { ...view, finalized, skipped: null, missedTo: 0 },
+    payload: { ...view, finalized, skipped: null, caughtUpAt: 0 },
   };
 }
 

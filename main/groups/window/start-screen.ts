@@ -199,8 +199,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   #join(requested: RequestedProfile, route: JoinRoute): Promise<Result<null, FormError>> {
     const renewed = renewMailJoin(this.#deps, { requested, route });
     if (renewed === null)
-      return this.#openAndSelect(requested.port, (ref, isAnyPort) =>
-        beginJoin(this.#deps, { ref, requested, route }, isAnyPort),
+      return this.#openAndSelect(requested.port, (ref, mayUseOtherPort) =>
+        beginJoin(this.#deps, { ref, requested, route }, mayUseOtherPort),
       );
     this.#window.select(renewed.ref);
     return renewed.outcome;
@@ -215,20 +215,20 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Opens a new group without storing a join. */
   #open(opening: OpenParams): Promise<Result<null, FormError>> {
-    return this.#openAndSelect(opening.profile.port, (ref, isAnyPort) =>
-      this.#deps.manager.addAndOpen(ref, opening, isAnyPort),
+    return this.#openAndSelect(opening.profile.port, (ref, mayUseOtherPort) =>
+      this.#deps.manager.addAndOpen(ref, opening, mayUseOtherPort),
     );
   }
 
   /** Shows the new group that `start` opens. The form stays on screen until its peer has started. */
   async #openAndSelect(
     port: number,
-    start: (ref: GroupRef, isAnyPort: boolean) => Promise<Result<null, FormError>>,
+    start: (ref: GroupRef, mayUseOtherPort: boolean) => Promise<Result<null, FormError>>,
   ): Promise<Result<null, FormError>> {
     const [ref, selectedBefore] = [this.#deps.store.newRef(), this.#window.selected];
     // If the app proposed the port and it is in use by now, another one is chosen silently.
-    const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
-    const opened = await start(ref, isAnyPort);
+    const mayUseOtherPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
+    const opened = await start(ref, mayUseOtherPort);
     if (!opened.ok) return opened;
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };

@@ -2,7 +2,7 @@
 import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
@@ -74,7 +74,7 @@ function onProtocolMessage(
   deps: IncomingDeps,
   from: PeerId,
   key: PeerKey,
-  frame: ProtocolMessage,
+  frame: ProtocolFrame,
 ): void {
   const { access, group, network, online, runner } = deps;
   if (exceedsReplyQueue(network, from, frame)) return;
@@ -124,7 +124,7 @@ function onCompactEntries(
  * Whether a FETCH or WANT comes from a peer for which too much is queued already. An honest peer reads a reply before it sends
  * the next request; a hostile one could fill this peer's memory with unread replies.
  */
-function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
+function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: ProtocolFrame): boolean {
   if (kind !== 'fetch' && kind !== 'want') return false;
   return (network.connections?.queuedBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
 }

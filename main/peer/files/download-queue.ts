@@ -97,7 +97,7 @@ export class DownloadQueue {
   }
 
   /** Starts an automatic download, if the quota has space or can free some. */
-  fetchIfAdmitted(digest: string, usedAt: number): void {
+  fetchIfQuotaAllows(digest: string, usedAt: number): void {
     const { onFileChanged, quota, preferences } = this.#deps;
     const admission = quota.admit({ size: this.costOf(digest), usedAt }, () => {
       if (preferences.of(digest) === undefined) this.fetch(digest);

@@ -250,7 +250,7 @@ export class FileSharing implements QuotaTenant {
       }
       if (this.#index.qualifiesForAutoDownload(record)) this.#index.enableAutoDownload(record);
       if (known.isAutoDownload && preferences.of(digest) === undefined) {
-        downloads.fetchIfAdmitted(digest, known.usedAt);
+        downloads.fetchIfQuotaAllows(digest, known.usedAt);
       }
     });
   }
@@ -267,7 +267,7 @@ export class FileSharing implements QuotaTenant {
       for (const { digest } of this.#pictures) {
         downloads.updateUsage(digest);
         if (!this.#isDownloaded(digest) && !exchange.isWanted(digest))
-          downloads.fetchIfAdmitted(digest, wallNow());
+          downloads.fetchIfQuotaAllows(digest, wallNow());
       }
     });
   }
@@ -357,14 +357,14 @@ export class FileSharing implements QuotaTenant {
   }
 
   /**
-   * Removes the local copy of a message's file until the user requests it again. Unless `evenLast` is set, it refuses
+   * Removes the local copy of a message's file until the user requests it again. Unless `evenIfLastCopy` is set, it refuses
    * and returns false if no credible, connected holder has the file.
    */
-  async evict(message: MessageId, evenLast: boolean): Promise<boolean> {
+  async evict(message: MessageId, evenIfLastCopy: boolean): Promise<boolean> {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return true;
     const others = this.#credibleHolders.map(([id]) => id);
-    if (!evenLast && (await this.#components?.exchange.hasCopies(others, 1, digest)) !== true)
+    if (!evenIfLastCopy && (await this.#components?.exchange.hasCopies(others, 1, digest)) !== true)
       return false;
     await this.drop(digest);
     this.#components?.preferences.set(digest, 'refused');

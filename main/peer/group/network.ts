@@ -150,10 +150,10 @@ export class PeerNetwork {
     this.discover(must(group.knownGroup, 'the group is known before an invite is made').id, port);
   }
 
-  async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
+  async #listenWithFallback(mayUseOtherPort: boolean): Promise<Result<null, PeerError>> {
     const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
-    const mayFallBack = isAnyPort && port !== 0;
+    const mayFallBack = mayUseOtherPort && port !== 0;
     if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
     return this.#listenOn(0);
   }

@@ -111,9 +111,9 @@ async function adaAndEve() {
     const { commit } = peer.status();
     const receipt = {
       commit,
-      seen: commit,
+      coveredTo: commit,
       promised: { number: 0, leader: 0 },
-      heads: [],
+      ackRanges: [],
       wantsRefill: false,
       readTo: 0,
       ...asked,
@@ -172,7 +172,7 @@ test('entries without a checkpoint don’t make a peer decline later ones', asyn
   write({ segment: segmentOf(2 ** 40, []), messages: [hello] });
   await finalAt(peer, hello.id);
   const { receipt } = must((await letters()).at(-1), 'a letter');
-  expect(receipt.seen).toBe(receipt.commit);
+  expect(receipt.coveredTo).toBe(receipt.commit);
 });
 
 test('entries without a checkpoint don’t keep the true ones from being posted', async () => {
@@ -198,7 +198,7 @@ test.each(['before', 'after'])(
     await finalAt(peer, secret.id);
     expect(await peer.history.isErased(secret.id)).toBe(true);
     await until(() => expect(filesWith(data, 'my password')).toEqual([]));
-    write({ sentAt: Date.now() + 60_000 }, { commit: 0, seen: 0, wantsRefill: true });
+    write({ sentAt: Date.now() + 60_000 }, { commit: 0, coveredTo: 0, wantsRefill: true });
     const refill = await letters((letter) => recordsIn(letter).some(({ id }) => id === secret.id));
     expect(refill.filter((letter) => hasText(letter, 'my password'))).toEqual([]);
   },

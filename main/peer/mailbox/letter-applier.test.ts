@@ -31,8 +31,8 @@ function historyBy(identity: Identity, welcome: Letter['welcome']): ReceivedLett
   const receipt = {
     commit: 1,
     promised: first.epoch,
-    seen: 1,
-    heads: [],
+    coveredTo: 1,
+    ackRanges: [],
     wantsRefill: false,
     readTo: 0,
   };

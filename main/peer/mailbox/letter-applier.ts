@@ -177,13 +177,16 @@ export class LetterApplier {
     onLetter(letter, isNewest, postedAt);
   }
 
-  /** If this peer's gap is too large for mail to fill, advances `seen` to the segment's last final entry, skipping the gap. */
+  /** If this peer's gap is too large for mail to fill, advances `coveredTo` to the segment's last final entry, skipping the gap. */
   #advanceSeen({ entries, prev }: LogSegment, final: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;
-    const isFollowing = data.seen > commit && prev.seq <= data.seen;
+    const isFollowing = data.coveredTo > commit && prev.seq <= data.coveredTo;
     const end = Math.min(prev.seq + entries.length, final);
-    if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
+    if (
+      isFollowing ||
+      Math.min(prev.seq, end) - Math.max(commit, data.coveredTo) > REFILL_ENTRIES_MAX
+    )
       this.#deps.mailStore.skipGapTo(end);
   }
 
@@ -286,11 +289,11 @@ export class LetterApplier {
     const open = [...fresh].filter((id) => runner.pendingMessage(id) === undefined);
     const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
     const { data } = mailStore;
-    const seen = Math.max(runner.commitIndex, data.seen);
+    const coveredTo = Math.max(runner.commitIndex, data.coveredTo);
     const isBehind = letters.some(
       ({ segment, sender, sentAt }) =>
         segment !== null &&
-        segment.prev.seq > seen &&
+        segment.prev.seq > coveredTo &&
         data.members[sender.key]?.letterAt === sentAt,
     );
     if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.requireReceipt('refill');

@@ -25,7 +25,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     network: {},
     readReceipts: { own: { seq: 0 } },
     topology: { devices: [] },
-    mailStore: { data: { seen: 500, checkpoint: null } },
+    mailStore: { data: { coveredTo: 500, checkpoint: null } },
   });
 }
 
@@ -37,7 +37,7 @@ test('a receipt names detached records only once they are on disk', async () => 
     isOnDisk = true;
   };
   const snapshot = await composerOf({ detached: [text], flush }).snapshot();
-  expect([snapshot?.blank.receipt.heads[0]?.last, isOnDisk]).toEqual([text.id, true]);
+  expect([snapshot?.blank.receipt.ackRanges[0]?.last, isOnDisk]).toEqual([text.id, true]);
 });
 
 test('a pending text is posted without its content once a detached record deletes it', async () => {

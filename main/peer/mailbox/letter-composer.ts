@@ -69,13 +69,13 @@ export class LetterComposer {
     if (log === null || current === null) return null;
     const { commit, hash, promised, uncommitted } = log;
     const pending = withoutDeletedContent(uncommitted, detached.all(), group);
-    const seen = Math.max(commit, mailStore.data.seen);
-    const heads = ackRangesOf(pending, detached.all(), seen > commit);
+    const coveredTo = Math.max(commit, mailStore.data.coveredTo);
+    const ackRanges = ackRangesOf(pending, detached.all(), coveredTo > commit);
     const receipt = {
       commit,
       promised,
-      seen,
-      heads,
+      coveredTo,
+      ackRanges,
       wantsRefill: false,
       readTo: readReceipts.own.seq,
     };
@@ -136,10 +136,14 @@ export class LetterComposer {
     given: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
   ): Promise<PlannerDecision> {
     const { detached, topology, mailStore, store } = this.#deps;
-    const heads = (pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent)
-      .flatMap(({ member }) => mailStore.data.members[member.key]?.heads ?? [])
+    const ackRanges = (
+      pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent
+    )
+      .flatMap(({ member }) => mailStore.data.members[member.key]?.ackRanges ?? [])
       .flatMap(({ first, last }) => [last, first ?? last]);
-    const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));
+    const committed = new Set(
+      ackRanges.length === 0 ? [] : await store.findIds([...new Set(ackRanges)]),
+    );
     const overhead =
       LETTER_OVERHEAD +
       encodeLetter(blank).length +
@@ -158,7 +162,7 @@ export class LetterComposer {
       committed,
       hasQuorum,
       isPoster,
-      canWelcome: commit > 0 && commit >= mailStore.data.seen,
+      canWelcome: commit > 0 && commit >= mailStore.data.coveredTo,
       readTo: blank.receipt.readTo,
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },

@@ -1,4 +1,4 @@
-/** Keeps the mailbox's state and the group in step, apart from letters: this device's mail keys, known members, and who holds what. */
+/** Publishes this device's mail keys, introduces members to the replica, and tracks which records the connected peers hold. */
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';

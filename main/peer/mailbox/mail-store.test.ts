@@ -41,8 +41,8 @@ test('the file of an older version keeps its choices, and its relays are read an
   );
   expect(store.data).toMatchObject({
     isOut: true,
-    members: { [keyOf(2)]: { isIn: true, seen: 3 } },
-    deposits: [{ relay: null, ids: [idOf(1)], runs: [[4, 4]] }],
+    members: { [keyOf(2)]: { hasJoined: true, coveredTo: 3 } },
+    deposits: [{ relay: null, ids: [idOf(1)], seqRanges: [[4, 4]] }],
   });
   const { cursors } = store.machine;
   cursors.watch({ relays: ['relay'], authors: [keyOf(2)], tags: [], invites: [], welcome: null });
@@ -50,6 +50,12 @@ test('the file of an older version keeps its choices, and its relays are read an
   store.scheduleSave();
   await store.save();
   expect((await MailStore.load(folder, GROUP, SILENT)).data).toEqual(store.data);
+  // Released versions read these keys.
+  expect(JSON.parse(readFileSync(join(folder, 'mailbox.json'), 'utf8'))).toMatchObject({
+    seen: 0,
+    members: { [keyOf(2)]: { isIn: true, seen: 3, heads: [], knows: [] } },
+    deposits: [{ runs: [[4, 4]] }],
+  });
 });
 
 test('a damaged file is set aside and reported', async () => {

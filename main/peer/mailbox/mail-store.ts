@@ -24,6 +24,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
+import { withCurrentNames, withStoredNames } from './stored-names.ts';
 import * as v from 'valibot';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 
@@ -33,8 +34,8 @@ const SAVE_MS = 1_000;
 
 const MEMBER = v.object({
   ...DEVICE_PROGRESS.entries,
-  isIn: v.optional(v.boolean()),
-  /** Older versions have this in place of `isIn`. */
+  hasJoined: v.optional(v.boolean()),
+  /** Older versions have this in place of `hasJoined`. */
   hasConnected: v.optional(v.boolean()),
 });
 
@@ -57,8 +58,8 @@ const STATE = v.object({
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
-  /** See `Receipt.seen`; 0 if mail can fill every gap. */
-  seen: count,
+  /** See `Receipt.coveredTo`; 0 if mail can fill every gap. */
+  coveredTo: count,
   /** The time of the newest envelope that was not encrypted for this device. */
   leftOutAt: count,
   withoutQuorumSince: v.nullable(count),
@@ -80,6 +81,8 @@ const STATE = v.object({
   fork: hex,
   hasAnnouncedFork: v.boolean(),
 });
+
+const FILE_CONTENT = v.pipe(v.unknown(), v.transform(withCurrentNames), STATE);
 
 type Stored = v.InferOutput<typeof STATE>;
 export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
@@ -103,7 +106,7 @@ function fresh(
     subscriptions,
     blobs: v.parse(BLOB_STATE, {}),
     checkpoint: null,
-    seen: 0,
+    coveredTo: 0,
     withoutQuorumSince: null,
     leftOutAt: 0,
     joining: null,
@@ -119,11 +122,15 @@ function fresh(
  */
 function migrated({ posted: times, ...stored }: Stored): MailData {
   const members = Object.entries(stored.members).map(
-    ([who, { hasConnected, isIn, ...known }]): [PeerKey, DeviceProgress] => [
+    ([who, { hasConnected, hasJoined, ...known }]): [PeerKey, DeviceProgress] => [
       who,
-      isIn === undefined
-        ? { ...known, isIn: hasConnected === true || known.letterAt > 0, heardAt: known.letterAt }
-        : { ...known, isIn },
+      hasJoined === undefined
+        ? {
+            ...known,
+            hasJoined: hasConnected === true || known.letterAt > 0,
+            heardAt: known.letterAt,
+          }
+        : { ...known, hasJoined },
     ],
   );
   const items = times.map(([item]) => item);
@@ -136,7 +143,7 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
     isWelcome: false,
     to: members.map(([who]) => shortKeyOf(who)),
     ids: items.filter((item) => typeof item === 'string'),
-    runs: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),
+    seqRanges: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),
   };
   const deposits = items.length === 0 ? stored.deposits : [posted];
   return { ...stored, members: Object.fromEntries(members), deposits };
@@ -175,7 +182,7 @@ export class MailStore {
   }
 
   static async load(folder: string, groupId: Uint8Array, logger: Logger): Promise<MailStore> {
-    const file = await readLargeStateFile({ folder, name: FILE, schema: STATE, logger });
+    const file = await readLargeStateFile({ folder, name: FILE, schema: FILE_CONTENT, logger });
     return new MailStore(files.join(folder, FILE), file, hexOf(groupId), logger);
   }
 
@@ -194,13 +201,13 @@ export class MailStore {
 
   /** This peer follows the log from `seq` on, although it lacks earlier entries. */
   skipGapTo(seq: Seq): void {
-    this.#update({ seen: Math.max(this.#data.seen, seq) });
+    this.#update({ coveredTo: Math.max(this.#data.coveredTo, seq) });
   }
 
-  /** Call it once the history up to `commit` is loaded. Resets `seen`, and requests a refill if a part of the gap remains. */
+  /** Call it once the history up to `commit` is loaded. Resets `coveredTo`, and requests a refill if a part of the gap remains. */
   closeGap(commit: Seq): void {
-    if (this.#data.seen > commit) this.requireReceipt('refill');
-    this.#update({ seen: 0 });
+    if (this.#data.coveredTo > commit) this.requireReceipt('refill');
+    this.#update({ coveredTo: 0 });
   }
 
   requireReceipt(kind: 'due' | 'refill'): void {
@@ -296,7 +303,7 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const [path, text] = [this.#path, JSON.stringify(this.#data)];
+    const [path, text] = [this.#path, JSON.stringify(withStoredNames(this.#data))];
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))

@@ -6,7 +6,7 @@
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type Member, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type PeerId, type PeerKey } from '../../../shared/protocol/types.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
@@ -97,7 +97,7 @@ export class ConnectionManager {
   #detachFromPages: (() => void) | undefined;
   #idleCheckedAt = 0;
   #closing: Promise<void> | null = null;
-  readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
+  readonly #encoded: { message: ProtocolFrame; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
   constructor(deps: ConnectionManagerDeps, transport: Transport) {
@@ -178,7 +178,7 @@ export class ConnectionManager {
    * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
    * message must not change afterwards: its encoding is cached by object identity.
    */
-  send(to: PeerId, message: ProtocolMessage): void {
+  send(to: PeerId, message: ProtocolFrame): void {
     const isLong = message.kind === 'entries' && message.entries.length >= COMPACT_ENTRIES_MIN;
     if (isLong && this.#connectionWithFeature(FEATURE.compactEntries, to) !== null)
       this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(message));
@@ -276,7 +276,7 @@ export class ConnectionManager {
   /**
    * Encodes a broadcast message once. The cache holds several, since a few batches go to one peer and then to the next.
    */
-  #frameOf(message: ProtocolMessage): Uint8Array {
+  #frameOf(message: ProtocolFrame): Uint8Array {
     for (const cached of this.#encoded) if (cached.message === message) return cached.frame;
     const frame = sealFrame(encodeMessage(message, FRAME_HEADER_BYTES));
     this.#encoded[this.#encodedNext] = { message, frame };

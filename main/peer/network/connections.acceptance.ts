@@ -4,7 +4,7 @@
  */
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { PeerId, PeerKey } from '../../../shared/protocol/types.ts';
@@ -30,7 +30,7 @@ export type RecordedConnectionEvent =
   | { readonly kind: 'up'; readonly peer: ConnectedPeer }
   | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
   | { readonly kind: 'bytes'; readonly from: PeerId }
-  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
+  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolFrame }
   | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly ephemeral: EphemeralFrame }
   | { readonly kind: 'refused'; readonly refused: ConnectionRefused }
   | { readonly kind: 'unreachable'; readonly address: string };
@@ -143,7 +143,7 @@ export class TestPeer {
     return [...up].sort((a, b) => a - b);
   }
 
-  get received(): ProtocolMessage[] {
+  get received(): ProtocolFrame[] {
     return this.notes.flatMap((note) => (note.kind === 'message' ? [note.message] : []));
   }
 
@@ -186,12 +186,12 @@ export class TestPeer {
 }
 
 /** A message with a number in it. */
-export function numbered(round: number): ProtocolMessage {
+export function numbered(round: number): ProtocolFrame {
   return { kind: 'answer', round };
 }
 
 /** A message that fills a frame with this byte, 192 KiB. */
-export function fullMessage(byte: number): ProtocolMessage {
+export function fullMessage(byte: number): ProtocolFrame {
   const body = new Uint8Array(64 * 1024).fill(byte);
   const id = '01890a5d-ac96-774b-bcce-b302099a8057';
   const one = { id, author: keyOf(1), after: null, sentAt: 0, body };

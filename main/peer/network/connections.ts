@@ -7,7 +7,7 @@
  */
 import type { Features, JoinFailureCause } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -117,7 +117,7 @@ export interface ConnectionHandlers {
   /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
   readonly onActivity: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
-  readonly onMessage: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
+  readonly onMessage: (from: PeerId, message: ProtocolFrame, key: PeerKey) => void;
   /** An ephemeral frame, such as a typing indicator; rate-limited to a few a second. */
   readonly onEphemeral: (from: PeerKey, ephemeral: EphemeralFrame) => void;
   /**

@@ -10,7 +10,7 @@ test('members who have opened the chat come before those who have not', () => {
   const byKey = (valueOf) => Object.fromEntries(members.map((one) => [one.key, valueOf(one)]));
   const isNew = ({ name }) => name !== 'Eva';
   const mail = {
-    members: byKey((one) => ({ isIn: !isNew(one), heardAt: (isNew(one) ? 9 : 2) * DAY_MS })),
+    members: byKey((one) => ({ hasJoined: !isNew(one), heardAt: (isNew(one) ? 9 : 2) * DAY_MS })),
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({

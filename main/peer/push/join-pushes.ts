@@ -53,9 +53,9 @@ export function createJoinPushes({
     if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
-    const isIn = (device: PeerKey): number => Number(mail.members[device]?.isIn === true);
+    const hasJoined = (device: PeerKey): number => Number(mail.members[device]?.hasJoined === true);
     const others = Object.keys(mail.subscriptions).sort(
-      (a, b) => isIn(b) - isIn(a) || dayOf(b) - dayOf(a),
+      (a, b) => hasJoined(b) - hasJoined(a) || dayOf(b) - dayOf(a),
     );
     const names = windowNamesOf(status.current().members);
     const phones = [

@@ -78,10 +78,10 @@ export class PushRecipients {
       .devicesOf(key)
       .filter((device) => device !== key && group.roster.isMember(device));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
-    const { heads = [], seen = 0 } = mail.members[key] ?? {};
+    const { ackRanges = [], coveredTo = 0 } = mail.members[key] ?? {};
     const knownTo = Math.max(
       commit,
-      seen,
+      coveredTo,
       ...siblings.map((sibling) => readReceipts.readBy(sibling)),
     );
     return {
@@ -99,7 +99,7 @@ export class PushRecipients {
           records.isCovered(
             id,
             knownTo,
-            heads.find((head) => head.author === author),
+            ackRanges.find((head) => head.author === author),
           )),
     };
   }

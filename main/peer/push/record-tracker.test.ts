@@ -55,8 +55,8 @@ test('a receipt covers a record by its seq, or by a head in its author’s chain
       seq: at + 1,
     })),
   );
-  const covered = (seen, head) =>
-    ['a', 'b', 'c', 'd'].filter((id) => records.isCovered(id, seen, head)).join('');
+  const covered = (coveredTo, head) =>
+    ['a', 'b', 'c', 'd'].filter((id) => records.isCovered(id, coveredTo, head)).join('');
   expect([
     covered(2),
     covered(0, { first: null, last: 'c' }),

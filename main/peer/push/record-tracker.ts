@@ -75,11 +75,11 @@ export class PushRecordTracker {
   }
 
   /**
-   * Whether a device holds the record `id`. The device has the log up to `seen`, and `head` is its receipt's range for the record's
+   * Whether a device holds the record `id`. The device has the log up to `coveredTo`, and `head` is its receipt's range for the record's
    * author.
    */
-  isCovered(id: MessageId, seen: Seq, head: AckRange | undefined): boolean {
-    if ((this.#tracked.get(id)?.seq ?? Infinity) <= seen) return true;
+  isCovered(id: MessageId, coveredTo: Seq, head: AckRange | undefined): boolean {
+    if ((this.#tracked.get(id)?.seq ?? Infinity) <= coveredTo) return true;
     let at: MessageId | null | undefined = head?.last;
     for (let steps = 0; at && at !== id && at !== head?.first && steps < RECORDS_MAX; steps++)
       at = this.#tracked.get(at)?.after;

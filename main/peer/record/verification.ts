@@ -3,7 +3,7 @@
  * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
  * is verified lazily, when it is read, and does not affect the order.
  */
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
 import {
   bytesEqual,
   type ChainHash,
@@ -120,7 +120,7 @@ export class RecordVerifier {
    * hashing.
    */
   areIntact(
-    frame: ProtocolMessage,
+    frame: ProtocolFrame,
     pending: (id: MessageId) => Message | undefined = () => undefined,
   ): boolean {
     const isKnownOrIntact = (message: Message): boolean => {
@@ -146,7 +146,7 @@ export class RecordVerifier {
    *
    * A removal takes effect as soon as it arrives, in any kind of frame, so its signature is verified here too.
    */
-  withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
+  withoutForgeries(frame: ProtocolFrame, from: PeerKey): ProtocolFrame | null {
     const isProven = (message: Message): boolean =>
       this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(message);
     if (frame.kind === 'tentative') {

@@ -88,8 +88,8 @@ describe('fragments', () => {
   const receipt = {
     commit: 3,
     promised: { number: 1, leader: 1 },
-    seen: 3,
-    heads: [],
+    coveredTo: 3,
+    ackRanges: [],
     wantsRefill: false,
     readTo: 0,
   };

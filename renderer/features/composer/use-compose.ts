@@ -160,7 +160,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
   const { scheduleDraftSave, setDraftAddition } = useActions();
-  const addition = useChat((state) => state.draftAddition);
+  const addition = useChat((state) => state.textToAppend);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
   const hasTyped = useRef(false);

@@ -21,7 +21,7 @@ export function RemoveLocalCopyItem(props: {
   const isHere = useChat(({ files }) => (files.get(digest)?.here ?? 0) > 0);
   if (!isHere) return null;
   const free = async (): Promise<void> => {
-    if (!(await evictFile({ message, evenLast: false }))) onLastCopy();
+    if (!(await evictFile({ message, evenIfLastCopy: false }))) onLastCopy();
   };
   return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }
@@ -36,7 +36,7 @@ export function LastCopyDialog(props: { readonly message: TextRow; readonly onCl
       label={texts.remove}
       cancelLabel={texts.keep}
       isDestructive
-      onConfirm={() => void evictFile({ message: message.id, evenLast: true })}
+      onConfirm={() => void evictFile({ message: message.id, evenIfLastCopy: true })}
       onClose={onClose}
     >
       <p>{texts.body}</p>

@@ -1,7 +1,7 @@
 /** Offers to fork a group that can never have a quorum again, because it needs the vote of a retired device of the user. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { viewQuorum } from '../../../shared/quorum-view.ts';
+import { statusQuorumOf } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -23,7 +23,7 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
     .flat()
     .filter((voter) => !retired.some((device) => device.id === voter))
     .map((voter) => ({ id: voter, connected: true, suspected: false }));
-  return lists.length > 0 && !viewQuorum({ id, lists, peers }).isQuorum;
+  return lists.length > 0 && !statusQuorumOf({ id, lists, peers }).isQuorum;
 }
 
 export function LostVoteNotice() {

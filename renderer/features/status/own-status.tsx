@@ -1,7 +1,7 @@
 /** This peer's name, id, role and address, and the leader. Visible on every tab, or in touch mode only under the hood. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
-import { viewQuorum } from '../../../shared/quorum-view.ts';
+import { statusQuorumOf } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import {
   describeLeader,
@@ -20,7 +20,7 @@ export function OwnStatus() {
   if (status === null) return null;
   const address = listens ? ownAddress(status) : null;
   const takeover = describeTakeover(status);
-  const { connected, isQuorum, members } = viewQuorum(status);
+  const { connected, isQuorum, members } = statusQuorumOf(status);
   const lacksQuorum = !isQuorum && !status.established && !status.diverged && members.length > 0;
   return (
     <section className="own-status" aria-label={t.status.title}>

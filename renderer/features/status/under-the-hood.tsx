@@ -3,7 +3,7 @@ import { Check, Copy, Eye } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerView } from '../../../shared/model.ts';
-import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
+import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import { nameOf, nameWithId } from '../../store/selectors.ts';
@@ -63,7 +63,7 @@ function Section(props: { readonly name: string; readonly children: ReactNode })
 
 /** One dot per voter: online, offline, or offline and able to complete the quorum. */
 function QuorumDots({ status }: { readonly status: PeerStatus }) {
-  const quorum = viewQuorum(status);
+  const quorum = statusQuorumOf(status);
   if (quorum.members.length === 0) return null;
   const there = new Set(quorum.connected);
   const wanted = new Set(quorum.wanted);

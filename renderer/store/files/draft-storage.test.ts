@@ -95,7 +95,7 @@ test('a resumed batch stops at a file that is lost, so that no other goes withou
   chat.actions.attachFiles(twoFiles());
   void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
   const asked = await restart(before, 'list.txt');
-  await expect.poll(() => chat.store.getState().draftAddition).toBe('For the tent');
+  await expect.poll(() => chat.store.getState().textToAppend).toBe('For the tent');
   expect(chat.store.getState().draftAttachments.map(({ sending }) => sending)).toEqual([
     null,
     null,

@@ -120,7 +120,7 @@ export class FileSender {
     if (unsent === '') return;
     const [state, text] = [store.getState(), withoutSpoilerMarks(unsent)];
     if (isDraftShown(state, first) && canSendToGroup(state.status))
-      store.setFields({ draftAddition: `${state.draftAddition}\n${text}`.trim() });
+      store.setFields({ textToAppend: `${state.textToAppend}\n${text}`.trim() });
     else await requests.returnToDraft({ group, text, topic });
   }
 

@@ -3,7 +3,7 @@
  * number. Tests corrupt the encoded bytes themselves.
  */
 import { type Member, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
-import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
+import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../messages.ts';
 import type { Entry, Epoch, Message, Position } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { readKey } from '../wire/key.ts';
@@ -108,9 +108,9 @@ const arbitraryHeartbeat = fc.record({
   echo: fc.option(fc.record({ stamp: arbitraryNumber, heldMs: arbitraryNumber })),
 });
 
-type FieldsOf<M extends ProtocolMessage> = Omit<M, 'kind'>;
+type FieldsOf<M extends ProtocolFrame> = Omit<M, 'kind'>;
 type FieldsByKind = {
-  readonly [M in ProtocolMessage as M['kind']]: fc.Arbitrary<FieldsOf<M>>;
+  readonly [M in ProtocolFrame as M['kind']]: fc.Arbitrary<FieldsOf<M>>;
 };
 
 const ids = fc.array(arbitraryId, { minLength: 1, maxLength: 20 });
@@ -177,8 +177,8 @@ const fields: FieldsByKind = {
 };
 
 /** A message of any kind, each kind as likely as the next. */
-export const arbitraryProtocolMessage: fc.Arbitrary<ProtocolMessage> = fc.oneof(
+export const arbitraryProtocolMessage: fc.Arbitrary<ProtocolFrame> = fc.oneof(
   ...Object.entries(fields).map(([kind, arbitrary]) =>
-    (arbitrary as fc.Arbitrary<object>).map((rest) => ({ kind, ...rest }) as ProtocolMessage),
+    (arbitrary as fc.Arbitrary<object>).map((rest) => ({ kind, ...rest }) as ProtocolFrame),
   ),
 );

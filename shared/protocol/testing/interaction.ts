@@ -56,7 +56,7 @@ import type { LogLevel } from '../../sim/transcript.ts';
 import { assert } from '../../util/assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';
 import { describeEntries, describeEpoch, describeMessage, describeStatus } from '../describe.ts';
-import type { ProtocolMessage } from '../messages.ts';
+import type { ProtocolFrame } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
 import { AbsenceCommands } from './absence-commands.ts';
 import type { ScriptCommand } from './script.ts';
@@ -418,7 +418,7 @@ function pattern([kind = '*', ends = '*>*']: readonly string[]): FramePattern {
   const [from = '*', to = '*'] = /^\d+$/.test(ends) ? [] : ends.split('>');
   const end = (text: string): PeerId | null => (text === '*' ? null : peer(text));
   return {
-    kind: kind === '*' ? null : (kind as ProtocolMessage['kind']),
+    kind: kind === '*' ? null : (kind as ProtocolFrame['kind']),
     from: end(from),
     to: end(to),
   };

@@ -3,7 +3,7 @@
  * cannot change by accident.
  */
 import { BODY_BYTES_MAX, type Member, VOTERS_MAX } from '../../model.ts';
-import type { ProtocolMessage } from '../messages.ts';
+import type { ProtocolFrame } from '../messages.ts';
 import { arbitraryMembers, arbitraryProtocolMessage } from '../testing/arbitrary-messages.ts';
 import type { Entry } from '../types.ts';
 import {
@@ -187,7 +187,7 @@ describe('messages', () => {
   });
 
   test('with invalid fields fail an assertion when encoded', () => {
-    const bad: readonly ProtocolMessage[] = [
+    const bad: readonly ProtocolFrame[] = [
       { kind: 'submit', messages: [] },
       { kind: 'submit', messages: [{ ...entry, id: ID_A.toUpperCase() }] },
       { kind: 'submit', messages: [{ ...entry, body: new Uint8Array(BODY_BYTES_MAX + 1) }] },
@@ -201,7 +201,7 @@ describe('messages', () => {
 
   test('are laid out as the specification says', () => {
     const prev = { epoch: { number: 3, leader: 2 }, seq: 7 };
-    const message: ProtocolMessage = {
+    const message: ProtocolFrame = {
       kind: 'accept',
       epoch: prev.epoch,
       prev,
@@ -219,7 +219,7 @@ describe('messages', () => {
           0000000000000004 00000001 ${'ab'.repeat(32)}`),
       ),
     );
-    const acked: ProtocolMessage = { kind: 'ack', epoch: { number: 3, leader: 2 }, seq: 8 };
+    const acked: ProtocolFrame = { kind: 'ack', epoch: { number: 3, leader: 2 }, seq: 8 };
     expect(hex(encodeMessage(acked))).toBe(hex(unhex(ack)));
   });
 });

@@ -11,7 +11,7 @@
 import { type Member, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
-import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
+import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from '../messages.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import {
@@ -42,8 +42,8 @@ export {
   groupHash,
 } from './entry-codec.ts';
 
-type Kind = ProtocolMessage['kind'];
-type MessageOf<K extends Kind> = Extract<ProtocolMessage, { kind: K }>;
+type Kind = ProtocolFrame['kind'];
+type MessageOf<K extends Kind> = Extract<ProtocolFrame, { kind: K }>;
 
 interface Codec<Message> {
   /** The kind byte. Those from 0xe0 belong to ephemeral.ts, those from 0xf0 to connection-level frames. */
@@ -260,8 +260,8 @@ const shared = new ByteWriter();
  * The payload of one frame, with `headroom` zero bytes in front for the caller's own header. A message
  * that breaks the rules of the layout (ids, lengths, order of lists) is a bug and is asserted.
  */
-export function encodeMessage(message: ProtocolMessage, headroom = 0): Uint8Array {
-  const { code, write } = CODECS[message.kind] as Codec<ProtocolMessage>;
+export function encodeMessage(message: ProtocolFrame, headroom = 0): Uint8Array {
+  const { code, write } = CODECS[message.kind] as Codec<ProtocolFrame>;
   shared.reset(headroom);
   shared.u8(code);
   write(shared, message);
@@ -272,7 +272,7 @@ export function encodeMessage(message: ProtocolMessage, headroom = 0): Uint8Arra
  * Decodes one frame's payload, or returns the reason why it is invalid. Trailing fields added by a later version are
  * ignored.
  */
-export function decodeMessage(bytes: Uint8Array): Result<ProtocolMessage, string> {
+export function decodeMessage(bytes: Uint8Array): Result<ProtocolFrame, string> {
   const reader = new ByteReader(bytes);
   const kind = reader.u8();
   const read = READERS.get(kind);

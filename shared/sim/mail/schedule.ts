@@ -223,7 +223,7 @@ class Schedule {
     // A device that lost a newcomer's first letter to a relay failure can't know that the newcomer accepts no more welcomes.
     const isMistaken = (key: PeerKey): boolean =>
       this.#silenced.has(key) &&
-      visit.device.state.members[key]?.isIn !== true &&
+      visit.device.state.members[key]?.hasJoined !== true &&
       visit.device.replica.devices.get(key)?.publishedBy !== key;
     for (const { leftFor, message } of deliveries)
       for (const { member, promised } of devices)

@@ -321,7 +321,7 @@ export class Visit {
   #compose(job: Job): LetterSummary {
     const { member, replica } = this.device;
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
-    const [commit, heads] = [replica.log.length, ackRangesOf(replica.pending, [], false)];
+    const [commit, ackRanges] = [replica.log.length, ackRangesOf(replica.pending, [], false)];
     const isWelcome = job.kind === 'welcome';
     const context = replica.detached.filter(({ body }) => isControlRecord(body));
     const all = { entries: [...replica.log], messages: [...replica.pending, ...context] };
@@ -335,7 +335,7 @@ export class Visit {
       recipients: (isWelcome ? [job.device.member.key] : [...replica.devices.keys()]).map(
         shortKeyOf,
       ),
-      receipt: { commit, promised: epoch, seen: commit, heads, wantsRefill, readTo: 0 },
+      receipt: { commit, promised: epoch, coveredTo: commit, ackRanges, wantsRefill, readTo: 0 },
       segment: entries.length === 0 ? null : { prev, prevHash: NO_BYTES, entries },
       welcome: isWelcome ? { credentials: NO_BYTES, hasHistory: true, members: [] } : null,
     };

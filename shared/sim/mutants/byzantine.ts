@@ -14,7 +14,7 @@ export const byzantineMutants: readonly Mutant[] = [
       },
       {
         file: '../fork-policy.ts',
-        find: 'return !viewQuorum({ id, lists, peers: [...peers, present] }).isQuorum;',
+        find: 'return !statusQuorumOf({ id, lists, peers: [...peers, present] }).isQuorum;',
         replace: 'return id !== present.id || lists.length > peers.length;',
       },
     ],

@@ -70,7 +70,7 @@ export class HistoryUploader {
     const device = this.#deps.deviceState(sender.key);
     const isFarBehind = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
-    device.isBehind = receipt.seen > receipt.commit || (isFarBehind && hasAsked);
+    device.isBehind = receipt.coveredTo > receipt.commit || (isFarBehind && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
     // Close the offer once the device has tried it, or still hasn't a day later: it has then probably missed the offer's letter.
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;

@@ -42,7 +42,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
         devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })),
       },
     },
-    mailStore: { data: { seen: 0 } },
+    mailStore: { data: { coveredTo: 0 } },
     onAdmitted,
   });
   admitter.tags();

@@ -85,7 +85,7 @@ export class MailAdmitter {
   tags(): readonly string[] {
     const { group, mailStore, runner } = this.#deps;
     const { knownGroup, roster } = group;
-    const hasHistory = runner.commitIndex >= Math.max(1, mailStore.data.seen);
+    const hasHistory = runner.commitIndex >= Math.max(1, mailStore.data.coveredTo);
     const wall = wallNow();
     // An invite's maker watches it even after the grace period, because a joining peer repeats its request until it is answered.
     const invites = [...roster.invites.values()].filter(

@@ -12,7 +12,7 @@ import {
   type EphemeralFrame,
   EPHEMERAL_KINDS_FROM,
 } from '../../../../shared/protocol/ephemeral.ts';
-import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import type { Identity } from '../../keys/identity.ts';
@@ -103,7 +103,7 @@ export interface ConnectionOwner {
   readonly onConfirm: (connection: Connection) => void;
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly onActivity: (connection: Connection) => void;
-  readonly onMessage: (connection: Connection, message: ProtocolMessage) => void;
+  readonly onMessage: (connection: Connection, message: ProtocolFrame) => void;
   readonly onEphemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
   readonly handleRelaySegment: (connection: Connection, payload: Uint8Array) => boolean;

@@ -3,7 +3,7 @@
  * step only when the test asks.
  */
 import type { PeerKey } from '../../../../shared/model.ts';
-import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../../shared/protocol/messages.ts';
 import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
@@ -127,7 +127,7 @@ export class RawPeer {
     this.write(sealFrame(frame));
   }
 
-  send(message: ProtocolMessage): void {
+  send(message: ProtocolFrame): void {
     this.write(sealFrame(encodeMessage(message, FRAME_HEADER_BYTES)));
   }
 
