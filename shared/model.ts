@@ -37,7 +37,7 @@ export const TOPIC_ID = /^[0-9a-f]{16}$/;
 export interface TopicView {
   readonly id: TopicId;
   readonly name: string;
-  /** The member who created the topic. */
+  /** The person who created the topic. */
   readonly by: PersonKey;
   /** Apps no longer post to a closed topic. */
   readonly isClosed: boolean;
@@ -79,7 +79,7 @@ export interface Member {
 export interface Mention {
   /** The name after the `@` in the message text. */
   readonly name: string;
-  /** The mentioned member, stable even if names change or are reused. Null for a mention of everyone. */
+  /** The mentioned person, stable even if names change or are reused. Null for a mention of everyone. */
   readonly who: PersonKey | null;
 }
 
@@ -125,7 +125,7 @@ export interface PeerView {
 
 /** Who made a change, and when by their clock, milliseconds since 1970. */
 export interface Attribution {
-  readonly by: string;
+  readonly by: PersonKey;
   readonly at: number;
 }
 
@@ -439,7 +439,7 @@ export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
   return code === 'CORRUPT' || meansInvalidInvite(code);
 }
 
-/** A fork that left some members behind: its first entry, and the member who created it. */
+/** A fork that left some members behind: its first entry, and the person who created it. */
 export interface ForkPoint {
   readonly from: Seq;
   readonly by: PersonKey;

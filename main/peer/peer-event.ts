@@ -36,7 +36,7 @@ export type PeerEvent =
   /** The group has forked without this peer, which may follow the fork. */
   | {
       readonly kind: 'fork-announced';
-      /** The member who created the fork. */
+      /** The person who created the fork. */
       readonly by: PersonKey;
       /** This peer follows the fork without asking the user, because it was connected to that member (fork-policy.ts). */
       readonly followsAutomatically: boolean;

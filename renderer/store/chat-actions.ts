@@ -21,7 +21,7 @@ export interface ChatActions
   /** Saves the draft text after a short delay, or at once if it is empty. */
   readonly scheduleDraftSave: (text: string) => void;
   /** Has the composer append a text to its draft. */
-  readonly setDraftAddition: (text: string) => void;
+  readonly setTextToAppend: (text: string) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: TextRow) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */

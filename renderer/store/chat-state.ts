@@ -152,7 +152,7 @@ export interface ChatState {
   readonly presence: PresenceView;
   /** The mailbox's delivery state for the user's recent messages. */
   readonly deliveries: readonly MailDelivery[];
-  /** Members whose keys the user has verified on this computer, by comparing the safety number. */
+  /** Persons whose keys the user has verified on this computer, by comparing the safety number. */
   readonly verifiedKeys: readonly PersonKey[];
   /** The group's bookmarked messages. */
   readonly bookmarks: ReadonlySet<MessageId>;

@@ -13,7 +13,7 @@ export function createComposerActions(
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
 ): Pick<
   ChatActions,
-  'deleteMessage' | 'editLast' | 'sendText' | 'setDraftAddition' | 'setDraftTarget'
+  'deleteMessage' | 'editLast' | 'sendText' | 'setTextToAppend' | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
     store.setFields({ draftTarget });
@@ -25,7 +25,7 @@ export function createComposerActions(
       reportReadByWriting(requests, store.getState());
       return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
     },
-    setDraftAddition: (textToAppend) => store.setFields({ textToAppend }),
+    setTextToAppend: (textToAppend) => store.setFields({ textToAppend }),
     setDraftTarget,
     deleteMessage: (args) => {
       const { draftTarget } = store.getState();

@@ -345,7 +345,7 @@ export type GroupPhase =
       /** The user, if this is a linked device. */
       readonly person?: PersonKey;
       readonly origin: string;
-      /** The member who has forked the group without this peer, which may follow the fork. */
+      /** The person who has forked the group without this peer, which may follow the fork. */
       readonly forkedBy?: PersonKey;
     }
   | { readonly kind: 'ended'; readonly error: PeerError | null };
@@ -438,7 +438,7 @@ export interface GroupSnapshot {
   readonly presence: PresenceView;
   /** Absent unless the group uses the mailbox. */
   readonly deliveries?: readonly MailDelivery[];
-  /** The members whose keys the user has verified on this computer. */
+  /** The persons whose keys the user has verified on this computer. */
   readonly verifiedKeys: readonly PersonKey[];
   /** The group's saved messages; absent if there are none. */
   readonly bookmarks?: readonly MessageId[];

@@ -76,61 +76,61 @@ export function describeEntries(
 }
 
 /** One line for a frame: its kind, then its significant fields. */
-export function describeMessage(message: ProtocolFrame, nameOf: NameOf = shortId): string {
-  const details = describeDetails(message, nameOf);
-  return details === '' ? message.kind : `${message.kind} ${details}`;
+export function describeFrame(frame: ProtocolFrame, nameOf: NameOf = shortId): string {
+  const details = describeDetails(frame, nameOf);
+  return details === '' ? frame.kind : `${frame.kind} ${details}`;
 }
 
-function describeDetails(message: ProtocolFrame, nameOf: NameOf): string {
-  switch (message.kind) {
+function describeDetails(frame: ProtocolFrame, nameOf: NameOf): string {
+  switch (frame.kind) {
     case 'heartbeat': {
-      const { leader, established, epoch, last, commitIndex, hears, synchronising } = message;
+      const { leader, established, epoch, last, commitIndex, hears, synchronising } = frame;
       const state = established ? describeEpoch(epoch) : 'provisional';
       const role = leader === null ? 'no leader' : `leader ${leader} ${state}`;
       const sync = synchronising === null ? '' : ` synchronising ${synchronising}`;
-      const leaving = message.leaving ? ' leaving' : '';
+      const leaving = frame.leaving ? ' leaving' : '';
       return `${role}, ${describePosition(last)} final ${commitIndex}, hears ${hears.join(' ')}${sync}${leaving}`;
     }
     case 'election':
-      return `round ${message.round}, ${describePosition(message.last)} of [${ids(message.voterSet)}]`;
+      return `round ${frame.round}, ${describePosition(frame.last)} of [${ids(frame.voterSet)}]`;
     case 'answer':
-      return `round ${message.round}`;
+      return `round ${frame.round}`;
     case 'support':
-      return `round ${message.round}, ${describeView(message)}`;
+      return `round ${frame.round}, ${describeView(frame)}`;
     case 'refuse':
-      return `round ${message.round}, for ${message.leader}`;
+      return `round ${frame.round}, for ${frame.leader}`;
     case 'prepare':
-      return describeEpoch(message.epoch);
+      return describeEpoch(frame.epoch);
     case 'promise':
-      return `${describeEpoch(message.epoch)}, ${describeView(message)}`;
+      return `${describeEpoch(frame.epoch)}, ${describeView(frame)}`;
     case 'reject': {
-      const { epoch, promised, leader } = message;
+      const { epoch, promised, leader } = frame;
       const why = leader === null ? `promised ${describeEpoch(promised)}` : `for ${leader}`;
       return `${describeEpoch(epoch)}, ${why}`;
     }
     case 'coordinator': {
-      const { lead } = message;
+      const { lead } = frame;
       return lead.kind === 'established' ? describeEpoch(lead.epoch) : describeRun(lead.run);
     }
     case 'submit':
       return names(
-        message.messages.map(({ id }) => id),
+        frame.messages.map(({ id }) => id),
         nameOf,
       );
     case 'offer':
     case 'want':
-      return names(message.ids, nameOf);
+      return names(frame.ids, nameOf);
     case 'accept': {
-      const { epoch, prev, entries, commitIndex } = message;
+      const { epoch, prev, entries, commitIndex } = frame;
       const what = entries.length === 0 ? 'nothing' : describeEntries(entries, nameOf);
       return `${describeEpoch(epoch)} after ${describePosition(prev)}: ${what} (final ${commitIndex})`;
     }
     case 'ack':
-      return `${describeEpoch(message.epoch)} up to ${message.seq}`;
+      return `${describeEpoch(frame.epoch)} up to ${frame.seq}`;
     case 'behind':
-      return `${describeEpoch(message.epoch)} last ${describePosition(message.last)} final ${message.commitIndex}`;
+      return `${describeEpoch(frame.epoch)} last ${describePosition(frame.last)} final ${frame.commitIndex}`;
     case 'tentative': {
-      const { run, from, messages } = message;
+      const { run, from, messages } = frame;
       const what = names(
         messages.map(({ id }) => id),
         nameOf,
@@ -138,25 +138,25 @@ function describeDetails(message: ProtocolFrame, nameOf: NameOf): string {
       return `${describeRun(run)} from ${from}: ${what}`;
     }
     case 'fetch': {
-      const { after, epoch } = message;
+      const { after, epoch } = frame;
       return `after ${describePosition(after)}${epoch === null ? '' : ` as ${describeEpoch(epoch)}`}`;
     }
     case 'entries': {
-      const { matched, prev, entries, commitIndex } = message;
+      const { matched, prev, entries, commitIndex } = frame;
       if (!matched) return `no match at ${describePosition(prev)} (final ${commitIndex})`;
       const what = entries.length === 0 ? 'nothing' : describeEntries(entries, nameOf);
       return `after ${describePosition(prev)}: ${what} (final ${commitIndex})`;
     }
     case 'join':
-      return String(message.member.id);
+      return String(frame.member.id);
     case 'join-refused':
-      return message.code;
+      return frame.code;
     case 'leave':
       return '';
     case 'addresses':
-      return ids(message.members);
+      return ids(frame.members);
     default:
-      return assertNever(message, 'message');
+      return assertNever(frame, 'message');
   }
 }
 
@@ -236,7 +236,7 @@ export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): strin
     case 'accepted':
       return `accepted ${nameOf(event.message.id)}`;
     case 'provisional':
-      return `provisional ${event.n} ${nameOf(event.message.id)}`;
+      return `provisional ${event.provisionalSeq} ${nameOf(event.message.id)}`;
     case 'mailed':
       return `mailed ${nameOf(event.message.id)}`;
     case 'detached':

@@ -75,7 +75,7 @@ test('an ACCEPT that contains one message twice is rejected', () => {
     entries,
     commitIndex: 0,
   } as const;
-  stage.input(stage.host(1), { kind: 'message', from: 3, message });
+  stage.input(stage.host(1), { kind: 'frame', from: 3, frame: message });
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
 
@@ -93,7 +93,7 @@ test('an ACCEPT with an undecodable voter set is rejected', () => {
     entries,
     commitIndex: 0,
   } as const;
-  stage.input(stage.host(1), { kind: 'message', from: 3, message: accept });
+  stage.input(stage.host(1), { kind: 'frame', from: 3, frame: accept });
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
 
@@ -109,7 +109,7 @@ test('only the leader that was asked can refuse a JOIN', () => {
   const stage = groupOfThree();
   stage.transcript.level = 'roles';
   const refused = { kind: 'join-refused', code: 'ID_TAKEN' } as const;
-  stage.input(stage.host(1), { kind: 'message', from: 2, message: refused });
+  stage.input(stage.host(1), { kind: 'frame', from: 2, frame: refused });
   expect(stage.transcript.takeLines()).toEqual([]);
 });
 
@@ -137,7 +137,7 @@ test('a leader does not commit because of a commit index that another peer claim
     commitIndex: last.seq,
     commitHash,
   });
-  stage.input(stage.host(3), { kind: 'message', from: 2, message });
+  stage.input(stage.host(3), { kind: 'frame', from: 2, frame: message });
   expect(stage.replica(3).inspect().commitIndex).toBe(commitIndex);
 });
 
@@ -159,7 +159,7 @@ test('without a quorum a voter does not follow a non-voter, which could withhold
   stage.run(3_000);
   const lead = { kind: 'provisional', run: { leader: 9, nonce: 1, counter: 1 } } as const;
   const message = { kind: 'coordinator', lead } as const;
-  stage.input(stage.host(1), { kind: 'message', from: 9, message });
+  stage.input(stage.host(1), { kind: 'frame', from: 9, frame: message });
   expect(stage.replica(1).inspect().role.kind).toBe('leading-provisionally');
 });
 
@@ -170,14 +170,14 @@ test('a voter set reported by a voter is trusted only while that voter is a memb
   const { last } = stage.replica(1).inspect();
   const tell = (round: number): void => {
     const message = { kind: 'election', round, last, voterSet: [voter, friend] } as const;
-    stage.input(stage.host(1), { kind: 'message', from: 2, message });
+    stage.input(stage.host(1), { kind: 'frame', from: 2, frame: message });
   };
   const replica = stage.replica(1);
   const now = stage.host(1).localTime(stage.now);
   const isAnswered = (): boolean => {
     const message = { kind: 'prepare', epoch: { number: 9, leader: 9 } } as const;
-    replica.step(now, { kind: 'message', from: 9, message });
-    return replica.takeReady().sends.some((sent) => sent.message.kind === 'reject');
+    replica.step(now, { kind: 'frame', from: 9, frame: message });
+    return replica.takeReady().sends.some((sent) => sent.frame.kind === 'reject');
   };
   tell(1);
   expect(isAnswered()).toBe(true);
@@ -226,13 +226,13 @@ test('a peer cannot request an unbounded heartbeat rate', () => {
   letIn(stage, 9, [1]);
   const replica = stage.replica(1);
   const begun = stage.host(1).localTime(stage.now);
-  replica.step(begun, { kind: 'message', from: 9, message: heartbeatOf({ intervalMs: 0 }) });
+  replica.step(begun, { kind: 'frame', from: 9, frame: heartbeatOf({ intervalMs: 0 }) });
   let heartbeats = 0;
   for (let now = begun; now < begun + 1_000; now++) {
     replica.step(now, { kind: 'tick', wall: now });
     const { sends } = replica.takeReady();
     heartbeats += sends.filter(
-      ({ to, message }) => to === 9 && message.kind === 'heartbeat',
+      ({ to, frame: message }) => to === 9 && message.kind === 'heartbeat',
     ).length;
   }
   expect(heartbeats).toBeGreaterThan(0);
@@ -247,7 +247,7 @@ test('flooding non-voters are rate limited', () => {
   for (let n = 1; n <= 1_000; n++) {
     const messages = [{ ...messageOf(n, 9, n === 1 ? null : n - 1), body }];
     const message = { kind: 'submit', messages } as const;
-    stage.input(stage.host(3), { kind: 'message', from: 9, message });
+    stage.input(stage.host(3), { kind: 'frame', from: 9, frame: message });
   }
   const taken = stage.replica(3).inspect().last.seq - before;
   expect(taken).toBeGreaterThan(0);
@@ -265,7 +265,7 @@ test('an entry of another kind is never served as a message', () => {
   const { last } = replica.inspect();
   const [leader] = stage.host(1).disk.log.filter(({ kind }) => kind === 'leader');
   const take = (message: ProtocolFrame): void =>
-    replica.step(now, { kind: 'message', from: 9, message });
+    replica.step(now, { kind: 'frame', from: 9, frame: message });
   take(heartbeatOf({ last, knowsYou: false }));
   take({ kind: 'want', ids: [(leader as Entry).id] });
   const [read] = replica.takeReady().reads;
@@ -281,7 +281,7 @@ test('flooding non-voters do not starve a joining peer', () => {
   letIn(stage, 9, [3]);
   const submit = (from: number, n: number, body: Uint8Array): void => {
     const message = { kind: 'submit', messages: [{ ...messageOf(n, from), body }] } as const;
-    stage.input(stage.host(3), { kind: 'message', from, message });
+    stage.input(stage.host(3), { kind: 'frame', from, frame: message });
   };
   for (let n = 1; n <= 1_000; n++) submit(9, n, new Uint8Array(65_536));
   const { entryAt, last } = stage.replica(3).inspect();
@@ -295,7 +295,7 @@ test('short messages of non-voters are charged a minimum cost', () => {
   const before = stage.replica(3).inspect().last.seq;
   for (let from = 1; from < 20_000; from += 100) {
     const messages = Array.from({ length: 100 }, (_, i) => messageOf(from + i, 9, null));
-    stage.input(stage.host(3), { kind: 'message', from: 9, message: { kind: 'submit', messages } });
+    stage.input(stage.host(3), { kind: 'frame', from: 9, frame: { kind: 'submit', messages } });
   }
   const taken = stage.replica(3).inspect().last.seq - before;
   expect(taken).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
 /**
- * The wire messages that replicas exchange over an authenticated connection. The specification (README.md) lists
+ * The frames that replicas exchange over an authenticated connection. The specification (README.md) lists
  * sender, recipient and purpose of each. codec.ts encodes and strictly decodes them; the preceding handshake belongs to
  * the network layer.
  */

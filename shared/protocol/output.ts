@@ -15,7 +15,7 @@ import { framedBytes } from './wire/entry-codec.ts';
 export interface OutputBuffer {
   ops: WriteOp[];
   urgent: boolean;
-  sends: { to: PeerId; message: ProtocolFrame }[];
+  sends: { to: PeerId; frame: ProtocolFrame }[];
   /** The latest SUBMIT frame, which further messages may be batched into, and its size. */
   submit: Submit | null;
   submitBytes: number;
@@ -32,7 +32,7 @@ export interface OutputBuffer {
 
 /** An action deferred until a write is durable. */
 export type AfterWrite =
-  | { readonly kind: 'send'; readonly to: PeerId; readonly message: ProtocolFrame }
+  | { readonly kind: 'send'; readonly to: PeerId; readonly frame: ProtocolFrame }
   | { readonly kind: 'own-stored'; readonly epoch: Epoch; readonly seq: Seq }
   /** A promise of this peer is on disk. */
   | { readonly kind: 'promise-stored'; readonly epoch: Epoch }
@@ -123,14 +123,13 @@ export function afterWrites(s: ReplicaState, action: AfterWrite): void {
 }
 
 /** Sends at once if the peer has a connection. Delivery is best effort: the protocol recovers from lost frames. */
-export function send(s: ReplicaState, to: PeerId, message: ProtocolFrame): void {
-  if (s.peers.get(to)?.isTransportOpen === true)
-    (s.out as OutputBuffer).sends.push({ to, message });
+export function send(s: ReplicaState, to: PeerId, frame: ProtocolFrame): void {
+  if (s.peers.get(to)?.isTransportOpen === true) (s.out as OutputBuffer).sends.push({ to, frame });
 }
 
 /** Sends once everything queued so far is on disk. */
-export function sendAfterWrites(s: ReplicaState, to: PeerId, message: ProtocolFrame): void {
-  afterWrites(s, { kind: 'send', to, message });
+export function sendAfterWrites(s: ReplicaState, to: PeerId, frame: ProtocolFrame): void {
+  afterWrites(s, { kind: 'send', to, frame });
 }
 
 /** Cancels deferred ACKs that cover entries after this seq, which are being truncated (S1). */
@@ -138,22 +137,21 @@ export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
   const writes = s.writes as Writes;
   writes.deferredActions = writes.deferredActions.filter(
     ({ action }) =>
-      action.kind !== 'send' || action.message.kind !== 'ack' || action.message.seq <= after,
+      action.kind !== 'send' || action.frame.kind !== 'ack' || action.frame.seq <= after,
   );
 }
 
 /** Sends to every peer that has a connection. */
-export function broadcast(s: ReplicaState, message: ProtocolFrame): void {
+export function broadcast(s: ReplicaState, frame: ProtocolFrame): void {
   const { sends } = s.out as OutputBuffer;
-  for (const peer of s.peers.values())
-    if (peer.isTransportOpen) sends.push({ to: peer.id, message });
+  for (const peer of s.peers.values()) if (peer.isTransportOpen) sends.push({ to: peer.id, frame });
 }
 
 /** Sends a message towards the leader, batching consecutive messages into one SUBMIT frame. */
 export function sendSubmit(s: ReplicaState, to: PeerId, message: Message): void {
   const out = s.out as OutputBuffer;
   const last = out.sends.at(-1);
-  const open = last?.to === to && last.message.kind === 'submit' ? last.message : null;
+  const open = last?.to === to && last.frame.kind === 'submit' ? last.frame : null;
   const { batchBytes, batchEntries } = s.config;
   const bytes = framedBytes(message.body);
   const fits = open === out.submit && out.submitBytes + bytes <= batchBytes;

@@ -77,7 +77,7 @@ export type Input =
   | { readonly kind: 'dial-failed'; readonly peer: PeerId }
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
-  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolFrame }
+  | { readonly kind: 'frame'; readonly from: PeerId; readonly frame: ProtocolFrame }
   | { readonly kind: 'mail'; readonly mail: Mail }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
@@ -174,7 +174,7 @@ export type Read =
 export type CoreEvent =
   /** An own message is durable. */
   | { readonly kind: 'accepted'; readonly message: Message }
-  | { readonly kind: 'provisional'; readonly message: Message; readonly n: number }
+  | { readonly kind: 'provisional'; readonly message: Message; readonly provisionalSeq: number }
   /** A message from the mail has become pending, and has no provisional position. */
   | { readonly kind: 'mailed'; readonly message: Message }
   /** Messages from the mail whose predecessors are missing. The host keeps them, and feeds them again later. */
@@ -203,7 +203,7 @@ export interface Disconnect {
 /** The output that the host must process, in the order given at the top of this file. */
 export interface Ready {
   readonly write: Write | null;
-  readonly sends: readonly { readonly to: PeerId; readonly message: ProtocolFrame }[];
+  readonly sends: readonly { readonly to: PeerId; readonly frame: ProtocolFrame }[];
   readonly reads: readonly Read[];
   readonly disconnects: readonly Disconnect[];
   /** Newly final entries, ascending, without gaps. */

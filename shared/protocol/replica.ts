@@ -185,9 +185,9 @@ export class Replica {
   }
 
   /** False if the core would ignore this frame because its sender is untrusted (V8); the host then need not verify it. */
-  acceptsFrom(from: PeerId, message: ProtocolFrame): boolean {
+  acceptsFrom(from: PeerId, frame: ProtocolFrame): boolean {
     const peer = this.#state.peers.get(from);
-    return peer === undefined || isAllowedUntrusted(message) || isTrustedPeer(this.#state, peer);
+    return peer === undefined || isAllowedUntrusted(frame) || isTrustedPeer(this.#state, peer);
   }
 
   /** True if this key's checkpoints are trusted (M3). With an empty log, true for every key but those of former members. */
@@ -256,11 +256,11 @@ function dispatch(s: ReplicaState, input: Input): void {
     case 'bytes':
       s.peers.get(input.from)?.detector.onBytesReceived(s.now);
       break;
-    case 'message': {
+    case 'frame': {
       const peer = s.peers.get(input.from);
       if (peer === undefined || !peer.isTransportOpen) break;
       peer.detector.onBytesReceived(s.now);
-      if (!peer.diverged) onMessage(s, peer, input.message);
+      if (!peer.diverged) onFrame(s, peer, input.frame);
       break;
     }
     case 'mail':
@@ -305,67 +305,67 @@ function dispatch(s: ReplicaState, input: Input): void {
   }
 }
 
-function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolFrame): void {
-  if (!isPlausibleEpoch(s, epochIn(message), peer)) return;
-  if (!isAllowedUntrusted(message) && !isTrustedPeer(s, peer)) return;
+function onFrame(s: ReplicaState, peer: PeerState, frame: ProtocolFrame): void {
+  if (!isPlausibleEpoch(s, epochIn(frame), peer)) return;
+  if (!isAllowedUntrusted(frame) && !isTrustedPeer(s, peer)) return;
   const from = peer.id;
   const leading = s.role.kind === 'leading' ? s.role : null;
-  switch (message.kind) {
+  switch (frame.kind) {
     case 'heartbeat':
-      return onHeartbeat(s, peer, message);
+      return onHeartbeat(s, peer, frame);
     case 'election':
-      return onElection(s, peer, message);
+      return onElection(s, peer, frame);
     case 'answer':
     case 'support':
     case 'refuse':
-      return onPreVoteReply(s, peer, message);
+      return onPreVoteReply(s, peer, frame);
     case 'prepare':
-      persistCandidatePromise(s, peer, message.epoch);
-      return onPrepare(s, peer, message);
+      persistCandidatePromise(s, peer, frame.epoch);
+      return onPrepare(s, peer, frame);
     case 'promise':
-      persistReportedPromise(s, peer, message.epoch);
-      return onPromise(s, from, message);
+      persistReportedPromise(s, peer, frame.epoch);
+      return onPromise(s, from, frame);
     case 'reject':
-      return onReject(s, from, message);
+      return onReject(s, from, frame);
     case 'coordinator':
-      if (message.lead.kind === 'established') persistCandidatePromise(s, peer, message.lead.epoch);
-      return onCoordinator(s, from, message);
+      if (frame.lead.kind === 'established') persistCandidatePromise(s, peer, frame.lead.epoch);
+      return onCoordinator(s, from, frame);
     case 'submit':
-      return onSubmit(s, peer, message);
+      return onSubmit(s, peer, frame);
     case 'offer':
-      return onOffer(s, from, message);
+      return onOffer(s, from, frame);
     case 'want':
-      return onWant(s, from, message);
+      return onWant(s, from, frame);
     case 'accept':
-      return onAccept(s, from, message);
+      return onAccept(s, from, frame);
     case 'ack':
       // An ACK implies a promise for its epoch, just as a PROMISE does (S7).
       if (
-        compareEpochs(message.epoch, s.knownPeers.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
+        compareEpochs(frame.epoch, s.knownPeers.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
         isTrustedPeer(s, peer)
       ) {
-        persistReportedPromise(s, peer, message.epoch);
+        persistReportedPromise(s, peer, frame.epoch);
       }
-      return leading === null ? undefined : onAck(s, leading, from, message);
+      return leading === null ? undefined : onAck(s, leading, from, frame);
     case 'behind':
-      return leading === null ? undefined : onBehind(s, leading, from, message);
+      return leading === null ? undefined : onBehind(s, leading, from, frame);
     case 'tentative':
-      return onTentative(s, from, message);
+      return onTentative(s, from, frame);
     case 'fetch':
-      return onFetch(s, from, message);
+      return onFetch(s, from, frame);
     case 'entries':
-      if (s.attempt?.kind === 'synchronising') return onSynchronisingEntries(s, from, message);
-      return onCatchUpEntries(s, from, message);
+      if (s.attempt?.kind === 'synchronising') return onSynchronisingEntries(s, from, frame);
+      return onCatchUpEntries(s, from, frame);
     case 'join':
-      return onJoin(s, peer, message);
+      return onJoin(s, peer, frame);
     case 'join-refused':
-      return onJoinRefused(s, from, message);
+      return onJoinRefused(s, from, frame);
     case 'leave':
       return onLeave(s, peer);
     case 'addresses':
-      return onAddresses(s, message.members);
+      return onAddresses(s, frame.members);
     default:
-      return assertNever(message, 'message');
+      return assertNever(frame, 'frame');
   }
 }
 
@@ -407,8 +407,8 @@ function affectsRole(input: Input): boolean {
     case 'moved':
     case 'mail':
       return true;
-    case 'message': {
-      const { kind } = input.message;
+    case 'frame': {
+      const { kind } = input.frame;
       return kind !== 'accept' && kind !== 'ack' && kind !== 'submit';
     }
     default:
@@ -518,7 +518,7 @@ function runAfterWrites(s: ReplicaState): void {
 function perform(s: ReplicaState, action: AfterWrite): void {
   switch (action.kind) {
     case 'send':
-      send(s, action.to, action.message);
+      send(s, action.to, action.frame);
       return;
     case 'own-stored':
       onOwnStored(s, action.epoch, action.seq);

@@ -69,8 +69,8 @@ export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
 }
 
 /** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
-export function isAllowedUntrusted(message: ProtocolFrame): boolean {
-  switch (message.kind) {
+export function isAllowedUntrusted(frame: ProtocolFrame): boolean {
+  switch (frame.kind) {
     case 'heartbeat':
     case 'submit':
     case 'offer':
@@ -85,7 +85,7 @@ export function isAllowedUntrusted(message: ProtocolFrame): boolean {
     case 'reject':
       return true;
     case 'coordinator':
-      return message.lead.kind === 'provisional';
+      return frame.lead.kind === 'provisional';
     case 'election':
     case 'answer':
     case 'support':
@@ -98,7 +98,7 @@ export function isAllowedUntrusted(message: ProtocolFrame): boolean {
     case 'addresses':
       return false;
     default:
-      return assertNever(message, 'message');
+      return assertNever(frame, 'message');
   }
 }
 
@@ -128,23 +128,23 @@ export function isReachableEpoch(s: ReplicaState, { number }: Epoch): boolean {
 }
 
 /** The highest epoch in a message that the recipient would act on. */
-export function epochIn(message: ProtocolFrame): Epoch {
-  switch (message.kind) {
+export function epochIn(frame: ProtocolFrame): Epoch {
+  switch (frame.kind) {
     case 'heartbeat':
     case 'prepare':
     case 'promise':
     case 'ack':
-      return message.epoch;
+      return frame.epoch;
     case 'accept': {
-      const last = message.entries.at(-1)?.epoch ?? message.epoch;
-      return compareEpochs(last, message.epoch) > 0 ? last : message.epoch;
+      const last = frame.entries.at(-1)?.epoch ?? frame.epoch;
+      return compareEpochs(last, frame.epoch) > 0 ? last : frame.epoch;
     }
     case 'reject':
-      return message.promised;
+      return frame.promised;
     case 'coordinator':
-      return message.lead.kind === 'established' ? message.lead.epoch : EPOCH_ZERO;
+      return frame.lead.kind === 'established' ? frame.lead.epoch : EPOCH_ZERO;
     case 'entries':
-      return message.entries.at(-1)?.epoch ?? EPOCH_ZERO;
+      return frame.entries.at(-1)?.epoch ?? EPOCH_ZERO;
     default:
       return EPOCH_ZERO;
   }

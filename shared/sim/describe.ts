@@ -6,7 +6,7 @@ import {
   describeEntries,
   describeEpoch,
   describeEvent,
-  describeMessage,
+  describeFrame,
   describeStatus,
   describeWriteOp,
 } from '../protocol/describe.ts';
@@ -14,8 +14,8 @@ import type { Input, Read, Ready } from '../protocol/ready.ts';
 
 export function describeInput(input: Input): string {
   switch (input.kind) {
-    case 'message':
-      return `<- ${input.from} ${describeMessage(input.message)}`;
+    case 'frame':
+      return `<- ${input.from} ${describeFrame(input.frame)}`;
     case 'link-up':
       return `link with ${input.peer.id}, promised ${describeEpoch(input.peer.promised)}, nonce ${input.peer.nonce}`;
     case 'link-down':
@@ -58,7 +58,8 @@ export function describeReady(ready: Ready): string[] {
     const ops = write.ops.map((op) => describeWriteOp(op)).join('; ');
     lines.push(`write ${write.number}${write.urgent ? '' : ' lazily'}: ${ops}`);
   }
-  for (const { to, message } of ready.sends) lines.push(`-> ${to} ${describeMessage(message)}`);
+  for (const { to, frame: message } of ready.sends)
+    lines.push(`-> ${to} ${describeFrame(message)}`);
   for (const read of ready.reads) lines.push(`read ${describeRead(read)}`);
   for (const { peer, reason } of ready.disconnects) lines.push(`disconnects ${peer}: ${reason}`);
   if (ready.committed.length > 0) lines.push(`delivers ${describeEntries(ready.committed)}`);

@@ -448,7 +448,7 @@ export abstract class SimCluster {
       this.checkers.onWrite(host, ready.write.ops);
       queue.queueWrite(ready.write);
     }
-    for (const { to, message } of ready.sends) {
+    for (const { to, frame: message } of ready.sends) {
       this.checkers.onSend(host, message);
       const goes = this.hooks.onSend(host, to, message);
       if (host.replica !== replica) return;
@@ -589,7 +589,7 @@ export abstract class SimCluster {
         hasReportedBytes = true;
         this.hear(to, messagesIn(item));
         if (to.replica === null) return;
-        this.give(to, { kind: 'message', from: from.id, message: item });
+        this.give(to, { kind: 'frame', from: from.id, frame: item });
       }
     }
     this.scheduleTurn(to);

@@ -3,7 +3,7 @@
  * a failure can be printed, stored, replayed and shrunk. An operation that no longer applies, such as starting a
  * running peer, is a no-op. Hosts are identified by index, because two hosts can share a peer id.
  */
-import { describeMessage } from '../protocol/describe.ts';
+import { describeFrame } from '../protocol/describe.ts';
 import type { ProtocolFrame } from '../protocol/messages.ts';
 import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { RefusalReason } from './host.ts';
@@ -112,7 +112,7 @@ export interface Operation {
 export function describeOperation({ at, act }: Operation): string {
   if (act.kind === 'lie') {
     const frame = decodeMessage(Uint8Array.from(act.frame));
-    const text = frame.ok ? describeMessage(frame.value) : frame.error;
+    const text = frame.ok ? describeFrame(frame.value) : frame.error;
     return `${at.toFixed(3).padStart(10)} lie host=${act.host} to=${act.to} ${text}`;
   }
   const { kind, ...rest } = act;

@@ -225,7 +225,8 @@ export class ScriptedCluster extends SimCluster {
   }
 
   override give(host: Host, input: Input): void {
-    if (input.kind === 'message') this.transcript.onFrame({ ...input, to: host.id });
+    if (input.kind === 'frame')
+      this.transcript.onFrame({ from: input.from, to: host.id, message: input.frame });
     super.give(host, input);
   }
 
@@ -307,7 +308,7 @@ export class ScriptedCluster extends SimCluster {
   /** Delivers a held frame now, even if its connection has closed. */
   arriveHeld({ from, to, message }: Frame): void {
     const host = this.host(to);
-    if (host.running) this.input(host, { kind: 'message', from, message });
+    if (host.running) this.input(host, { kind: 'frame', from, frame: message });
   }
 
   #applyRules({ links }: Host, frame: Frame): boolean {

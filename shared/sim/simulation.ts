@@ -125,12 +125,12 @@ export class Simulation extends SimCluster {
    * the log never becomes a voter, because the node withholds its JOIN from the core.
    */
   override give(host: Host, input: Input): void {
-    if (host.liar === null && input.kind === 'message' && input.message.kind === 'join') {
+    if (host.liar === null && input.kind === 'frame' && input.frame.kind === 'join') {
       if (this.hosts.some((other) => other.id === input.from && this.#isStranger(other))) return;
     }
-    if (host.liar !== null && input.kind === 'message') {
-      const { message } = input;
-      host.liar.hear(input);
+    if (host.liar !== null && input.kind === 'frame') {
+      const { frame: message, from } = input;
+      host.liar.hear({ from, message });
       if (message.kind === 'support' || message.kind === 'promise') return;
     }
     this.#attempt(host, () => super.give(host, input));

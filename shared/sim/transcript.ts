@@ -5,7 +5,7 @@
 import {
   describeContent,
   describeEvent,
-  describeMessage,
+  describeFrame,
   describeRole,
 } from '../protocol/describe.ts';
 import type { ProtocolFrame } from '../protocol/messages.ts';
@@ -45,7 +45,7 @@ export class Transcript {
   onFrame({ from, to, message }: Frame, fate: '' | 'held: ' | 'lost: ' = ''): void {
     const loud = message.kind !== 'heartbeat' && message.kind !== 'addresses';
     if (this.level === 'all' || (this.level === 'frames' && loud)) {
-      this.show(`${from}>${to} ${fate}${describeMessage(message, this.nameOf)}`);
+      this.show(`${from}>${to} ${fate}${describeFrame(message, this.nameOf)}`);
     }
   }
 

@@ -67,7 +67,7 @@ export function traceReady(
   }
   for (const event of coreEvents) {
     if (event.kind !== 'provisional') continue;
-    events.push({ kind: 'places', id: event.message.id, place: event.n });
+    events.push({ kind: 'places', id: event.message.id, place: event.provisionalSeq });
   }
   const last = committed.at(-1);
   if (last !== undefined) events.push({ kind: 'finds-final', seq: last.seq });
@@ -82,8 +82,8 @@ export function traceTurn(
 ): ReportedTraceEvent[] {
   const traced: ReportedTraceEvent[] = [];
   for (const input of inputs) {
-    if (input.kind === 'message') {
-      const content = frameContentOf(input.message, read);
+    if (input.kind === 'frame') {
+      const content = frameContentOf(input.frame, read);
       traced.push({ at, peer, kind: 'gets', from: input.from, content });
       continue;
     }
@@ -91,8 +91,8 @@ export function traceTurn(
     if (event !== null) traced.push({ at, peer, ...event });
   }
   for (const event of traceReady(ready, read)) traced.push({ at, peer, ...event });
-  for (const { to, message } of ready.sends) {
-    traced.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
+  for (const { to, frame } of ready.sends) {
+    traced.push({ at, peer, kind: 'sends', to, content: frameContentOf(frame, read) });
   }
   return traced;
 }
@@ -183,49 +183,49 @@ function epochTuple({ number, leader }: Epoch): readonly [number, number] {
 }
 
 /** Reduces a protocol message to the fields that the views show. */
-export function frameContentOf(message: ProtocolFrame, read: PayloadTextReader): FrameContent {
-  const traced = frameCache.get(message);
+export function frameContentOf(frame: ProtocolFrame, read: PayloadTextReader): FrameContent {
+  const traced = frameCache.get(frame);
   if (traced !== undefined) return traced;
-  const content = readFrame(message, read);
-  frameCache.set(message, content);
+  const content = readFrame(frame, read);
+  frameCache.set(frame, content);
   return content;
 }
 
-function readFrame(message: ProtocolFrame, read: PayloadTextReader): FrameContent {
-  const { kind } = message;
+function readFrame(frame: ProtocolFrame, read: PayloadTextReader): FrameContent {
+  const { kind } = frame;
   switch (kind) {
     case 'heartbeat':
     case 'refuse':
     case 'reject':
-      return { kind, leader: message.leader } as FrameContent;
+      return { kind, leader: frame.leader } as FrameContent;
     case 'prepare':
     case 'promise':
-      return { kind, epoch: epochTuple(message.epoch) };
+      return { kind, epoch: epochTuple(frame.epoch) };
     case 'coordinator':
-      return { kind, established: message.lead.kind === 'established' };
+      return { kind, established: frame.lead.kind === 'established' };
     case 'submit':
-      return { kind, messages: message.messages.map((m) => tracedMessageOf(m, read)) };
+      return { kind, messages: frame.messages.map((m) => tracedMessageOf(m, read)) };
     case 'offer':
     case 'want':
-      return { kind, count: message.ids.length };
+      return { kind, count: frame.ids.length };
     case 'accept':
       return {
         kind,
-        cells: message.entries.map((e) => tracedEntryOf(e, read)),
-        final: message.commitIndex,
+        cells: frame.entries.map((e) => tracedEntryOf(e, read)),
+        final: frame.commitIndex,
       };
     case 'ack':
-      return { kind, seq: message.seq };
+      return { kind, seq: frame.seq };
     case 'behind':
-      return { kind, last: message.last.seq };
+      return { kind, last: frame.last.seq };
     case 'tentative': {
-      const messages = message.messages.map((m) => tracedMessageOf(m, read));
-      return { kind, from: message.from, messages };
+      const messages = frame.messages.map((m) => tracedMessageOf(m, read));
+      return { kind, from: frame.from, messages };
     }
     case 'fetch':
-      return { kind, after: message.after.seq };
+      return { kind, after: frame.after.seq };
     case 'entries':
-      return { kind, cells: message.entries.map((e) => tracedEntryOf(e, read)) };
+      return { kind, cells: frame.entries.map((e) => tracedEntryOf(e, read)) };
     default:
       return { kind };
   }

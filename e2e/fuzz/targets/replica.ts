@@ -54,10 +54,10 @@ class Original extends ScriptedCluster {
   }
 
   override give(host: Host, input: Happening): void {
-    if (input.kind === 'message') {
-      const { message } = input;
-      const alike = this.messages.get(message.kind) ?? [];
-      this.messages.set(message.kind, [...alike, message]);
+    if (input.kind === 'frame') {
+      const { frame } = input;
+      const alike = this.messages.get(frame.kind) ?? [];
+      this.messages.set(frame.kind, [...alike, frame]);
     }
     super.give(host, input);
   }
@@ -137,7 +137,7 @@ function playOut(original: Original, input: FuzzInput): void {
     const decoded = decodeMessage(frame);
     if (!decoded.ok) continue;
     const from = others[i % others.length] as PeerId;
-    peer.step({ kind: 'message', from, message: peer.aimed(from, aim, decoded.value) });
+    peer.step({ kind: 'frame', from, frame: peer.aimed(from, aim, decoded.value) });
     peer.pass(Number(pause));
   }
   peer.pass(10_000);

@@ -206,7 +206,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
       },
       onConfirm: () => connection.open(),
       onActivity: () => assertInvariant(isSigned, 'bytes count before the proof'),
-      onMessage: (_connection, message) => {
+      onProtocolFrame: (_connection, message) => {
         told.push(message);
         assertInvariant(isSigned, 'a message counts before the proof');
       },

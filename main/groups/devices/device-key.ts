@@ -1,5 +1,5 @@
 /**
- * Besides its key in each group, a device has a device key, whose public half is its id. It signs a claim to each of
+ * Besides its key in each group, a device has a device key, whose public half is its id. It signs a proof of each of
  * its group keys, so that neither another device nor a group forged by a thief can impersonate it.
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
@@ -11,7 +11,7 @@ import {
   verifySignature,
 } from '../../peer/keys/identity.ts';
 import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
-import type { DeviceClaim } from './device-note.ts';
+import type { DeviceProof } from './device-note.ts';
 
 /** `secret` is the Ed25519 private key, hex. */
 export interface DeviceKey {
@@ -29,11 +29,15 @@ function signedBytes(origin: string, key: PeerKey): Uint8Array {
   return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + origin));
 }
 
-export function signClaim(secret: string, origin: string, key: PeerKey): DeviceClaim {
+export function signDeviceProof(secret: string, origin: string, key: PeerKey): DeviceProof {
   const { publicKey, sign } = identityFromPrivateKey(bytesOfHex(secret));
   return { id: publicKey, proof: base64UrlOf(sign(signedBytes(origin, key))) };
 }
 
-export function isValidClaim({ id, proof }: DeviceClaim, origin: string, key: PeerKey): boolean {
+export function isValidDeviceProof(
+  { id, proof }: DeviceProof,
+  origin: string,
+  key: PeerKey,
+): boolean {
   return verifySignature(id, signedBytes(origin, key), bytesOfBase64Url(proof));
 }

@@ -39,10 +39,10 @@ export const vouchedSchema = v.object({
 
 export type VouchedProfile = v.InferOutput<typeof vouchedSchema>;
 
-export const claimSchema = v.object({ id: deviceId, proof });
+export const deviceProofSchema = v.object({ id: deviceId, proof });
 
-/** A device's signed claim to a key in a group. */
-export type DeviceClaim = v.InferOutput<typeof claimSchema>;
+/** A device's proof of a key in a group. */
+export type DeviceProof = v.InferOutput<typeof deviceProofSchema>;
 
 export const readMarksSchema = v.object({
   readTo: seq,
@@ -57,8 +57,8 @@ export const groupOfferSchema = v.object({
   invite: link,
   /** The user's name in that group. */
   name: line,
-  /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own claim. */
-  keys: v.optional(v.record(key, claimSchema)),
+  /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own proof. */
+  keys: v.optional(v.record(key, deviceProofSchema)),
   /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */
   offeredBy: v.optional(v.array(deviceId)),
   marks: v.optional(readMarksSchema),
@@ -90,7 +90,7 @@ export const deviceNote = v.variant('kind', [
   v.object({
     kind: v.literal('state'),
     device: profileSchema,
-    /** The signature of the device's claim to the key of the note's author. */
+    /** The signature of the device's proof of the key of the note's author. */
     proof,
     marks: readMarksSchema,
     choices: syncedMutesSchema,

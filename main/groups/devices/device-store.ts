@@ -5,7 +5,7 @@ import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import {
-  claimSchema,
+  deviceProofSchema,
   deviceId,
   type GroupOffer,
   groupOfferSchema,
@@ -29,8 +29,8 @@ const groupStateSchema = v.object({
   /** `notesFrom` and `fork` are the `NoteCursor`. */
   notesFrom: v.number(),
   fork: v.optional(v.string()),
-  /** The verified claims to the user's keys. */
-  keys: v.record(v.string(), claimSchema),
+  /** The verified proofs of the user's keys. */
+  keys: v.record(v.string(), deviceProofSchema),
   /** Maps the key of each invite that this device has made to the device that it was made for. */
   issued: v.record(v.string(), deviceId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
@@ -199,9 +199,13 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     Object.assign(state, fields);
   }
 
-  /** The first claim to a key wins. */
-  addClaim(state: GroupSyncState, key: string, claim: GroupSyncState['keys'][string]): void {
-    this.updateGroup(state, { keys: { ...state.keys, [key]: state.keys[key] ?? claim } });
+  /** The first proof of a key wins. */
+  addDeviceProof(
+    state: GroupSyncState,
+    key: string,
+    deviceProof: GroupSyncState['keys'][string],
+  ): void {
+    this.updateGroup(state, { keys: { ...state.keys, [key]: state.keys[key] ?? deviceProof } });
   }
 
   forgetGroup(ref: GroupRef): void {

@@ -8,7 +8,12 @@ import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type DeviceRetirer } from './device-retirer.ts';
-import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
+import {
+  applyStateNote,
+  hasUnsentReadMarks,
+  sendStateIfDue,
+  trackDeviceProof,
+} from './state-notes.ts';
 
 /** Delay before reconciling, so that a burst of changes is handled once. */
 const RECONCILE_DEBOUNCE_MS = 200;
@@ -118,7 +123,7 @@ export class DeviceSync {
     if (author === undefined)
       return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';
-    if (note.kind === 'state') trackClaim(this.#deps, membership, key, note);
+    if (note.kind === 'state') trackDeviceProof(this.#deps, membership, key, note);
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!syncedGroups.trust().trusts(key)) return 'later';
     if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });

@@ -25,7 +25,7 @@ import {
   joinObstacleFor,
   type SyncedGroup,
 } from './synced-groups.ts';
-import { marksAndMutesIn, ownClaimIn } from './state-notes.ts';
+import { marksAndMutesIn, ownDeviceProofIn } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
 const CARRIERS_MAX = 2;
@@ -49,7 +49,7 @@ export async function makeOffers(
         deps.deviceStore.updateGroup(state, {
           issued: { ...state.issued, [made.value.key]: device.id },
         });
-        const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
+        const keys = { ...state.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const { origin, name } = stored;
         const { offeredBy } = state;
         const current = marksAndMutesIn(deps, membership);

@@ -3,7 +3,7 @@ import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { joinRouteOf } from '../attempt/join-route.ts';
-import { isValidClaim } from './device-key.ts';
+import { isValidDeviceProof } from './device-key.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
@@ -46,8 +46,9 @@ async function advanceOffer(
   const membership = memberships.find(({ status }) => personKeyOf(status) === person);
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
-    for (const [key, claim] of Object.entries(offer.keys ?? {}))
-      if (isValidClaim(claim, offer.group, key)) deviceStore.addClaim(membership.state, key, claim);
+    for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
+      if (isValidDeviceProof(deviceProof, offer.group, key))
+        deviceStore.addDeviceProof(membership.state, key, deviceProof);
     if (!isTrusted) return true;
     adoptMarksAndMutes(deps, membership, offer);
     for (const earlier of memberships)

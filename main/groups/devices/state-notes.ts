@@ -7,16 +7,19 @@ import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
-import { isValidClaim, signClaim } from './device-key.ts';
-import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
+import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
+import type { DeviceProof, DeviceNote, GroupOffer } from './device-note.ts';
 import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 import { type SyncedMutes, mergeMutes, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
-/** This device's claim to its key in a group. */
-export function ownClaimIn(deps: DeviceContext, { stored, status }: SyncedGroup): DeviceClaim {
-  return signClaim(deps.deviceStore.state.secret, stored.origin, status.key);
+/** This device's proof of its key in a group. */
+export function ownDeviceProofIn(
+  deps: DeviceContext,
+  { stored, status }: SyncedGroup,
+): DeviceProof {
+  return signDeviceProof(deps.deviceStore.state.secret, stored.origin, status.key);
 }
 
 /** This device's current read marks and mutes. Also timestamps the mutes that have changed, in the group's state. */
@@ -78,7 +81,7 @@ export async function sendStateIfDue(
     (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
   const activeAt = session.isAllRead ? stored.activeAt : told.activeAt;
-  const { proof } = ownClaimIn(deps, membership);
+  const { proof } = ownDeviceProofIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);
   if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
@@ -87,16 +90,16 @@ export async function sendStateIfDue(
   return true;
 }
 
-/** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
-export function trackClaim(
+/** Records which device owns the key that wrote a note. The first proof of a key with a valid signature wins. */
+export function trackDeviceProof(
   { deviceStore }: DeviceContext,
   { stored, state }: SyncedGroup,
   key: PeerKey,
   { device, proof }: StateNote,
 ): void {
-  const claim = { id: device.id, proof };
-  if (!(key in state.keys) && isValidClaim(claim, stored.origin, key))
-    deviceStore.addClaim(state, key, claim);
+  const deviceProof = { id: device.id, proof };
+  if (!(key in state.keys) && isValidDeviceProof(deviceProof, stored.origin, key))
+    deviceStore.addDeviceProof(state, key, deviceProof);
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */

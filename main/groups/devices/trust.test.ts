@@ -1,5 +1,5 @@
 /** Whom a device believes after a retirement. */
-import { createDeviceKey, isValidClaim, signClaim } from './device-key.ts';
+import { createDeviceKey, isValidDeviceProof, signDeviceProof } from './device-key.ts';
 import { trustOf } from './trust.ts';
 import { expect, test } from 'vitest';
 
@@ -55,9 +55,9 @@ test('after any retirement, the groups of a device that has moved away are untru
 test('a claim proves one key in one group, for the device that has signed it', () => {
   const [{ secret }, other] = [createDeviceKey(), createDeviceKey()];
   const [id, key] = ['a'.repeat(32), 'b'.repeat(64)];
-  const claim = signClaim(secret, id, key);
-  expect(isValidClaim(claim, id, key)).toBe(true);
-  expect(isValidClaim(claim, 'c'.repeat(32), key)).toBe(false);
-  expect(isValidClaim(claim, id, 'c'.repeat(64))).toBe(false);
-  expect(isValidClaim({ ...claim, id: other.id }, id, key)).toBe(false);
+  const claim = signDeviceProof(secret, id, key);
+  expect(isValidDeviceProof(claim, id, key)).toBe(true);
+  expect(isValidDeviceProof(claim, 'c'.repeat(32), key)).toBe(false);
+  expect(isValidDeviceProof(claim, id, 'c'.repeat(64))).toBe(false);
+  expect(isValidDeviceProof({ ...claim, id: other.id }, id, key)).toBe(false);
 });

@@ -2,7 +2,7 @@
 import { currentDevicesOf, partnerOf } from '../../../shared/direct-partner.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
-import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
+import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { joinRouteOf } from '../attempt/join-route.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
@@ -248,7 +248,7 @@ function isFrom({ invitation, person, carrier }: ReceivedInvitation, contact: Co
 function isAliasOf(
   contact: Contact,
   aliases: readonly Uint8Array[],
-  inChat: Pick<AliasClaim, 'chat' | 'person'>,
+  inChat: Pick<AliasStatement, 'chat' | 'person'>,
 ): boolean {
   return deviceKeysOf(contact).some((device) =>
     provesAlias(aliases, { ...inChat, origin: contact.carrier.origin, device }),

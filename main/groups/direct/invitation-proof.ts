@@ -34,6 +34,6 @@ export function provenChatOf(
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
   if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
   const chat = hexOf(link.value.groupId);
-  const claim = { origin: chat, device: founder, chat: carrier, person: author };
-  return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;
+  const statement = { origin: chat, device: founder, chat: carrier, person: author };
+  return provesAlias([bytesOfBase64Url(note.sender)], statement) ? chat : null;
 }

@@ -18,7 +18,7 @@ export interface ConversationQueriesDeps {
   readonly peerHandle: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
-  /** Group id, hex. */
+  /** The group's id before any fork, hex. */
   readonly origin: string;
 }
 

@@ -1,13 +1,13 @@
 /** Verification of the members' keys by comparing the group's safety number. */
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { isMember, type PeerKey } from '../../../shared/model.ts';
+import { isMember, type PersonKey } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface KeyVerificationDeps {
   readonly peerHandle: PeerHandle;
-  /** Persists the members whose keys the user has verified. */
-  readonly saveVerifiedKeys: (keys: readonly PeerKey[]) => void;
+  /** Persists the persons whose keys the user has verified. */
+  readonly saveVerifiedKeys: (keys: readonly PersonKey[]) => void;
 }
 
 export class KeyVerification {

@@ -1,4 +1,4 @@
-/** The one way in which a request runs a command of the peer. */
+/** Runs a command of the peer for a request of the user. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';

@@ -174,7 +174,7 @@ export class GroupSession {
 
   get unreplicated(): UnreplicatedCounts {
     const messages = unreplicatedMessagesOf(this.#context);
-    return { name: this.card().name, ...messages, files: this.undeliveredFiles };
+    return { name: this.card().name, ...messages, files: this.unreplicatedFiles };
   }
 
   get #presenceView(): PresenceView {
@@ -192,7 +192,7 @@ export class GroupSession {
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
-  get undeliveredFiles(): number {
+  get unreplicatedFiles(): number {
     const peerHandle = this.openGroup?.peerHandle;
     return peerHandle !== undefined && hasRecipients(peerHandle.status())
       ? peerHandle.latestInstance.files.undelivered

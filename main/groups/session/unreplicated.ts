@@ -33,9 +33,9 @@ export interface ReplicationState {
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
   const isAwaited = members.some((member) => member.key !== self && isCurrentMember(member));
-  const isOut =
+  const isCutOff =
     diverged || members.some((member) => member.key === self && member.removed === true);
-  return isAwaited && !isOut;
+  return isAwaited && !isCutOff;
 }
 
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. */

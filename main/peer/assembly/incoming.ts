@@ -54,7 +54,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     },
     onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'dial-failed', peer }),
     onActivity: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
-    onMessage: (from, frame, key) => onProtocolMessage(deps, from, key, frame),
+    onProtocolFrame: (from, frame, key) => onProtocolFrame(deps, from, key, frame),
     onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
     onRefused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
@@ -67,10 +67,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
 }
 
 /**
- * Validates a protocol message and passes it to the core. A record whose id does not match its content could displace another
+ * Validates a frame of the protocol and passes it to the core. A record whose id does not match its content could displace another
  * record, so it ends the connection.
  */
-function onProtocolMessage(
+function onProtocolFrame(
   deps: IncomingDeps,
   from: PeerId,
   key: PeerKey,
@@ -99,10 +99,10 @@ function onProtocolMessage(
     deps.status.invalidate();
   if ('commitIndex' in verified && !wasNeverVoter)
     deps.recent.trackCommit(from, verified.commitIndex);
-  runner.queueAndSchedule({ kind: 'message', from, message: verified });
+  runner.queueAndSchedule({ kind: 'frame', from, frame: verified });
 }
 
-/** Expands a compact ENTRIES frame and handles it like any protocol message. Returns false if the frame is malformed. */
+/** Expands a compact ENTRIES frame and handles it like any other. Returns false if the frame is malformed. */
 function onCompactEntries(
   deps: IncomingDeps,
   from: PeerId,
@@ -116,7 +116,7 @@ function onCompactEntries(
   if (origin === undefined || runner.replica?.acceptsFrom(from, compact.head) === false)
     return true;
   const frame = compact.expand(origin);
-  if (frame !== null) onProtocolMessage(deps, from, key, frame);
+  if (frame !== null) onProtocolFrame(deps, from, key, frame);
   return frame !== null;
 }
 

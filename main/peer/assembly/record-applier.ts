@@ -169,7 +169,7 @@ export class RecordApplier {
       case 'provisional':
       case 'mailed': {
         this.#applyUncommitted(event.message, 'pending');
-        const provisionalSeq = event.kind === 'mailed' ? null : event.n;
+        const provisionalSeq = event.kind === 'mailed' ? null : event.provisionalSeq;
         const message = history.decodePending(event.message, provisionalSeq);
         lifecycle.emit({ kind: 'pending', message });
         return;

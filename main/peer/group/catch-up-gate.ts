@@ -50,6 +50,6 @@ export class CatchUpGate {
 }
 
 /** Whether the frame is a catch-up FETCH. A FETCH with an epoch belongs to an election, and is never withheld. */
-function isCatchUp({ message }: Send): boolean {
-  return message.kind === 'fetch' && message.epoch === null;
+function isCatchUp({ frame }: Send): boolean {
+  return frame.kind === 'fetch' && frame.epoch === null;
 }

@@ -60,7 +60,7 @@ export class PeerNetwork {
     this.#gate = new CatchUpGate({
       runner: deps.runner,
       holdCatchUp: deps.holdCatchUp,
-      send: ({ message, to }) => this.#connections?.send(to, message),
+      send: ({ frame, to }) => this.#connections?.send(to, frame),
     });
     this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
   }
@@ -96,7 +96,7 @@ export class PeerNetwork {
   send({ addresses, disconnects, sends }: Ready): void {
     const connections = this.#connections;
     if (connections === null) return;
-    for (const { to, message } of this.#gate.pass(sends)) connections.send(to, message);
+    for (const { to, frame } of this.#gate.pass(sends)) connections.send(to, frame);
     for (const { peer, reason } of disconnects) {
       const message = `refused by peer ${this.#deps.metadata.current.selfId}`;
       connections.disconnect(peer, { code: reason, message });

@@ -11,7 +11,7 @@ import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';
 
 /** The statement that `device`, a key in the group `origin`, belongs to `person` in the direct chat `chat`. Both origins are hex. */
-export interface AliasClaim {
+export interface AliasStatement {
   readonly origin: string;
   readonly device: PeerKey;
   readonly chat: string;
@@ -19,25 +19,28 @@ export interface AliasClaim {
   readonly person: PersonKey;
 }
 
-function signedBytes({ chat, device, origin, person }: AliasClaim): Uint8Array {
+function signedBytes({ chat, device, origin, person }: AliasStatement): Uint8Array {
   return concatBytes(encodeUtf8('lockstep alias\0'), bytesOfHex(origin + device + chat + person));
 }
 
-function tagOf(claim: AliasClaim): Uint8Array {
-  return hmac(bytesOfHex(claim.origin), signedBytes(claim)).subarray(0, ALIAS_TAG_BYTES);
+function tagOf(statement: AliasStatement): Uint8Array {
+  return hmac(bytesOfHex(statement.origin), signedBytes(statement)).subarray(0, ALIAS_TAG_BYTES);
 }
 
-export function createAlias(identity: Identity, subject: Omit<AliasClaim, 'device'>): Uint8Array {
-  const claim = { ...subject, device: identity.publicKey };
-  return concatBytes(tagOf(claim), identity.sign(signedBytes(claim)));
+export function createAlias(
+  identity: Identity,
+  subject: Omit<AliasStatement, 'device'>,
+): Uint8Array {
+  const statement = { ...subject, device: identity.publicKey };
+  return concatBytes(tagOf(statement), identity.sign(signedBytes(statement)));
 }
 
-/** Whether one of the aliases proves the claim. */
-export function provesAlias(aliases: readonly Uint8Array[], claim: AliasClaim): boolean {
-  const tag = tagOf(claim);
+/** Whether one of the aliases proves the statement. */
+export function provesAlias(aliases: readonly Uint8Array[], statement: AliasStatement): boolean {
+  const tag = tagOf(statement);
   return aliases.some(
     (alias) =>
       bytesEqual(alias.subarray(0, ALIAS_TAG_BYTES), tag) &&
-      verifySignature(claim.device, signedBytes(claim), alias.subarray(ALIAS_TAG_BYTES)),
+      verifySignature(statement.device, signedBytes(statement), alias.subarray(ALIAS_TAG_BYTES)),
   );
 }

@@ -97,7 +97,7 @@ export class ConnectionManager {
   #detachFromPages: (() => void) | undefined;
   #idleCheckedAt = 0;
   #closing: Promise<void> | null = null;
-  readonly #encoded: { message: ProtocolFrame; frame: Uint8Array }[] = [];
+  readonly #encoded: { frame: ProtocolFrame; bytes: Uint8Array }[] = [];
   #encodedNext = 0;
 
   constructor(deps: ConnectionManagerDeps, transport: Transport) {
@@ -108,7 +108,7 @@ export class ConnectionManager {
     this.#group = deps.group;
     this.#relay = new CircuitRelay({
       ...this.#inbound,
-      send: (to, frame) => this.#established.get(to)?.connection.send(frame),
+      send: (to, bytes) => this.#established.get(to)?.connection.send(bytes),
       hasRoom: (to) => this.#established.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
     this.#outbound = new OutboundConnections({
@@ -133,8 +133,8 @@ export class ConnectionManager {
       onActivity: ({ hello }) => {
         if (hello !== null) deps.handlers.onActivity(hello.id);
       },
-      onMessage: ({ hello }, message) => {
-        if (hello !== null) deps.handlers.onMessage(hello.id, message, hello.key);
+      onProtocolFrame: ({ hello }, message) => {
+        if (hello !== null) deps.handlers.onProtocolFrame(hello.id, message, hello.key);
       },
       onEphemeral: ({ hello }, ephemeral) => {
         if (hello !== null) deps.handlers.onEphemeral(hello.key, ephemeral);
@@ -178,13 +178,13 @@ export class ConnectionManager {
    * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
    * message must not change afterwards: its encoding is cached by object identity.
    */
-  send(to: PeerId, message: ProtocolFrame): void {
-    const isLong = message.kind === 'entries' && message.entries.length >= COMPACT_ENTRIES_MIN;
+  send(to: PeerId, frame: ProtocolFrame): void {
+    const isLong = frame.kind === 'entries' && frame.entries.length >= COMPACT_ENTRIES_MIN;
     if (isLong && this.#connectionWithFeature(FEATURE.compactEntries, to) !== null)
-      this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(message));
-    else this.#established.get(to)?.connection.send(this.#frameOf(message));
+      this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(frame));
+    else this.#established.get(to)?.connection.send(this.#bytesOf(frame));
     // A FETCH is flushed at once, so that the other peer prepares the next batch while this peer still applies the last one.
-    if (message.kind === 'fetch') this.#established.get(to)?.connection.flush();
+    if (frame.kind === 'fetch') this.#established.get(to)?.connection.flush();
   }
 
   /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
@@ -213,9 +213,9 @@ export class ConnectionManager {
 
   /** Sends an ephemeral frame to one connected peer, or to all. */
   sendEphemeral(ephemeral: EphemeralFrame, to?: PeerId): void {
-    const frame = sealFrame(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
+    const bytes = sealFrame(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
     for (const [id, { connection }] of this.#established) {
-      if (to === undefined || id === to) connection.send(frame);
+      if (to === undefined || id === to) connection.send(bytes);
     }
   }
 
@@ -276,12 +276,12 @@ export class ConnectionManager {
   /**
    * Encodes a broadcast message once. The cache holds several, since a few batches go to one peer and then to the next.
    */
-  #frameOf(message: ProtocolFrame): Uint8Array {
-    for (const cached of this.#encoded) if (cached.message === message) return cached.frame;
-    const frame = sealFrame(encodeMessage(message, FRAME_HEADER_BYTES));
-    this.#encoded[this.#encodedNext] = { message, frame };
+  #bytesOf(frame: ProtocolFrame): Uint8Array {
+    for (const cached of this.#encoded) if (cached.frame === frame) return cached.bytes;
+    const bytes = sealFrame(encodeMessage(frame, FRAME_HEADER_BYTES));
+    this.#encoded[this.#encodedNext] = { frame, bytes };
     this.#encodedNext = (this.#encodedNext + 1) % ENCODED_CACHE_SIZE;
-    return frame;
+    return bytes;
   }
 
   /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */

@@ -101,7 +101,7 @@ export class TestPeer {
         onConnected: (peer) => note({ kind: 'up', peer }),
         onDisconnected: (peer, refused) => note({ kind: 'down', peer, refused }),
         onActivity: (from) => note({ kind: 'bytes', from }),
-        onMessage: (from, message) => note({ kind: 'message', from, message }),
+        onProtocolFrame: (from, message) => note({ kind: 'message', from, message }),
         onEphemeral: (from, ephemeral) => note({ kind: 'ephemeral', from, ephemeral }),
         onRefused: (refused) => note({ kind: 'refused', refused }),
         onDialFailed: () => undefined,

@@ -117,7 +117,7 @@ export interface ConnectionHandlers {
   /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
   readonly onActivity: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
-  readonly onMessage: (from: PeerId, message: ProtocolFrame, key: PeerKey) => void;
+  readonly onProtocolFrame: (from: PeerId, frame: ProtocolFrame, key: PeerKey) => void;
   /** An ephemeral frame, such as a typing indicator; rate-limited to a few a second. */
   readonly onEphemeral: (from: PeerKey, ephemeral: EphemeralFrame) => void;
   /**

@@ -222,6 +222,6 @@ export class CoreRunner {
 
 /** The only inputs of an idle group. They cause no write, so batching them gains nothing. */
 function isKeepalive(input: Input): boolean {
-  if (input.kind === 'message') return input.message.kind === 'heartbeat';
+  if (input.kind === 'frame') return input.frame.kind === 'heartbeat';
   return input.kind === 'tick' || input.kind === 'bytes';
 }

@@ -1,7 +1,4 @@
-/**
- * The lowest of the four layers that are assembled from the peer's libraries: runtime/, group/, services/ and the features. assembly/assemble.ts builds one object for each,
- * from which the classes of the layers above pick their dependencies.
- */
+/** The lowest layer of a running peer. The classes of the layers above pick their dependencies from it: see ../README.md. */
 import type { Logger } from '../../util/logger.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
 import type { Identity } from '../keys/identity.ts';

@@ -23,7 +23,7 @@ interface Props {
 }
 
 export function ShareDialog({ files, onClose, text }: Props) {
-  const { attachFiles, openDialog, selectGroup, setDraftAddition } = useActions();
+  const { attachFiles, openDialog, selectGroup, setTextToAppend } = useActions();
   const groups = useChat(({ app }) => app.groups).filter(({ phase }) => phase === 'open');
   const [chosen, setChosen] = useState<GroupRef | null>(null);
   const [imports, setImports] = useState(false);
@@ -36,9 +36,9 @@ export function ShareDialog({ files, onClose, text }: Props) {
     if (!isShown) return;
     if (imports && exported !== undefined) return openDialog({ kind: 'import', file: exported });
     onClose();
-    setDraftAddition(text);
+    setTextToAppend(text);
     attachFiles(files);
-  }, [attachFiles, exported, files, imports, isShown, onClose, openDialog, setDraftAddition, text]);
+  }, [attachFiles, exported, files, imports, isShown, onClose, openDialog, setTextToAppend, text]);
 
   const what = [...files.map(({ name }) => sanitizeLine(name)), text].filter(Boolean).join(', ');
   if (what === '') {

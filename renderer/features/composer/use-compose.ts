@@ -159,7 +159,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
 
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
-  const { scheduleDraftSave, setDraftAddition } = useActions();
+  const { scheduleDraftSave, setTextToAppend } = useActions();
   const addition = useChat((state) => state.textToAppend);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
@@ -182,7 +182,7 @@ function useDraftText() {
 
   useEffect(() => {
     if (addition === '') return;
-    setDraftAddition('');
+    setTextToAppend('');
     updateText(joinLines(latest.current, addition));
     // oxlint-disable-next-line react/exhaustive-deps -- `updateText` is new at each render, and the text must be added once.
   }, [addition]);

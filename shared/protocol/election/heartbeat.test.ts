@@ -92,7 +92,7 @@ test('when an idle group wakes, a wrong round-trip time does not delay failure d
     // Pretend to echo a very old heartbeat.
     echo: { stamp: -1e9, heldMs: 0 },
   };
-  stage.input(stage.host(2), { kind: 'message', from: 1, message });
+  stage.input(stage.host(2), { kind: 'frame', from: 1, frame: message });
   stage.crash(stage.host(1), { power: true, survivors: 0 });
   stage.send(2, 'm1', 0);
   stage.run(5_000);

@@ -29,8 +29,8 @@ export function trackGroupActivity(s: ReplicaState): void {
 /** Whether an input counts as activity. Ticks, heartbeats and disk completions do not. */
 export function isGroupActivity(input: Input): boolean {
   switch (input.kind) {
-    case 'message':
-      return input.message.kind !== 'heartbeat';
+    case 'frame':
+      return input.frame.kind !== 'heartbeat';
     case 'submit':
     case 'link-up':
     case 'link-down':

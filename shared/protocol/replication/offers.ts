@@ -73,7 +73,7 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   const alreadyHere: Submission[] = [];
   for (const id of offer.ids) {
     const message = s.pending.isSendable(id) ? s.pending.get(id) : undefined;
-    if (message !== undefined) alreadyHere.push({ message, from: s.self.id, n: null });
+    if (message !== undefined) alreadyHere.push({ message, from: s.self.id, provisionalSeq: null });
     else if (!s.log.has(id) && !s.missingMessages.has(id)) unknown.push(id);
   }
   if (alreadyHere.length > 0) orderSubmissions(s, alreadyHere);

@@ -34,7 +34,7 @@ export function orderHeld(s: ReplicaState): void {
   if (held.length === 0) return;
   orderSubmissions(
     s,
-    held.map((message) => ({ message, from: s.self.id, n: null })),
+    held.map((message) => ({ message, from: s.self.id, provisionalSeq: null })),
   );
 }
 
@@ -105,7 +105,7 @@ function lookUpSubmissions(s: ReplicaState, submissions: readonly Submission[]):
 /** Orders the message now, or defers it if its predecessor is here but not ordered yet. */
 export function orderAttached(s: ReplicaState, message: Message): void {
   const { id, after } = message;
-  const sub = { message, from: s.self.id, n: null };
+  const sub = { message, from: s.self.id, provisionalSeq: null };
   if (after !== null && s.pending.has(after) && !isPredecessorOrdered(s, after)) {
     defer(s, sub, after);
     return;
@@ -140,7 +140,7 @@ export function orderByRole(s: ReplicaState, sub: Submission): void {
   const { message } = sub;
   if (role.kind === 'leading') appendMessage(s, role, message);
   else if (role.kind === 'leading-provisionally') orderProvisionally(s, role, message);
-  else if (role.kind === 'following-provisionally') keepPending(s, message, sub.n);
+  else if (role.kind === 'following-provisionally') keepPending(s, message, sub.provisionalSeq);
 }
 
 function appendMessage(s: ReplicaState, role: Leading, message: Message): void {
@@ -170,5 +170,5 @@ export function keepPending(
   }
   if (provisionalSeq === null) return;
   setProvisionalPosition(s, message.id, provisionalSeq);
-  emit(s, { kind: 'provisional', message, n: provisionalSeq });
+  emit(s, { kind: 'provisional', message, provisionalSeq });
 }

@@ -36,7 +36,7 @@ export interface Submission {
   readonly message: Message;
   readonly from: PeerId;
   /** Position assigned by the provisional leader that sent it; null if it has none yet. */
-  readonly n: number | null;
+  readonly provisionalSeq: number | null;
 }
 
 /** The purpose of a `find-ids` disk read. */
@@ -149,7 +149,7 @@ export function forgetDeferred(s: ReplicaState): void {
   // A message being looked up may carry a position, which is invalid in the next run (V5).
   for (const [request, { since, question }] of lookups) {
     if (question.kind !== 'submissions') continue;
-    const submissions = question.submissions.map((each) => ({ ...each, n: null }));
+    const submissions = question.submissions.map((each) => ({ ...each, provisionalSeq: null }));
     lookups.set(request, { since, question: { kind: 'submissions', submissions } });
   }
 }

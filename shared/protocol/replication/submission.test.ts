@@ -42,7 +42,7 @@ test('a leader holds a bounded number of messages whose predecessor is missing',
   stage.holdDisk(leader);
   const last = (): number => stage.replica(2).inspect().last.seq;
   const submit = (...messages: readonly Message[]): void =>
-    stage.input(leader, { kind: 'message', from: 1, message: { kind: 'submit', messages } });
+    stage.input(leader, { kind: 'frame', from: 1, frame: { kind: 'submit', messages } });
   const before = last();
   const missing = messageOf(1, 1);
   const heldMax = 20_000;
@@ -60,7 +60,7 @@ test('messages held for a missing predecessor use bounded memory', () => {
   const leader = stage.host(2);
   stage.holdDisk(leader);
   const submit = (...messages: readonly Message[]): void =>
-    stage.input(leader, { kind: 'message', from: 1, message: { kind: 'submit', messages } });
+    stage.input(leader, { kind: 'frame', from: 1, frame: { kind: 'submit', messages } });
   const before = stage.replica(2).inspect().last.seq;
   const missing = messageOf(1, 1);
   const body = new Uint8Array(65_536);

@@ -55,7 +55,7 @@ export function onOwnDurable(s: ReplicaState, message: Message): void {
   emit(s, { kind: 'accepted', message });
   const { role } = s;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
-    orderSubmissions(s, [{ message, from: s.self.id, n: null }]);
+    orderSubmissions(s, [{ message, from: s.self.id, provisionalSeq: null }]);
   } else if (s.pending.bytes <= s.config.windowBytes) {
     const route = leaderRoute(s);
     if (route !== null) sendSubmit(s, route, message);
@@ -113,7 +113,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
     orderSubmissions(
       s,
-      submit.messages.map((message) => ({ message, from, n: null })),
+      submit.messages.map((message) => ({ message, from, provisionalSeq: null })),
     );
     requestNext(s, from, submit.messages);
     return;
@@ -126,7 +126,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
     // This peer requested these messages as predecessors of one that it received.
     orderSubmissions(
       s,
-      submit.messages.map((message) => ({ message, from, n: null })),
+      submit.messages.map((message) => ({ message, from, provisionalSeq: null })),
     );
     requestNext(s, from, submit.messages);
   }
@@ -146,7 +146,7 @@ export function onTentative(s: ReplicaState, from: PeerId, tentative: Tentative)
   if (!sameRun(role.run, tentative.run)) return;
   orderSubmissions(
     s,
-    tentative.messages.map((message, i) => ({ message, from, n: tentative.from + i })),
+    tentative.messages.map((message, i) => ({ message, from, provisionalSeq: tentative.from + i })),
   );
   requestNext(s, from, tentative.messages);
 }

@@ -55,7 +55,7 @@ import { type FramePattern, ScriptedCluster } from '../../sim/scripted.ts';
 import type { LogLevel } from '../../sim/transcript.ts';
 import { assert } from '../../util/assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';
-import { describeEntries, describeEpoch, describeMessage, describeStatus } from '../describe.ts';
+import { describeEntries, describeEpoch, describeFrame, describeStatus } from '../describe.ts';
 import type { ProtocolFrame } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
 import { AbsenceCommands } from './absence-commands.ts';
@@ -186,9 +186,7 @@ export class Interaction {
         return;
       case 'held':
         for (const { from, to, message } of stage.held) {
-          stage.transcript.show(
-            `${from}>${to} ${describeMessage(message, stage.transcript.nameOf)}`,
-          );
+          stage.transcript.show(`${from}>${to} ${describeFrame(message, stage.transcript.nameOf)}`);
         }
         return;
       default:
@@ -295,7 +293,7 @@ export class Interaction {
   #claim(from: PeerId, to: PeerId, number: number): void {
     const lead = { kind: 'established', epoch: { number, leader: from } } as const;
     const message = { kind: 'coordinator', lead } as const;
-    this.#stage.input(this.#stage.host(to), { kind: 'message', from, message });
+    this.#stage.input(this.#stage.host(to), { kind: 'frame', from, frame: message });
   }
 
   #deliver(args: readonly string[]): void {

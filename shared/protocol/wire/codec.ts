@@ -260,11 +260,11 @@ const shared = new ByteWriter();
  * The payload of one frame, with `headroom` zero bytes in front for the caller's own header. A message
  * that breaks the rules of the layout (ids, lengths, order of lists) is a bug and is asserted.
  */
-export function encodeMessage(message: ProtocolFrame, headroom = 0): Uint8Array {
-  const { code, write } = CODECS[message.kind] as Codec<ProtocolFrame>;
+export function encodeMessage(frame: ProtocolFrame, headroom = 0): Uint8Array {
+  const { code, write } = CODECS[frame.kind] as Codec<ProtocolFrame>;
   shared.reset(headroom);
   shared.u8(code);
-  write(shared, message);
+  write(shared, frame);
   return shared.take();
 }
 

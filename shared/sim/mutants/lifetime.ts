@@ -53,7 +53,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/ordering.ts',
-        find: 'question.submissions.map((each) => ({ ...each, n: null }));',
+        find: 'question.submissions.map((each) => ({ ...each, provisionalSeq: null }));',
         replace: 'question.submissions;',
       },
     ],

@@ -78,7 +78,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/order-messages.ts',
-        find: "else if (role.kind === 'following-provisionally') keepPending(s, message, sub.n);",
+        find: "else if (role.kind === 'following-provisionally') keepPending(s, message, sub.provisionalSeq);",
         replace: '',
       },
     ],

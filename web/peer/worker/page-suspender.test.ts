@@ -60,7 +60,7 @@ test.each([
     phase: { kind: 'open' },
     lastStatus: status,
     hasConnectedPeer,
-    undeliveredFiles: 0,
+    unreplicatedFiles: 0,
   };
   expect(demandOf(group as never)).toBe(demand);
 });

@@ -103,7 +103,7 @@ export interface ConnectionOwner {
   readonly onConfirm: (connection: Connection) => void;
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly onActivity: (connection: Connection) => void;
-  readonly onMessage: (connection: Connection, message: ProtocolFrame) => void;
+  readonly onProtocolFrame: (connection: Connection, frame: ProtocolFrame) => void;
   readonly onEphemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
   readonly handleRelaySegment: (connection: Connection, payload: Uint8Array) => boolean;
@@ -389,7 +389,7 @@ export class Connection {
 
   #receiveMessage(payload: Uint8Array): void {
     const decoded = decodeMessage(payload);
-    if (decoded.ok) this.#owner.onMessage(this, decoded.value);
+    if (decoded.ok) this.#owner.onProtocolFrame(this, decoded.value);
     else this.refuse(badFrame(decoded.error));
   }
 

@@ -7,7 +7,7 @@ import { onceReleased } from './retry.ts';
 export interface CacheFile {
   /** Durable when it returns. */
   readonly clear: () => void;
-  /** The file must be clear. */
+  /** Call `clear` first. */
   readonly write: (bytes: Uint8Array) => void;
 }
 
