@@ -71,7 +71,7 @@ import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
 import { createWebRtcAnswerer } from './platform/webrtc/webrtc-host.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
-import { RelayProvider } from './groups/mailbox/relay-provider.ts';
+import { MailServerProvider } from './groups/mailbox/mail-server-provider.ts';
 import type { PeerOptions } from './peer/peer-options.ts';
 import { serveControlSocket } from './platform/control-socket.ts';
 import { LINK_PREVIEW_NETWORK } from './link-preview/network.ts';
@@ -327,8 +327,13 @@ function openGroups(
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
-  const relayProvider = relayProviderFor(line, store.folder);
-  const hostServices = { nearby: discovery, quota, mailbox: relayProvider, webRtc: openWebRtc() };
+  const mailServerProvider = relayProviderFor(line, store.folder);
+  const hostServices = {
+    nearby: discovery,
+    quota,
+    mailbox: mailServerProvider,
+    webRtc: openWebRtc(),
+  };
   const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
@@ -340,7 +345,7 @@ function openGroups(
     site,
     views,
     forgetInvite,
-    relayProvider,
+    mailServerProvider,
     pages,
     kind: 'computer',
     defaultName: computerName(),
@@ -351,7 +356,7 @@ function openGroups(
   const suspend = suspendOnSleep(powerMonitor, flushingPeers, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.notifyChanged());
-  powerMonitor.on('resume', () => relayProvider?.recheck());
+  powerMonitor.on('resume', () => mailServerProvider?.recheck());
   const updates = openUpdates(() => manager.notifyChanged());
   const controller: WindowController = new WindowController({
     drafts,
@@ -362,7 +367,8 @@ function openGroups(
     version: app.getVersion(),
     capabilities: {
       ...DESKTOP_CAPABILITIES,
-      hasFileServers: relayProvider !== null && relayProvider.fileServers.candidates.length > 0,
+      hasFileServers:
+        mailServerProvider !== null && mailServerProvider.fileServers.candidates.length > 0,
     },
     prefill: prefillFrom(line),
     update: () => updates.available,
@@ -398,12 +404,17 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
   return new PhonePages({ host, store, membersOf, logger });
 }
 
-/** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `RelayProvider`. */
-function relayProviderFor(line: AppCommandLine, folder: string): RelayProvider | null {
+/** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `MailServerProvider`. */
+function relayProviderFor(line: AppCommandLine, folder: string): MailServerProvider | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const fileServers = serversOf(fileServerSourceOf(line, process.env), DEFAULT_FILE_SERVERS);
-  return new RelayProvider({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, logger });
+  return new MailServerProvider({
+    ...serversOf(source, DEFAULT_RELAYS),
+    fileServers,
+    folder,
+    logger,
+  });
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */

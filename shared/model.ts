@@ -199,14 +199,13 @@ export function isMember({ removed, uninvited }: MemberDevice): boolean {
   return removed !== true && uninvited !== true;
 }
 
-/** Whether the member has left permanently, or was removed. */
-export function isFormerMember({ departed, removed }: MemberDevice): boolean {
+export function hasLeftOrWasRemoved({ departed, removed }: MemberDevice): boolean {
   return departed === true || removed === true;
 }
 
 /** Whether the member was admitted, and has neither left nor been removed. */
 export function isCurrentMember(member: MemberDevice): boolean {
-  return isMember(member) && !isFormerMember(member);
+  return isMember(member) && !hasLeftOrWasRemoved(member);
 }
 
 /** Whether a peer is connected, and the failure detector does not suspect it. */

@@ -7,7 +7,7 @@ import { proseIn } from './markup/prose.ts';
 import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
 import {
   APP_FOUNDER_ID,
-  isFormerMember,
+  hasLeftOrWasRemoved,
   type MemberDevice,
   type MemberPerson,
   type Member,
@@ -140,7 +140,7 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   const cached = namesakesCache.get(members);
   if (cached !== undefined) return cached;
   const bySkeleton = new Map<string, PersonKey[]>();
-  for (const member of personsOf(members).filter((member) => !isFormerMember(member))) {
+  for (const member of personsOf(members).filter((member) => !hasLeftOrWasRemoved(member))) {
     const skeleton = skeletonOf(plainName(member));
     bySkeleton.set(skeleton, [...(bySkeleton.get(skeleton) ?? []), member.key]);
   }
@@ -161,7 +161,7 @@ export function seniorNamesakeOf(
       other.removed !== true &&
       skeletonOf(plainName(other)) === skeletonOf(name),
   );
-  if (namesake === null || others.length > 0 || isFormerMember(namesake)) return null;
+  if (namesake === null || others.length > 0 || hasLeftOrWasRemoved(namesake)) return null;
   return windowNamesOf(members).get(who.key) === name ? null : namesake;
 }
 

@@ -1,6 +1,6 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
-  isFormerMember,
+  hasLeftOrWasRemoved,
   type MemberDevice,
   type MemberPerson,
   type PeerId,
@@ -67,7 +67,7 @@ export function personsOf(members: readonly MemberDevice[]): readonly MemberPers
 function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
-  const current = devices.filter((member) => !isFormerMember(member));
+  const current = devices.filter((member) => !hasLeftOrWasRemoved(member));
   const shown =
     current.find(({ learner }) => learner !== true) ??
     current[0] ??

@@ -206,9 +206,9 @@ test('a joining member can write at once, and the window explains why others hav
   await two.event('provisional', ({ text }) => text === 'Hello, I am new here.');
   two.send({ cmd: 'send', text: 'Welcome!' });
   const both = ['Hello, I am new here.', 'Welcome!'];
-  await expect.poll(() => app.messages('replicated')).toEqual(both);
+  await expect.poll(() => app.messages('awaiting-quorum')).toEqual(both);
   await expect.poll(() => app.statusLine()).toBe(`${members(3, 2)} ${few}`);
-  const row = app.page.locator('article[data-state=replicated]');
+  const row = app.page.locator('article[data-state=awaiting-quorum]');
   expect(await row.locator('.row-number').allInnerTexts()).toEqual(['', '']);
   await app.saveScreenshots('too-few');
   const back = await cluster.startPeer(3);

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import { isFormerMember, type PeerError } from '../../shared/model.ts';
+import { hasLeftOrWasRemoved, type PeerError } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
@@ -78,7 +78,7 @@ export class PhonePages implements GroupListener {
   }
 
   /** Call when a group may have opened. Resumes serving the web client for the stored groups that have browser members. */
-  onGroupsChanged(): void {
+  onAppViewChanged(): void {
     const due = this.#stored.data.groups.filter(
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
     );
@@ -99,7 +99,7 @@ export class PhonePages implements GroupListener {
   #hasBrowserMembers(group: GroupRef): boolean {
     return this.#deps
       .membersOf(group)
-      .some((member) => member.learner === true && !isFormerMember(member));
+      .some((member) => member.learner === true && !hasLeftOrWasRemoved(member));
   }
 
   async #start(): Promise<Result<number, PageHostFailure>> {

@@ -21,7 +21,7 @@ import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
   /** An entry of the group list may have changed. */
-  readonly onGroupsChanged?: () => void;
+  readonly onAppViewChanged?: () => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
   /** A new group could not be opened; `session.openFailure` has the reason. */
@@ -220,7 +220,7 @@ export class GroupManager {
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
   notifyChanged(): void {
-    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onGroupsChanged?.();
+    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onAppViewChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */

@@ -3,7 +3,7 @@ import { SILENT, until, valueOf } from '../peer/testing/peers.ts';
 import { startTestRelay } from '../platform/test-relay/test-relay.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet, peerIn } from './direct/testing/chats.ts';
-import { RelayProvider } from './mailbox/relay-provider.ts';
+import { MailServerProvider } from './mailbox/mail-server-provider.ts';
 import { expect, onTestFinished, test } from 'vitest';
 
 test('a member who only reads, and one who writes without read receipts, were seen at that time', async () => {
@@ -11,7 +11,7 @@ test('a member who only reads, and one who writes without read receipts, were se
   onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
   const urls = relays.map(({ url }) => url);
   const withMail = () => ({
-    mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
+    mailbox: new MailServerProvider({ allowed: urls, candidates: [], logger: SILENT }),
   });
   const start = async (app: TestApp): Promise<void> => {
     app.given = withMail();

@@ -108,7 +108,7 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that is waiting for one of them has to reconcile after every change. */
-  onGroupsChanged(): void {
+  onAppViewChanged(): void {
     this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery])
       if (loaded?.needsReconcile) loaded.reconcile();

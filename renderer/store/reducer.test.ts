@@ -79,7 +79,7 @@ test('an own message is pending, then handed on, then final, and appears once', 
     kind: 'message-pending',
     payload: [{ ...mine, provisionalSeq: 1 }],
   });
-  expect(texts(ordered)).toEqual(['final message 1', 'replicated hello']);
+  expect(texts(ordered)).toEqual(['final message 1', 'awaiting-quorum hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
   expect(texts(done)).toEqual(['final message 1', 'final hello']);
 });

@@ -4,7 +4,7 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
-  isFormerMember,
+  hasLeftOrWasRemoved,
   isLive,
   type MemberDevice,
   type MemberPerson,
@@ -123,7 +123,7 @@ export function deviceName(status: PeerStatus, key: PeerKey): string {
   const name = authorName(status, key);
   const hasOthers =
     devicesOf(personOf(key, status.members), status.members).filter(
-      (member) => !isFormerMember(member),
+      (member) => !hasLeftOrWasRemoved(member),
     ).length > 1;
   return hasOthers ? t.people.deviceOf(name) : name;
 }
@@ -217,7 +217,7 @@ export function peopleOf(status: PeerStatus): {
 } {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
-  const members = status.members.filter((member) => !isFormerMember(member));
+  const members = status.members.filter((member) => !hasLeftOrWasRemoved(member));
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const devices = members.map((member): Person => {
     const { id, key } = member;
@@ -260,7 +260,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
     devices.toSorted((a, b) => weight(a) - weight(b)).map((device) => [device.key, device]),
   );
   return personsOf(status.members)
-    .filter((member) => !isFormerMember(member))
+    .filter((member) => !hasLeftOrWasRemoved(member))
     .map(
       ({ id, key }) =>
         best.get(key) ?? {
@@ -292,7 +292,7 @@ export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = statusQuorumOf(status);
   if (absent.length > OFFLINE_NAMES_MAX) return '';
   const voters = status.members.filter(
-    (member) => anyOneOf.includes(member.id) && !isFormerMember(member),
+    (member) => anyOneOf.includes(member.id) && !hasLeftOrWasRemoved(member),
   );
   const names = new Set(voters.map(({ key }) => deviceName(status, key)));
   return t.or([...names].toSorted(t.compare));

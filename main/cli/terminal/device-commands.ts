@@ -1,5 +1,5 @@
 /** The terminal's commands for the user's other devices. */
-import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, type SlashCommandTable, usageError } from './command.ts';
@@ -36,7 +36,7 @@ function describe(device: MemberDevice, self: string): string {
   const details = [
     key === self ? 'this one' : address || 'a browser',
     linkedAt === undefined ? 'the first' : `linked ${new Date(linkedAt).toISOString()}`,
-    ...(isFormerMember(device) ? [retired === true ? 'retired' : 'has left'] : []),
+    ...(hasLeftOrWasRemoved(device) ? [retired === true ? 'retired' : 'has left'] : []),
   ];
   return `-- ${id}: ${details.join(', ')}`;
 }

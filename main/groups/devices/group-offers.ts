@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
@@ -143,7 +143,7 @@ export async function revokeIssued(
  */
 function isInviter({ own, state, status }: SyncedGroup, device: DeviceId): boolean {
   return (
-    own.find((member) => !isFormerMember(member))?.key === status.key ||
+    own.find((member) => !hasLeftOrWasRemoved(member))?.key === status.key ||
     Object.values(state.issued).includes(device)
   );
 }

@@ -2,7 +2,12 @@
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
-import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../../shared/model.ts';
+import {
+  hasLeftOrWasRemoved,
+  isLive,
+  type MemberDevice,
+  type PeerKey,
+} from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
@@ -70,7 +75,9 @@ export class SyncedGroups {
     const { status } = running;
     const state = deviceStore.group(ref);
     const own = identifyDevices(status, state, deviceStore.state.self.id);
-    const siblings = own.filter((member) => member.key !== status.key && !isFormerMember(member));
+    const siblings = own.filter(
+      (member) => member.key !== status.key && !hasLeftOrWasRemoved(member),
+    );
     return { ...running, ref, stored, state, own, siblings };
   }
 
@@ -97,7 +104,7 @@ function identifyDevices(
       if (key === status.key) return { ...member, device: self };
       const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
       const device = taken.has(claimed) ? key : claimed;
-      if (!isFormerMember(member)) taken.add(device);
+      if (!hasLeftOrWasRemoved(member)) taken.add(device);
       return { ...member, device };
     });
 }

@@ -7,7 +7,7 @@
  * another device passes the offer on.
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type MemberDevice } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { DeviceState, GroupSyncState } from './device-store.ts';
@@ -52,7 +52,7 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
 function isFormerMemberEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
-  return entries.length > 0 && entries.every(isFormerMember);
+  return entries.length > 0 && entries.every(hasLeftOrWasRemoved);
 }
 
 /** Computes the trusted devices as a fixed point: trust spreads from vouched devices through the groups that trusted devices have offered. */

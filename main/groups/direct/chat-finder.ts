@@ -1,6 +1,6 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../shared/direct-partner.ts';
-import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
@@ -221,7 +221,7 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 export function isOrphan(chat: ActiveMembership): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some(
-    (member) => member.key === direct?.founder && !isFormerMember(member),
+    (member) => member.key === direct?.founder && !hasLeftOrWasRemoved(member),
   );
   return chatStageOf(chat) === 'inviting' && !isHeld;
 }

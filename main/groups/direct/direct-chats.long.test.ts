@@ -5,7 +5,7 @@ import { NOTE } from '../../../shared/record/record-types.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
-import { RelayProvider } from '../mailbox/relay-provider.ts';
+import { MailServerProvider } from '../mailbox/mail-server-provider.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
   answer,
@@ -136,7 +136,7 @@ test('a first text counts as sent once its note is in the mailbox, and an ignore
   const urls = relays.map(({ url }) => url);
   const open = (name: string) =>
     TestApp.open(name, {
-      mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
+      mailbox: new MailServerProvider({ allowed: urls, candidates: [], logger: SILENT }),
     });
   const [ada, ben] = await Promise.all([open('Ada'), open('Ben')]);
   await meet('Choir', ada, ben);
@@ -276,7 +276,7 @@ test('with the shared group’s mailbox, two who are never online together get i
   onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
   const urls = relays.map(({ url }) => url);
   const withMail = () => ({
-    mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
+    mailbox: new MailServerProvider({ allowed: urls, candidates: [], logger: SILENT }),
   });
   const [ada, ben] = await Promise.all(
     ['Ada', 'Ben'].map((name) => TestApp.open(name, withMail())),

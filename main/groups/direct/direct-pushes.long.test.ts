@@ -5,7 +5,7 @@ import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import { TestApp } from '../devices/testing/apps.ts';
-import { RelayProvider } from '../mailbox/relay-provider.ts';
+import { MailServerProvider } from '../mailbox/mail-server-provider.ts';
 import { invitersAt, meet, peerIn, writeTo } from './testing/chats.ts';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -14,7 +14,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   onTestFinished(() => relay.close());
   const open = (name: string) =>
     TestApp.open(name, {
-      mailbox: new RelayProvider({ allowed: [relay.url], candidates: [], logger: SILENT }),
+      mailbox: new MailServerProvider({ allowed: [relay.url], candidates: [], logger: SILENT }),
     });
   const [ada, ...pages] = await Promise.all(
     ['Ada', 'Invited', 'Ignored', 'Muted', 'Accepted', 'Answered'].map(open),

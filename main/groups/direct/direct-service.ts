@@ -300,8 +300,9 @@ export class DirectService {
       }
     }
     await sendFirstTexts(chat, carrier, sent);
-    if (sent.unsent === undefined || !isHandedOff(carrier, sent)) return;
-    chat.session.directChat.trackSentAhead(sent.unsent);
+    const aheadIds = sent.unsent;
+    if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;
+    chat.session.directChat.trackSentAhead(aheadIds);
     delete sent.unsent;
   }
 
@@ -409,15 +410,15 @@ export class DirectService {
   }
 }
 
-/** The user's aliases in those groups that have other people. */
+/** The user's aliases in those groups that have other people. They are about the key `subject`: see keys/alias.ts. */
 function aliasesFor(
   chat: string,
-  selfPerson: PersonKey,
+  subject: PersonKey,
   groups: readonly ActiveMembership[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
-    .map(({ peer }) => peer.direct.signAlias(chat, selfPerson));
+    .map(({ peer }) => peer.direct.signAlias(chat, subject));
 }
 
 function sendNote(

@@ -4,7 +4,7 @@ import { SILENT } from '../../peer/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { MailboxSetup } from './mailbox-setup.ts';
-import { RelayProvider } from './relay-provider.ts';
+import { MailServerProvider } from './mail-server-provider.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const DAY_MS = 86_400_000;
@@ -17,7 +17,7 @@ afterEach(() => void vi.useRealTimers());
 /** An app whose candidates are the relays a to g. Those in `failing` fail a probe; no socket is opened. */
 function setUp({ failing = '', isAdmin = true } = {}) {
   const [probed, chosen]: [string[], string[][]] = [[], []];
-  const provider = new RelayProvider({
+  const provider = new MailServerProvider({
     candidates: 'abcdefg'.split('').map(url),
     allowed: [],
     logger: SILENT,

@@ -15,7 +15,7 @@ import { notReady } from '../error-text.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import type { SessionContext } from '../session-context.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
-import type { RelayProvider } from './relay-provider.ts';
+import type { MailServerProvider } from './mail-server-provider.ts';
 
 type Context = Pick<
   SessionContext,
@@ -27,7 +27,7 @@ const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
-  readonly provider: RelayProvider | null;
+  readonly provider: MailServerProvider | null;
   readonly logger: Logger;
 }
 
@@ -52,7 +52,7 @@ export class MailboxSetup {
     if (search !== null || own !== null) this.#fileServerSearch = search;
     const relays =
       own === null
-        ? ok(await provider.findWorking([]))
+        ? ok(await provider.findRelays([]))
         : await probeOwnServers(own, RELAY_RULES, (url) => provider.probe(url));
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
@@ -141,7 +141,7 @@ export class MailboxSetup {
       .map(({ url }) => url);
     if (failing.length === 0) return;
     const before = relays.map(({ url }) => url);
-    const fresh = (await provider.findWorking(before)).slice(0, failing.length);
+    const fresh = (await provider.findRelays(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
     const current = chosenRelaysOf(this.#context.peerHandle?.status()).map(({ url }) => url);
     if (fresh.length === 0 || current.join() !== before.join()) return;
@@ -156,7 +156,7 @@ export class MailboxSetup {
   }
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
-  #providerForAdmin(): Result<RelayProvider, PeerError> {
+  #providerForAdmin(): Result<MailServerProvider, PeerError> {
     const { provider } = this.#deps;
     const status = this.#context.peerHandle?.status();
     if (status === undefined) return notReady(t.errors.notOpen);

@@ -2,7 +2,7 @@
  * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
  * them in notes (state-notes.ts).
  */
-import { isFormerMember, type PeerId, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type PeerId, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -48,7 +48,7 @@ export class ReadMarkSync {
 
   onStatus(status: PeerStatus): void {
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter((member) => !isFormerMember(member));
+    const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
     this.#ownDevices = new Set(own.map(({ key }) => key));
     const near = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
@@ -89,7 +89,7 @@ export class ReadMarkSync {
     const { status } = this.#context;
     if (status === null || (status.topics?.length ?? 0) > 0) return new Set();
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter((member) => !isFormerMember(member));
+    const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
   }
 

@@ -3,7 +3,7 @@
  * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
@@ -161,7 +161,7 @@ function isLost(
   self: MemberDevice,
   others: readonly MemberDevice[],
 ): boolean {
-  if (isFormerMember(device)) return false;
+  if (hasLeftOrWasRemoved(device)) return false;
   for (let ancestor: MemberDevice | undefined = device; ancestor !== undefined;) {
     const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = ancestor;
     if (linkedBy === self.key) return false;

@@ -53,7 +53,7 @@ export interface GroupSessionDeps extends SessionContextDeps {
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
-  readonly relayProvider?: MailboxSetupDeps['provider'];
+  readonly mailServerProvider?: MailboxSetupDeps['provider'];
   /** A new group could not be opened: see {@link GroupSession.openFailure}. */
   readonly onOpenFailed: () => void;
 }
@@ -80,14 +80,21 @@ export class GroupSession {
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
     this.ref = ref;
     const context = (this.#context = new SessionContext(ref, deps));
-    const { logger, notifier, onOpenFailed, openPeerHandle, relayProvider = null, store } = deps;
+    const {
+      logger,
+      notifier,
+      onOpenFailed,
+      openPeerHandle,
+      mailServerProvider = null,
+      store,
+    } = deps;
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
     this.bookmarks = new Bookmarks(context);
     this.turnedAway = new TurnedAwayList(context);
     this.directChat = new DirectChatState(context, (status) => this.#events.onStatus(status));
     this.earlyMessages = new EarlyMessages(context);
-    this.mailboxSetup = new MailboxSetup(context, { logger, provider: relayProvider });
+    this.mailboxSetup = new MailboxSetup(context, { logger, provider: mailServerProvider });
     this.presence = new PresenceTracker(context, {
       clockOffsetOf: (device) => this.clockOffsets.of(device),
       onViewChanged: () => this.#emitPresence(),
@@ -174,7 +181,7 @@ export class GroupSession {
 
   get unreplicated(): UnreplicatedCounts {
     const messages = unreplicatedMessagesOf(this.#context);
-    return { name: this.card().name, ...messages, files: this.unreplicatedFiles };
+    return { name: this.card().name, ...messages, files: this.undeliveredFiles };
   }
 
   get #presenceView(): PresenceView {
@@ -192,7 +199,7 @@ export class GroupSession {
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
-  get unreplicatedFiles(): number {
+  get undeliveredFiles(): number {
     const peerHandle = this.openGroup?.peerHandle;
     return peerHandle !== undefined && hasRecipients(peerHandle.status())
       ? peerHandle.latestInstance.files.undelivered
@@ -222,7 +229,7 @@ export class GroupSession {
       route: this.#context.attempt?.params.route ?? null,
       error: this.openFailure?.error ?? null,
       now: wallNow(),
-      canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
+      canUseMailbox: (this.#deps.mailServerProvider ?? null) !== null,
     });
   }
 

@@ -96,20 +96,20 @@ export class WindowController
     this.#events = new EventBatcher(send);
     this.drafts = deps.drafts;
     this.drafts.subscribe({
-      onDraftChanged: () => this.onGroupsChanged(),
+      onDraftChanged: () => this.onAppViewChanged(),
       onEarlyMessagesChanged: () => this.#emitAppView(),
     });
     this.listings = new MessageListings({
       manager,
       store,
-      onOutdated: () => this.onGroupsChanged(),
+      onOutdated: () => this.onAppViewChanged(),
     });
     this.nearby = deps.discovery;
     this.startScreen = new StartScreen(deps, this);
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     manager.subscribe(this);
     deps.user.windows.subscribe(this);
-    store.damage.subscribe(() => this.onGroupsChanged());
+    store.damage.subscribe(() => this.onAppViewChanged());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -266,7 +266,7 @@ export class WindowController
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     // Refresh the cards, because timers stop in a frozen browser tab and a mute may have ended meanwhile.
-    if (isVisible) this.onGroupsChanged();
+    if (isVisible) this.onAppViewChanged();
     this.#pollStatus();
   }
 
@@ -294,7 +294,7 @@ export class WindowController
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
-  onGroupsChanged(): void {
+  onAppViewChanged(): void {
     this.#cardsDue.within(CARD_UPDATE_DELAY_MS);
     this.#deselectEndedInvitation();
   }

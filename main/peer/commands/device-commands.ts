@@ -4,7 +4,7 @@ import {
   type DeviceInviteKind,
   type InviteTerms,
   type InviteView,
-  isFormerMember,
+  hasLeftOrWasRemoved,
   isInviteUsable,
   type MemberDevice,
   type PeerError,
@@ -144,7 +144,8 @@ export class DeviceCommands {
     const devices = status
       .current()
       .members.filter(
-        (member) => member.key !== device && lineage.has(member.key) && !isFormerMember(member),
+        (member) =>
+          member.key !== device && lineage.has(member.key) && !hasLeftOrWasRemoved(member),
       );
     const invites = this.#deviceInvites()
       .filter((invite) => invite.device === 'recovery' && isInviteUsable(invite, wallNow()))

@@ -1,5 +1,5 @@
 /** One person on several devices, with real peers. */
-import { isFormerMember } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../assembly/peer.ts';
 import {
@@ -16,7 +16,7 @@ import { expect, test } from 'vitest';
 
 function names(peer: Peer) {
   return personsOf(peer.status().members)
-    .filter((member) => !isFormerMember(member))
+    .filter((member) => !hasLeftOrWasRemoved(member))
     .map(({ name }) => name)
     .sort();
 }

@@ -1,7 +1,7 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import {
-  isFormerMember,
+  hasLeftOrWasRemoved,
   type SafetyNumber,
   type InviteTerms,
   type InviteView,
@@ -224,7 +224,7 @@ export class MembershipCommands {
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
-      .filter((member) => member.id !== id && !isFormerMember(member))
+      .filter((member) => member.id !== id && !hasLeftOrWasRemoved(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;

@@ -1,6 +1,6 @@
 /** Builds the mailbox's part of a peer's status. */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { isFormerMember } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
 import type { MailboxStatus, RelayStatus } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -53,7 +53,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
 
 /** Whether a computer must send the pushes for some member's phone, because that phone can't. Its HELLO says so, or else its newest letter. */
 function phonesNeedComputer({ online, mailStore, status }: StatusSources): boolean {
-  const members = status.current().members.filter((member) => !isFormerMember(member));
+  const members = status.current().members.filter((member) => !hasLeftOrWasRemoved(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
     if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);

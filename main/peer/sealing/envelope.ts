@@ -27,7 +27,7 @@ const BOX_BYTES = KEY_BYTES + TAG_BYTES;
 const FIXED_BYTES = 1 + KEY_BYTES + NONCE_BYTES + 1 + TAG_BYTES + 4;
 /** Envelopes are padded to a power of two from here on, to hide the length of a text. */
 const SMALLEST_BYTES = 2 * 1024;
-/** More than a group has devices, so that only a flood of strangers' keys clears the cache. */
+/** The most keys to cache. It exceeds any group's devices, so only a flood of strangers' keys clears the cache. */
 const SHARED_KEYS_MAX = 1_024;
 const SIGMA = uint32sOf(encodeUtf8('expand 32-byte k'));
 

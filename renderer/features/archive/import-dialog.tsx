@@ -17,7 +17,7 @@ import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
 import { useTask } from './use-task.ts';
 
-/** The exporting phone may be in another time zone, or its clock ahead. */
+/** How far in the future a message may be dated: the exporting phone may be in another time zone, or its clock ahead. */
 const CLOCK_SLACK_MS = 2 * DAY_MS;
 const CHATS_SHOWN = 50;
 

@@ -4,7 +4,7 @@
  */
 import { personsOf } from '../../../shared/persons.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
-import { isFormerMember, type Mention } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type Mention } from '../../../shared/model.ts';
 import { mentionCandidates } from '../../../shared/names.ts';
 import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
 import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
@@ -74,7 +74,7 @@ function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
   const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
   const gone = new Set(
-    personsOf(members).flatMap((member) => (isFormerMember(member) ? [member.key] : [])),
+    personsOf(members).flatMap((member) => (hasLeftOrWasRemoved(member) ? [member.key] : [])),
   );
   const names = mentionCandidates(members)
     .filter(({ who }) => who === null || !(isOwnPerson(status, who) || gone.has(who)))

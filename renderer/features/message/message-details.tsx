@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
-import { isFormerMember, type PeerKey } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type PeerKey } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { deliveryOf, describeDelivery } from '../../store/conversation/delivery.ts';
@@ -95,7 +95,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const { lacking, leftFor, storedBy } = holdersOf({ deliveries, presence, status }, message);
   const holders = t.and(ownerNamesOf(status, storedBy));
   const isComplete = status?.members
-    .filter((member) => !isFormerMember(member))
+    .filter((member) => !hasLeftOrWasRemoved(member))
     .every(({ key }) => storedBy.includes(key));
   return (
     <>

@@ -10,7 +10,7 @@ const LEVELS = ['window', 'background', 'computer', 'always'] as const;
 
 type Level = (typeof LEVELS)[number];
 
-/** The level that the settings amount to, and the ways to change it. */
+/** How long the app stays online, derived from the settings, and the ways to change it. */
 export function useStayingOnline() {
   const { chooseSettings, hasTray } = useActions();
   const settings = useChat((state) => state.app.settings);

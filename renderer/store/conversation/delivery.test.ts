@@ -21,7 +21,7 @@ function shown({ file, group, mail, presence, row, ...part }) {
     ...part,
   };
   const content = { kind: 'text', file: file && { digest: 'd' } };
-  const message = { id: 'm5', author: ann, seq: null, state: 'replicated', content, ...row };
+  const message = { id: 'm5', author: ann, seq: null, state: 'awaiting-quorum', content, ...row };
   const delivery = deliveryOf(facts, message);
   return delivery && describeDelivery(delivery);
 }

@@ -3,7 +3,7 @@ import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
-import { isFormerMember, isLive } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isOwnPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
@@ -102,13 +102,14 @@ function wasBroadcast(
   if (state === 'pending' || writtenWhileAlone.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isOwnPerson(status, peer.key))) return true;
   // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
-  return state === 'replicated' && !usesMailbox(status) && isOnlyDevice(status);
+  return state === 'awaiting-quorum' && !usesMailbox(status) && isOnlyDevice(status);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
-    status.members.filter((member) => !isFormerMember(member) && isOwnPerson(status, member.key))
-      .length === 1
+    status.members.filter(
+      (member) => !hasLeftOrWasRemoved(member) && isOwnPerson(status, member.key),
+    ).length === 1
   );
 }
 

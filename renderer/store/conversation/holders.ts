@@ -1,6 +1,6 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isOwnPerson, readPositionOf } from '../selectors.ts';
@@ -59,7 +59,7 @@ export function fileHoldersOf(
   { browsers = [], holders, mail }: FileState,
 ): readonly PeerKey[] {
   const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
-  const gone = (status?.members ?? []).filter(isFormerMember);
+  const gone = (status?.members ?? []).filter(hasLeftOrWasRemoved);
   return [...new Set([...holders, ...browsers, ...receivedBy])].filter(
     (holder) => !gone.some(({ key }) => key === holder),
   );
@@ -84,7 +84,7 @@ export function ownerNamesOf(
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
   return personsOf(status?.members ?? [])
-    .filter((person) => !isFormerMember(person) && !isOwnPerson(status, person.key))
+    .filter((person) => !hasLeftOrWasRemoved(person) && !isOwnPerson(status, person.key))
     .map(({ key }) => key);
 }
 

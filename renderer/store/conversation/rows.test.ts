@@ -77,7 +77,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
   expect(rows).toEqual([
     ['final', 'message 1'],
     ['final', 'erased'],
-    ['replicated', 'a'],
+    ['awaiting-quorum', 'a'],
     ['pending', 'b'],
     'placeholder',
   ]);

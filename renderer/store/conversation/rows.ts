@@ -26,14 +26,14 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
  * - `written-alone`: no other member has it.
  * - `pending`: it is in flight.
- * - `replicated`: the online members have it, or it travels by mail.
+ * - `awaiting-quorum`: the online members have it, or it travels by mail.
  * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
  * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
  */
 export type MessageState =
   | 'written-alone'
   | 'pending'
-  | 'replicated'
+  | 'awaiting-quorum'
   | 'unsendable'
   | 'final'
   | 'doubtful';
@@ -100,7 +100,9 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     const pending = foldedPending.rows[rowIndex - rowCount - 1];
     if (pending === undefined) return PLACEHOLDER;
     const state =
-      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'replicated';
+      pending.provisionalSeq === null && pending.isDetached !== true
+        ? 'pending'
+        : 'awaiting-quorum';
     return toMessageRow(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
@@ -306,9 +308,9 @@ export function effectiveStateOf(
 ): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
   if (!canSendToGroup(status)) return 'unsendable';
-  if (usesMailbox(status)) return 'replicated';
+  if (usesMailbox(status)) return 'awaiting-quorum';
   if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
-    return 'replicated';
+    return 'awaiting-quorum';
   return writtenWhileAlone.has(id) ? 'written-alone' : state;
 }
 

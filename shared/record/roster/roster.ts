@@ -318,7 +318,7 @@ export class Roster {
     return this.#final.removed.has(who);
   }
 
-  /** True if a final message has admitted this member. */
+  /** True if a final message has admitted this member, and none has removed it. */
   isFinalMember(who: PeerKey): boolean {
     return this.#final.isMember(who);
   }

@@ -1,7 +1,7 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app. It also decides the first screen, and follows the page's visibility. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
-import { RelayProvider } from '../../../main/groups/mailbox/relay-provider.ts';
+import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
 import {
   openSettingsStore,
@@ -75,7 +75,7 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
-  readonly #mailbox: RelayProvider;
+  readonly #mailbox: MailServerProvider;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
   readonly #lastScreen: LastScreenWriter;
@@ -109,7 +109,7 @@ export class BrowserHost {
     });
     // A page that is served from this device, as by `npm run web`, may also use relays and file servers on it.
     const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
-    this.#mailbox = new RelayProvider({
+    this.#mailbox = new MailServerProvider({
       allowed,
       candidates: pageInfo.relays,
       fileServers: { allowed, candidates: pageInfo.fileServers, isMetered },
@@ -258,7 +258,7 @@ export class BrowserHost {
     });
     this.#manager.subscribe({
       onGroupEvent: (_, event) => writer.onGroupEvent(event),
-      onGroupsChanged: noop,
+      onAppViewChanged: noop,
       onRemoved: () => writer.invalidate(),
     });
     return writer;
@@ -271,7 +271,7 @@ export class BrowserHost {
   ): AssembledGroups & { peers: SuspendablePeers } {
     const [store, mailbox] = [this.#store, this.#mailbox];
     const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
-    const relayProvider = relays.length > 0 ? mailbox : null;
+    const mailServerProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
@@ -321,7 +321,7 @@ export class BrowserHost {
       notifier,
       site: () => site,
       forgetInvite,
-      relayProvider,
+      mailServerProvider,
       pages: null,
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, retention },

@@ -60,7 +60,7 @@ test.each([
     phase: { kind: 'open' },
     lastStatus: status,
     hasConnectedPeer,
-    unreplicatedFiles: 0,
+    undeliveredFiles: 0,
   };
   expect(demandOf(group as never)).toBe(demand);
 });

@@ -5,7 +5,7 @@ import type { SettingsStore } from '../../../main/groups/settings/settings-store
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
-import { isFormerMember } from '../../../shared/model.ts';
+import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
 import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import {
@@ -36,12 +36,12 @@ export class PushSubscriptions implements GroupListener {
 
   attach(folder: string, peer: Peer): void {
     this.#peers.set(folder, { peer, publishedJson: '' });
-    this.onGroupsChanged();
+    this.onAppViewChanged();
   }
 
   setTarget(message: PushTargetMessage): void {
     this.#page = message;
-    this.onGroupsChanged();
+    this.onAppViewChanged();
   }
 
   /** Whether the user expects notifications for this group, but no member can send them by push, so the page has to keep running. */
@@ -54,14 +54,14 @@ export class PushSubscriptions implements GroupListener {
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off') return false;
     const others = status.members.filter(
-      (member) => member.key !== status.key && !isFormerMember(member),
+      (member) => member.key !== status.key && !hasLeftOrWasRemoved(member),
     );
     const getsPushes =
       this.#page.target !== null && pushAvailabilityOf(status, this.#hasForwarder) !== 'never';
     return others.length > 0 && !getsPushes;
   }
 
-  onGroupsChanged(): void {
+  onAppViewChanged(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();

@@ -3,7 +3,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
-import { isFormerMember } from '../../../../shared/model.ts';
+import { hasLeftOrWasRemoved } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { PeerStatus } from '../../../../shared/status/peer.ts';
 import { must } from '../../../../shared/util/assert.ts';
@@ -161,7 +161,7 @@ export class TestApp {
 
   people(name: string): readonly string[] {
     const persons = personsOf(this.status(name).members).filter(
-      (member) => !isFormerMember(member),
+      (member) => !hasLeftOrWasRemoved(member),
     );
     return persons.map((person) => person.name).sort();
   }

@@ -1,6 +1,6 @@
 /** What a joining peer writes before its admission travels with its request. */
 import { TestApp } from '../../../groups/devices/testing/apps.ts';
-import { RelayProvider } from '../../../groups/mailbox/relay-provider.ts';
+import { MailServerProvider } from '../../../groups/mailbox/mail-server-provider.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../testing/peers.ts';
 import {
   earlyStore,
@@ -138,7 +138,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
   const ada = world.person(9, 'Ada');
   const [first, second] = [await inviteOf(ada), await inviteOf(ada)];
   const allowed = world.relays.map(({ url }) => url);
-  const mailbox = new RelayProvider({ allowed, candidates: [], logger: SILENT });
+  const mailbox = new MailServerProvider({ allowed, candidates: [], logger: SILENT });
   const { manager, session } = await TestApp.open('Mia', { mailbox });
   const form = { id: null, name: 'Mia', host: '127.0.0.1', port: 0, seed: '', code: '' };
   const untilPosted = () =>

@@ -13,7 +13,7 @@ interface FileServers extends Omit<FileServerOptions, 'choose'> {
   readonly candidates: readonly string[];
 }
 
-export interface RelayProviderOptions {
+export interface MailServerProviderOptions {
   /** Best first. */
   readonly candidates: readonly string[];
   /** URLs from this computer's own options, which need not be public. */
@@ -24,13 +24,13 @@ export interface RelayProviderOptions {
   readonly fileServers?: FileServers;
 }
 
-export class RelayProvider implements MailboxOptions {
+export class MailServerProvider implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
   readonly fileServers: FileServers;
   readonly #candidates: readonly string[];
   #pool: Relays | null = null;
 
-  constructor({ candidates, fileServers, ...poolOptions }: RelayProviderOptions) {
+  constructor({ candidates, fileServers, ...poolOptions }: MailServerProviderOptions) {
     this.#candidates = candidates;
     this.fileServers = fileServers ?? { allowed: [], candidates: [] };
     this.relays = lazy(async () => {
@@ -54,7 +54,7 @@ export class RelayProvider implements MailboxOptions {
   }
 
   /** Up to five candidates that pass a probe. */
-  findWorking(except: readonly string[]): Promise<readonly string[]> {
+  findRelays(except: readonly string[]): Promise<readonly string[]> {
     const candidates = this.#candidates.filter((url) => !except.includes(url));
     return chooseWorkingServers(this, candidates);
   }
