@@ -28,7 +28,7 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
     // The services that load after the first screen share these small modules.
     {
       name: 'services',
-      test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|active-group)\.ts$/,
+      test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|active-membership)\.ts$/,
     },
     { name: chunkByPrograms(roots), debugName: 'programs' },
   ];

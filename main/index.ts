@@ -327,7 +327,7 @@ function openGroups(
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
-  const mailServerProvider = relayProviderFor(line, store.folder);
+  const mailServerProvider = mailServerProviderFor(line, store.folder);
   const hostServices = {
     nearby: discovery,
     quota,
@@ -405,7 +405,7 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
 }
 
 /** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `MailServerProvider`. */
-function relayProviderFor(line: AppCommandLine, folder: string): MailServerProvider | null {
+function mailServerProviderFor(line: AppCommandLine, folder: string): MailServerProvider | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const fileServers = serversOf(fileServerSourceOf(line, process.env), DEFAULT_FILE_SERVERS);

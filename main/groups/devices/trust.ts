@@ -50,7 +50,7 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
 }
 
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
-function isFormerMemberEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
+function hasLeftEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(hasLeftOrWasRemoved);
 }
@@ -64,9 +64,7 @@ function trustGiven(
   if (retired.size === 0) return { retired, trusts: () => true };
   const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
   const ids = [known.self, ...vouched].map(({ id }) => id);
-  const trusted = new Set(
-    ids.filter((id) => !retired.has(id) && !isFormerMemberEverywhere(id, all)),
-  );
+  const trusted = new Set(ids.filter((id) => !retired.has(id) && !hasLeftEverywhere(id, all)));
   const trusts: Trust['trusts'] = (device) => trusted.has(device);
   for (let before = -1; before < trusted.size;) {
     before = trusted.size;
