@@ -120,7 +120,7 @@ export interface PeerOptions {
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
   /** How far the user has read, for receipts and to avoid needless pushes. A headless peer reads nothing. */
-  readonly readPosition?: () => ReadPosition;
+  readonly readMark?: () => OwnReadMark;
 }
 
 export type ForkRequest =
@@ -135,7 +135,7 @@ export interface EarlyMessageStore {
   readonly write: (messages: readonly EarlyMessage[]) => void;
 }
 
-export interface ReadPosition {
+export interface OwnReadMark {
   /** The user's read mark, also if read receipts are off. */
   readonly readTo: Seq;
   /** What the other members are told. It is empty if read receipts are off. */

@@ -167,7 +167,7 @@ export interface UnreadQuery {
   readonly selfPerson: PersonKey;
   /** Messages that are read despite their seq. */
   readonly except: readonly MessageId[];
-  /** Read positions per topic. */
+  /** Read marks per topic. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** In these topics, only mentions and replies count for the whole conversation. */
   readonly muted?: readonly TopicId[];

@@ -1,4 +1,4 @@
-/** Tests of the store on the fake bridge: races between snapshots and events, paging, drafts and read positions. */
+/** Tests of the store on the fake bridge: races between snapshots and events, paging, drafts and read marks. */
 import { describe, expect, test, vi } from 'vitest';
 import type { GroupSnapshot } from '../../shared/ipc/contract.ts';
 import type { Row } from '../../shared/view/row.ts';
@@ -264,7 +264,7 @@ test('the draft is saved after a delay, and at once when it is emptied or the st
   expect(asked(fake, 'saveDraft')).toContainEqual({ group: 'here', text: 'last words' });
 });
 
-test('the read position is reported when the user looks and sees something new', async () => {
+test('the read mark is reported when the user looks and sees something new', async () => {
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -304,7 +304,7 @@ test('reading a part marks the last row on screen, final or pending', async () =
   ]);
 });
 
-test('an empty conversation does not report read position 0', async () => {
+test('an empty conversation does not report read mark 0', async () => {
   const fake = createFakeBridge();
   const chat = createChatStore(fake.bridge);
   await settle();

@@ -23,7 +23,7 @@ import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
-import { reportReadPosition, reportReadUpTo } from './read-position.ts';
+import { reportReadMark, reportReadUpTo } from './read-mark.ts';
 import { type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
@@ -55,7 +55,7 @@ export function createChatStore(
   const feed = createFeed(bridge, store);
   const loader = createPageLoader(bridge, store);
   const requests = createIpcRequests(bridge, () => store.getState().app.selected);
-  const stopReadReports = reportReadPosition(requests, store);
+  const stopReadReports = reportReadMark(requests, store);
   const draft = createDraftSaver(requests, store);
   const files = new DraftAttachments(requests, store);
   const fileActions: DraftAttachmentActions = files;

@@ -2,7 +2,7 @@
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import type { ChatActions } from './chat-actions.ts';
 import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
-import { reportReadByWriting } from './read-position.ts';
+import { reportReadByWriting } from './read-mark.ts';
 import type { IpcRequests } from './requests.ts';
 import { topicFor } from './topics.ts';
 import type { StateStore } from './state-store.ts';

@@ -103,7 +103,7 @@ function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerK
 }
 
 /** How far a person has read, on whichever device; 0 if it is unknown. */
-export function readPositionOf(
+export function readMarkOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
 ): Seq {

@@ -375,19 +375,19 @@ export function isStuck({ joinFailure = 'silent', isLocalProblem }: JoiningPhase
 /** The extent of a conversation's final part, and some of its rows. */
 export interface ConversationRows {
   /**
-   * Generation id of the row positions: they are valid only while it stays the same. A new generation comes with its
+   * Generation id of the row indexes: they are valid only while it stays the same. A new generation comes with its
    * own snapshot.
    */
   readonly rowGeneration: number;
-  /** The view has only this topic's rows, with their own positions. Absent in the all-topics view. */
+  /** The view has only this topic's rows, with their own indexes. Absent in the all-topics view. */
   readonly topic?: TopicId;
   /** The last sequence number that the view covers. */
   readonly seq: Seq;
-  /** The position of the last row; 0 if there is none. */
+  /** The index of the last row; 0 if there is none. */
   readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
   readonly trailingSummary: ProtocolSummary | null;
-  /** Ordered by position. */
+  /** Ordered by row index. */
   readonly rows: readonly Row[];
 }
 

@@ -119,11 +119,11 @@ export function isPlausibleEpoch(
 ): boolean {
   if (epoch.number <= Math.max(UNTRUSTED_EPOCH_MAX, s.highestNumber)) return true;
   if (by === undefined || !isTrustedPeer(s, by)) return false;
-  return isReachableEpoch(s, epoch);
+  return isEpochWithinLimit(s, epoch);
 }
 
 /** True if this epoch number is within the limit for trusted peers, which grows with the wall clock. */
-export function isReachableEpoch(s: ReplicaState, { number }: Epoch): boolean {
+export function isEpochWithinLimit(s: ReplicaState, { number }: Epoch): boolean {
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
 }
 

@@ -40,7 +40,7 @@ export function comparePositions(a: Position, b: Position): number {
 /** What an author submits: the fields of an entry that do not depend on its log position. */
 export interface Message {
   readonly id: MessageId;
-  /** The author's public key. A peer id would not do, because two joining peers may pick the same one. */
+  /** The public key of the author's device. A peer id would not do, because two joining peers may pick the same one. */
   readonly author: PeerKey;
   /** The author's previous message; null for its first. Carries the author's order (G5). */
   readonly after: MessageId | null;

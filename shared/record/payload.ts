@@ -88,6 +88,7 @@ import {
 /** A message that is not final yet, as a peer reports it. */
 export interface DecodedMessage {
   readonly id: MessageId;
+  /** The person, not the device that signed. */
   readonly author: PersonKey;
   /** The signing device, if it is not the person's first. */
   readonly device?: PeerKey;

@@ -20,7 +20,7 @@ interface RowBase {
   /** Seq of the entry that produced the row. */
   readonly seq: Seq;
   readonly id: MessageId;
-  /** For a join row, the person who admitted the new ones. */
+  /** The person, not the device that signed. For a join row, the person who admitted the new ones. */
   readonly author: PersonKey;
   /**
    * The record's timestamp, usually from the author's hybrid clock; milliseconds since 1970. A new row's is corrected

@@ -15,14 +15,14 @@ const RECOUNT_DELAY_MS = 50;
 /** A group's topics, with the user's read state for them. */
 export interface TopicReadState {
   readonly topics: readonly TopicId[];
-  /** The read position of each topic that was read on its own. */
+  /** The read mark of each topic that was read on its own. */
   readonly readIn: Readonly<Record<TopicId, Seq>>;
   readonly muted: readonly TopicId[];
 }
 
 /** What the user has read. The values are those at the opening of the group; the functions give the current ones. */
 export interface StoredReadState {
-  /** The user's read position; null if they have never viewed the group here. */
+  /** The user's read mark; null if they have never viewed the group here. */
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
@@ -63,7 +63,7 @@ interface MessageSource {
 export class UnreadCounter {
   readonly #deps: UnreadCounterDeps;
   readonly #source: MessageSource;
-  /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
+  /** The read mark. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
   /** Cached result of `deps.admissionSeq`; null until it is known. */
   #admissionSeq: Seq | null = null;
@@ -228,7 +228,7 @@ export class UnreadCounter {
     this.recountSoon();
   }
 
-  /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
+  /** Marks a topic's pending messages as read. `ReadState` persists the read mark for its final ones. */
   markReadIn(topic: TopicId): void {
     const { pending } = this.#source;
     const inTopic = pending.folded.messages.filter((message) => message.topic === topic);

@@ -161,7 +161,7 @@ export class ChatFinder {
     );
   }
 
-  /** The blocked people, with one contact for the group of the block and for each group in which their invitations prove an alias. */
+  /** One contact for each group in which a blocked person is known: that of the block, and those in which an alias proves it. */
   blocked(): readonly Contact[] {
     if (this.#blocks.length === 0) return [];
     return contactsIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);

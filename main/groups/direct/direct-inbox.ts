@@ -102,7 +102,7 @@ export class DirectInbox {
     const isFromPartner = finder
       .chatsWith(sender)
       .some((found) => found.origin === origin && found.stage === 'joined');
-    if (isFromPartner) chat.session.directChat.trackPartnerLeft();
+    if (isFromPartner) chat.session.directChat.onPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';
   }

@@ -12,7 +12,7 @@ import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { ForkRequest, ReadPosition } from '../../peer/peer-options.ts';
+import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
 import { isByMail, joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
@@ -43,7 +43,7 @@ export interface GroupOpenerDeps {
   readonly createOpenGroup: (ready: ReadyPeer) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
-  readonly readPosition: () => ReadPosition;
+  readonly readMark: () => OwnReadMark;
   /** Adds the departure of a direct chat's partner to each status of the peer. */
   readonly completeStatus: (status: PeerStatus) => PeerStatus;
 }
@@ -149,7 +149,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { completeStatus, earlyMessages, logger, openPeerHandle, readPosition } = this.#deps;
+    const { completeStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
     const { ref, store } = this.#context;
     const data = store.folderOf(ref);
     const opened = await openPeerHandle(
@@ -160,7 +160,7 @@ export class GroupOpener {
         groupName,
         ...peerOptionsOf(route),
         logger,
-        readPosition,
+        readMark,
         staysReadable: true,
         ...(route.kind === 'invite' && { early: earlyMessages }),
         ...(fork && { fork }),

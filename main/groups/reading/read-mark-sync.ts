@@ -27,7 +27,7 @@ export interface ReadMarkSyncDeps {
 export class ReadMarkSync {
   readonly #context: Context;
   readonly #deps: ReadMarkSyncDeps;
-  /** The user's other connected devices, each with the last read position exchanged with it. */
+  /** The user's other connected devices, each with the last read mark exchanged with it. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
   #ownDevices: ReadonlySet<PeerKey> = new Set();
   #reportsReadElsewhere = false;

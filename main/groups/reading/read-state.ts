@@ -1,5 +1,5 @@
 /**
- * The user's read state in one group: read positions and muted topics. It is persisted in the
+ * The user's read state in one group: read marks and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
@@ -123,7 +123,7 @@ export class ReadState {
     return null;
   }
 
-  /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
+  /** After a fork at `after`, later sequence numbers belong to new messages, so no read mark may lie beyond it. */
   rewindTo(after: Seq): void {
     const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.settings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)

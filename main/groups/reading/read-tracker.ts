@@ -58,7 +58,7 @@ export class ReadTracker {
   }
 
   /** Treats the messages before the user's newest message from another device as read. */
-  trackFinal(entries: readonly Entry[]): void {
+  onFinal(entries: readonly Entry[]): void {
     const sentElsewhere = this.sync.lastSentElsewhereIn(entries);
     if (sentElsewhere === undefined) return;
     this.state.trackSentElsewhere(sentElsewhere);

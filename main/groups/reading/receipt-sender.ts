@@ -5,7 +5,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
-import type { ReadPosition } from '../../peer/peer-options.ts';
+import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
 
 /** Minimum interval between the user's read receipts. */
@@ -22,7 +22,7 @@ export class ReceiptSender {
     this.#context = context;
   }
 
-  get position(): ReadPosition {
+  get readMark(): OwnReadMark {
     const { selfPerson, settings, store } = this.#context;
     const readTo = settings?.readTo ?? 0;
     if (!store.settings().showReading) return { readTo, receipt: readReceiptOf(0) };
@@ -41,7 +41,7 @@ export class ReceiptSender {
   sendIfChanged(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    const { receipt } = this.position;
+    const { receipt } = this.readMark;
     if (JSON.stringify(receipt) === this.#sent) return;
     this.#sent = JSON.stringify(receipt);
     this.#sentAt = performance.now();

@@ -54,7 +54,7 @@ export class DirectChatState {
   }
 
   /** Call when a note reports that the partner has left the chat. */
-  trackPartnerLeft(): void {
+  onPartnerLeft(): void {
     this.#context.updateSettingsNow({ hasPartnerLeft: true });
     const { openGroup } = this.#context;
     if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());

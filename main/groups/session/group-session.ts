@@ -115,7 +115,7 @@ export class GroupSession {
       openPeerHandle,
       earlyMessages: this.earlyMessages,
       completeStatus: (status) => this.directChat.completeStatus(status),
-      readPosition: () => this.readTracker.receipts.position,
+      readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
     this.#opener = new GroupOpener(context, openerDeps, this.#events);

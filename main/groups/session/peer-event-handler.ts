@@ -126,7 +126,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   #onFinal(entries: readonly Entry[]): void {
     const { presence, readTracker } = this.#parts;
-    readTracker.trackFinal(entries);
+    readTracker.onFinal(entries);
     this.#context.conversation?.addFinal(entries);
     presence.trackFinal(entries);
     this.#context.trackCatchUp();

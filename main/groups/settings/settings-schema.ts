@@ -80,7 +80,7 @@ export const groupSchema = v.object({
   readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
   /** The topic shown last; missing for the view of all topics. */
   topic: v.optional(topic),
-  /** Read positions of topics that the user has read separately, beyond `readTo`. */
+  /** Read marks of topics that the user has read separately, beyond `readTo`. */
   readIn: v.optional(v.record(topic, number)),
   /** Topics that this user has muted. */
   muted: v.optional(v.array(topic)),

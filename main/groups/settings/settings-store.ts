@@ -1,5 +1,5 @@
 /**
- * The app's state between runs: the user's groups and read positions, settings, drafts and window position. It is held in memory,
+ * The app's state between runs: the user's groups and read marks, settings, drafts and window position. It is held in memory,
  * and writes to the settings file are coalesced. It holds no sent message, and no secret except the invites of pending joins.
  */
 import { crypto } from '#platform/crypto';

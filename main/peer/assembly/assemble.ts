@@ -14,7 +14,7 @@ import { ListCommands } from '../commands/list-commands.ts';
 import { ListIndex } from '../commands/list-index.ts';
 import { MembershipCommands } from '../commands/membership-commands.ts';
 import { MessageCommands } from '../commands/message-commands.ts';
-import { OwnAdditions } from '../commands/own-additions.ts';
+import { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import { ReducedPictures } from '../commands/reduced-pictures.ts';
 import { TopicCommands } from '../commands/topic-commands.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
@@ -52,8 +52,8 @@ import { LearnerEnforcer } from '../services/learner-enforcer.ts';
 import { OwnRemoval } from '../services/own-removal.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { ReadReceipts } from '../services/read-receipts.ts';
-import { RecentExchange } from '../services/recent-exchange.ts';
-import { RecentSource } from '../services/recent-source.ts';
+import { RecentMessagesExchange } from '../services/recent-exchange.ts';
+import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { routeIncoming } from './incoming.ts';
@@ -182,8 +182,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const ownRemoval = new OwnRemoval(groupParts);
   const access = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownRemoval });
-  const recentSource = new RecentSource(groupParts);
-  const recent = new RecentExchange({ ...groupParts, source: recentSource });
+  const recentSource = new RecentMessagesSource(groupParts);
+  const recent = new RecentMessagesExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,
@@ -214,13 +214,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   // commands/ and the features
   const infoIndex = new InfoIndex(services);
   const listIndex = new ListIndex(services);
-  const additions = new OwnAdditions(services);
+  const cascadingDeletion = new CascadingDeletion(services);
   const greetings = new Greetings({ ...services, early: options.early });
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
   const reduced = new ReducedPictures({
     ...services,
-    additions,
+    cascadingDeletion,
     reachesAllDevices: (message) => mailbox.reachesAllDevices(message),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
@@ -238,7 +238,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   status.register(mailbox);
   const parts: FeatureParts = {
     ...services,
-    additions,
+    cascadingDeletion,
     greetings,
     infoIndex,
     listIndex,
@@ -250,8 +250,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     devices: new DeviceCommands({ ...services, membership }),
     direct: new DirectCommands({ ...services, membership }),
     info: new InfoCommands({ ...services, info: infoIndex.info }),
-    lists: new ListCommands({ ...services, additions, listIndex }),
-    messages: new MessageCommands({ ...services, additions, listIndex, reduced, topics }),
+    lists: new ListCommands({ ...services, cascadingDeletion, listIndex }),
+    messages: new MessageCommands({ ...services, cascadingDeletion, listIndex, reduced, topics }),
     notes: new Notes(services),
     ownSubscription: new OwnSubscription({ ...services, mailbox, transport }),
   };

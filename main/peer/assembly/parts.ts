@@ -7,7 +7,7 @@ import type { ListCommands } from '../commands/list-commands.ts';
 import type { ListIndex } from '../commands/list-index.ts';
 import type { MembershipCommands } from '../commands/membership-commands.ts';
 import type { MessageCommands } from '../commands/message-commands.ts';
-import type { OwnAdditions } from '../commands/own-additions.ts';
+import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import type { TopicCommands } from '../commands/topic-commands.ts';
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoIndex } from '../group-info/info-index.ts';
@@ -19,7 +19,7 @@ import type { ServiceParts } from '../services/parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
 export interface FeatureParts extends ServiceParts {
-  readonly additions: OwnAdditions;
+  readonly cascadingDeletion: CascadingDeletion;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;
   readonly direct: DirectCommands;

@@ -167,7 +167,7 @@ function publicApiOf(parts: AssembledPeer) {
     /** Tells one connected peer, or all, how far the user has read. Absent members learn it from the next letter. */
     sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
       parts.network.sendEphemeral(receipt, to);
-      parts.mailbox.trackReadMark();
+      parts.mailbox.onReadMarkAdvanced();
     },
 
     /** Tests connectivity to and from the other members. It takes a few seconds. */

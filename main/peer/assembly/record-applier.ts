@@ -43,7 +43,7 @@ export class RecordApplier {
       deps.notes,
       deps.detached,
       deps.recentSource,
-      deps.additions,
+      deps.cascadingDeletion,
     ];
     this.#textListeners = this.#messageListeners.filter(({ wantsTexts }) => wantsTexts);
     this.#afterTurnListeners = [
@@ -105,8 +105,8 @@ export class RecordApplier {
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
   applySubmitted(submission: SignedSubmission): void {
-    const { access, additions, group } = this.#deps;
-    additions.track(submission);
+    const { access, cascadingDeletion, group } = this.#deps;
+    cascadingDeletion.track(submission);
     access.applyRemovals([{ ...submission, author: group.self }]);
   }
 
@@ -119,7 +119,7 @@ export class RecordApplier {
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
   async replay(durable: DurableState): Promise<Entry | undefined> {
-    const { additions, directories, group, history, outbox } = this.#deps;
+    const { cascadingDeletion, directories, group, history, outbox } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
     if (first !== undefined) group.trackFirstEntry(first);
@@ -128,7 +128,7 @@ export class RecordApplier {
     }
     // This device's edits are replayed before deletions, so that a deletion can clean up its message's orphaned edits.
     for await (const edits of history.all({ additionsBy: group.self }, commitIndex)) {
-      for (const edit of edits) additions.track(edit);
+      for (const edit of edits) cascadingDeletion.track(edit);
     }
     for (const kind of ['control-records', 'voters'] as const) {
       for await (const entries of history.all(kind, commitIndex)) {

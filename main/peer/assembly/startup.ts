@@ -176,7 +176,7 @@ export class Startup {
     const { host, port } = at ?? metadata.current;
     const { id, key } = self;
     const commit = durable.commitIndex;
-    const { person } = this.#deps.group;
+    const person = this.#deps.group.selfPerson;
     const owner = person !== key && { person };
     lifecycle.emit({
       kind: 'ready',
@@ -217,7 +217,8 @@ export class Startup {
     const isSelf = ({ key }: Member): boolean => key === group.self;
     const listed = runner.replica?.status().members.find(isSelf)?.name;
     const announced =
-      directories.profile.announcedBy(group.self) ?? (group.person === group.self ? listed : name);
+      directories.profile.announcedBy(group.self) ??
+      (group.selfPerson === group.self ? listed : name);
     const self = status.current().members.find(isSelf);
     if (announced !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));

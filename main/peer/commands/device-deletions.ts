@@ -9,7 +9,7 @@ import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-/** Maximum number of targets whose deletions are retained: a target can arrive after its deletion, and a crash can lose an erasure. */
+/** How many deletions are kept for a retry: a target can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
 
 export type DeviceDeletionsDeps = Pick<
@@ -74,6 +74,6 @@ export class DeviceDeletions implements MessageListener {
     const { detached, files, store } = this.#deps;
     store.erase(deletion);
     detached.applyDeviceDeletion(target, deletion);
-    files.trackDeleted(target, devices);
+    files.onMessageDeleted(target, devices);
   }
 }

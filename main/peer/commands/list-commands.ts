@@ -15,12 +15,12 @@ import { recordTypeOf } from '../../../shared/record/record.ts';
 import { badCommand } from '../command-errors.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
-import type { OwnAdditions } from './own-additions.ts';
+import type { CascadingDeletion } from './cascading-deletion.ts';
 
 export type { ListResult };
 
 export interface ListCommandsDeps extends Pick<ServiceParts, 'group' | 'history' | 'outbox'> {
-  readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
+  readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
 }
 
@@ -56,7 +56,8 @@ export class ListCommands {
     const problem = listOptionProblem(added);
     if (problem !== null) return badCommand(problem);
     const result = await this.#deps.listIndex.outlineOf(message);
-    if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
+    if (result === null || this.#deps.cascadingDeletion.hasDeleted(message))
+      return badCommand(NO_LIST);
     if (!this.#deps.group.isOwnPerson(result.author))
       return badCommand('only its author adds options to a list');
     if (result.list.isClosed) return badCommand(IS_CLOSED);

@@ -229,12 +229,12 @@ export class MembershipCommands {
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
-    const people = roster.direct ? null : peopleIn(members, this.#deps.group.person);
+    const people = roster.direct ? null : peopleIn(members, this.#deps.group.selfPerson);
     return formatInvite({
       groupId: group.id,
       origin: group.origin,
       ticket,
-      person: this.#deps.group.person,
+      person: this.#deps.group.selfPerson,
       name,
       by,
       ...(people && { people }),

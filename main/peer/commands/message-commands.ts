@@ -54,7 +54,7 @@ import type { RecordRequest } from '../record/record-writer.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
-import type { OwnAdditions } from './own-additions.ts';
+import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
@@ -62,7 +62,7 @@ export interface MessageCommandsDeps extends Pick<
   ServiceParts,
   'files' | 'group' | 'history' | 'outbox' | 'status'
 > {
-  readonly additions: OwnAdditions;
+  readonly cascadingDeletion: CascadingDeletion;
   readonly listIndex: ListIndex;
   readonly reduced: Pick<ReducedPictures, 'offer'>;
   readonly topics: TopicCommands;
@@ -180,12 +180,12 @@ export class MessageCommands {
       this.#deps.history.isErased(message),
       this.#deps.listIndex.outlineOf(message),
     ]);
-    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
+    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
-    this.#deps.additions.deleteOutdatedLinkPreviews(message, text);
+    this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }
 
@@ -201,7 +201,7 @@ export class MessageCommands {
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
-    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
+    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message)) return badCommand(IS_DELETED);
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }
 
@@ -218,7 +218,7 @@ export class MessageCommands {
    * deletion, even before it is final.
    */
   deleteMessage({ message: id }: { readonly message: MessageId }): Promise<SendOutcome> {
-    return this.#deps.additions.deleteWithAdditions(id);
+    return this.#deps.cascadingDeletion.deleteWithAdditions(id);
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */

@@ -37,7 +37,7 @@ function adaWith(change: object = {}) {
   };
   const [written, deleted, erased] = [[] as unknown[], new Set<string>(), new Set<string>()];
   const pictures = new ReducedPictures({
-    additions: { hasDeleted: (message) => deleted.has(message) },
+    cascadingDeletion: { hasDeleted: (message) => deleted.has(message) },
     history: { isErased: async (message) => erased.has(message) },
     lifecycle: { rejectsCommands: false, timeouts: new Timeouts() },
     outbox: {

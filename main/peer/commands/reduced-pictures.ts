@@ -13,7 +13,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import type { OwnAdditions } from './own-additions.ts';
+import type { CascadingDeletion } from './cascading-deletion.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
 const RATE_LIMITS = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
@@ -24,7 +24,7 @@ export interface ReducedPicturesDeps extends Pick<
   ServiceParts,
   'history' | 'lifecycle' | 'outbox' | 'status'
 > {
-  readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
+  readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   /** Resolves with whether every device can get a message's file from the file servers. */
   readonly reachesAllDevices: (message: MessageId) => Promise<boolean>;
 }
@@ -64,10 +64,11 @@ export class ReducedPictures {
   }
 
   async #write(reduced: ReducedPicture): Promise<void> {
-    const { additions, history, lifecycle, outbox, status } = this.#deps;
+    const { cascadingDeletion, history, lifecycle, outbox, status } = this.#deps;
     if (lifecycle.rejectsCommands || !isWorthWriting(status.current())) return;
     // A picture written after its message's deletion would never be erased.
-    if ((await history.isErased(reduced.message)) || additions.hasDeleted(reduced.message)) return;
+    if ((await history.isErased(reduced.message)) || cascadingDeletion.hasDeleted(reduced.message))
+      return;
     await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));
   }
 }

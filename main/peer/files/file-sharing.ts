@@ -168,7 +168,7 @@ export class FileSharing implements QuotaTenant {
       this.#components && {
         ...this.#components,
         index: this.#index,
-        onChunkStored: (digest) => void this.#trackStored(digest, null),
+        onChunkStored: (digest) => void this.#onPartStored(digest, null),
         mailChanged: (digest) => this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
       }
     );
@@ -203,7 +203,7 @@ export class FileSharing implements QuotaTenant {
         if (hasChanged || isFirstDelivery) this.#changes.add(digest, 'holders');
       },
       isUndelivered: (digest) => holders.undelivered.has(digest),
-      onPartResult: (digest, failure) => void this.#trackStored(digest, failure),
+      onPartResult: (digest, failure) => void this.#onPartStored(digest, failure),
     });
     const downloads: DownloadQueue = new DownloadQueue({
       onFileChanged: (digest) => this.#onFileChanged(digest),
@@ -277,7 +277,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Handles an authorised deletion of a message by one of these devices. */
-  trackDeleted(message: MessageId, authors: readonly PeerKey[]): void {
+  onMessageDeleted(message: MessageId, authors: readonly PeerKey[]): void {
     this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(message, author)));
   }
 
@@ -557,7 +557,7 @@ export class FileSharing implements QuotaTenant {
     });
   };
 
-  async #trackStored(digest: string, failure: string | null): Promise<void> {
+  async #onPartStored(digest: string, failure: string | null): Promise<void> {
     if (this.#components === null) return;
     const { downloads, blobs } = this.#components;
     if (failure !== null) {

@@ -155,7 +155,7 @@ export class GroupState {
    * This peer's user. A linked device takes the person from its device link, because its own admission is at the end of the log
    * and arrives last.
    */
-  get person(): PersonKey {
+  get selfPerson(): PersonKey {
     const linked =
       this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.person : undefined;
     return linked ?? this.roster.personOf(this.self);
@@ -163,7 +163,7 @@ export class GroupState {
 
   /** The person who owns a device. Pending admissions count. */
   readonly personOf = (key: PeerKey): PersonKey =>
-    key === this.self ? this.person : this.roster.personOf(key);
+    key === this.self ? this.selfPerson : this.roster.personOf(key);
 
   /** All devices that the owner of `key` has ever had. */
   devicesOf(key: PeerKey): readonly PeerKey[] {
@@ -193,7 +193,7 @@ export class GroupState {
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
   isOwnPerson(key: PeerKey): boolean {
-    return this.personOf(key) === this.person;
+    return this.personOf(key) === this.selfPerson;
   }
 
   readonly hasValidSignature = (message: Message): boolean =>

@@ -60,7 +60,7 @@ export class StatusReporter {
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => memberDescriber.describe(member, status)),
-      ...(group.person !== group.self && { person: group.person }),
+      ...(group.selfPerson !== group.self && { person: group.selfPerson }),
       groupName: directories.profile.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
       ...(direct && founder && { direct: { founder, to: direct.name } }),

@@ -8,7 +8,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from './identity.ts';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 
-/** 99 bits in either form: finding another group with the same number is infeasible. */
+/** The digits and the words each hold 99 bits: finding another group with the same number is infeasible. */
 const DIGITS = 30;
 const WORDS = 9;
 

@@ -53,35 +53,48 @@ export class MailGroupSync {
     }
   }
 
-  /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   update(): void {
-    const { directories, group, network, mailStore, outbox, runner, status, topology } = this.#deps;
+    const { group, mailStore, status } = this.#deps;
     const { peers, progress } = status.current();
-    const own = directories.mail.deviceOf(group.self);
-    if (own !== null) mailStore.endJoin();
-    else if (!this.#hasPublishedKeys && progress === null && !mailStore.data.isOut) {
+    this.#publishKeysOnce(progress === null);
+    if (group.knownGroup?.roots.fork?.by === group.self) mailStore.announceForkOnce();
+    this.#introduceMembers();
+    this.#trackHolders(peers);
+    mailStore.scheduleSave();
+  }
+
+  #publishKeysOnce(isCaughtUp: boolean): void {
+    const { directories, group, keys, mailStore, network, outbox } = this.#deps;
+    if (directories.mail.deviceOf(group.self) !== null) mailStore.endJoin();
+    else if (!this.#hasPublishedKeys && isCaughtUp && !mailStore.data.isOut) {
       this.#hasPublishedKeys = true;
       void outbox.trySendAutomatic(
         MAILBOX_KEY,
-        encodeMailKeys(signedMailKeys(this.#deps.keys, network.member)),
+        encodeMailKeys(signedMailKeys(keys, network.member)),
       );
     }
-    if (group.knownGroup?.roots.fork?.by === group.self) mailStore.announceForkOnce();
-    const unknownMembers = topology.others
+  }
+
+  /** Tells the replica of the members that it has never been connected to. */
+  #introduceMembers(): void {
+    const { runner, topology } = this.#deps;
+    const members = topology.others
       .map(({ member }) => member)
       .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));
-    for (const { key } of unknownMembers) this.#introduced.add(key);
-    if (unknownMembers.length > 0)
-      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
+    for (const { key } of members) this.#introduced.add(key);
+    if (members.length > 0)
+      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members } });
+  }
+
+  #trackHolders(peers: readonly { readonly commit: Seq; readonly key: PeerKey }[]): void {
+    const { directories, mailStore } = this.#deps;
     for (const { commit, key } of peers) {
       if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);
       mailStore.machine.onHeartbeat(key, commit, now());
     }
     // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
-    for (const [key, { commit }] of Object.entries(mailStore.data.members)) {
+    for (const [key, { commit }] of Object.entries(mailStore.data.members))
       mailStore.machine.deliveries.received(key, commit, null);
-    }
-    mailStore.scheduleSave();
   }
 }

@@ -70,7 +70,7 @@ export class MailService {
    * Call it when the user's read mark has advanced. Without a quorum, reading a pending message makes a receipt due. With one, that waits
    * until the message has its seq.
    */
-  trackReadMark(): void {
+  onReadMarkAdvanced(): void {
     const { topology, mailStore } = this.#context;
     const reads = JSON.stringify(this.#deps.readReceipts.own.pending);
     if (reads !== this.#pendingReads && !topology.hasQuorum) mailStore.requireReceipt('due');

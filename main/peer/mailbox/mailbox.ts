@@ -106,8 +106,8 @@ export class Mailbox implements StatusExtension {
   }
 
   /** Called when the user's read mark has advanced. The next receipt reports it. */
-  trackReadMark(): void {
-    this.#supervisor.service?.trackReadMark();
+  onReadMarkAdvanced(): void {
+    this.#supervisor.service?.onReadMarkAdvanced();
   }
 
   /** Resolves once each upload that is due has succeeded or failed. */

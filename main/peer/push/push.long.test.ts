@@ -10,7 +10,7 @@ import { finalAt, SILENT, startPeer, until, valueOf } from '../testing/peers.ts'
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-async function startGroup(readPosition?: PeerOptions['readPosition']) {
+async function startGroup(readMark?: PeerOptions['readMark']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   onTestFinished(() => relay.close());
   // Each peer has a rate limit of its own.
@@ -22,7 +22,7 @@ async function startGroup(readPosition?: PeerOptions['readPosition']) {
   const pools = [];
   onTestFinished(() => Promise.all(pools.map((pool) => pool.close())));
   const mailbox = { relays, choose: [relay.url] };
-  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, readPosition });
+  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, readMark });
   const ada = host.peer;
   const folders = new Map([[ada, host.data]]);
   // The subscription may come with the join request, before the phone's mail keys. Closed then, the phone would get no mail.
@@ -129,8 +129,8 @@ test('a restarted computer without a quorum still notifies', async () => {
 
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let localReadMark = 0;
-  const readPosition = () => ({ readTo: localReadMark, receipt: { kind: 'has-read', seq: 0 } });
-  const { ada, join, joinPhone, knows, service } = await startGroup(readPosition);
+  const readMark = () => ({ readTo: localReadMark, receipt: { kind: 'has-read', seq: 0 } });
+  const { ada, join, joinPhone, knows, service } = await startGroup(readMark);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [
     await joinPhone(11, {}, ada),

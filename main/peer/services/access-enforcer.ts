@@ -82,7 +82,7 @@ export class AccessEnforcer {
     const { group, lifecycle, online } = this.#deps;
     if (
       group.roster.isFinalMember(group.self) &&
-      group.roster.finalPersonOf(group.self) !== group.person
+      group.roster.finalPersonOf(group.self) !== group.selfPerson
     ) {
       lifecycle.fail(NOT_LINKED);
       return;

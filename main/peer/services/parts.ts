@@ -8,8 +8,8 @@ import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { OwnRemoval } from './own-removal.ts';
 import type { ReadReceipts } from './read-receipts.ts';
-import type { RecentExchange } from './recent-exchange.ts';
-import type { RecentSource } from './recent-source.ts';
+import type { RecentMessagesExchange } from './recent-exchange.ts';
+import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
 
 /** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
@@ -22,7 +22,7 @@ export interface ServiceParts extends GroupParts {
   readonly forkAnnouncements: ForkAnnouncements;
   readonly ownRemoval: OwnRemoval;
   readonly readReceipts: ReadReceipts;
-  readonly recent: RecentExchange;
-  readonly recentSource: RecentSource;
+  readonly recent: RecentMessagesExchange;
+  readonly recentSource: RecentMessagesSource;
   readonly refusalHandler: RefusalHandler;
 }

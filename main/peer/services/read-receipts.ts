@@ -16,15 +16,13 @@ export class ReadReceipts {
 
   /** The user's receipt. It is empty if receipts are private, and on a headless peer. */
   get own(): ReadReceipt {
-    return this.#deps.options.readPosition?.().receipt ?? readReceiptOf(0);
+    return this.#deps.options.readMark?.().receipt ?? readReceiptOf(0);
   }
 
   /** How far a device's user has read, as far as this peer knows. For this device, also if receipts are private. */
   readBy(device: PeerKey): Seq {
     const { group, options } = this.#deps;
-    return (
-      (device === group.self ? options.readPosition?.().readTo : this.#readTo.get(device)) ?? 0
-    );
+    return (device === group.self ? options.readMark?.().readTo : this.#readTo.get(device)) ?? 0;
   }
 
   receive(from: PeerKey, receipt: ReadReceipt): void {

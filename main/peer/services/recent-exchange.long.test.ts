@@ -1,7 +1,7 @@
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
-import { LAG_THRESHOLD, RecentExchange } from './recent-exchange.ts';
+import { LAG_THRESHOLD, RecentMessagesExchange } from './recent-exchange.ts';
 import { decodeRecentFrame, encodeRecentFrame } from './recent-frames.ts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -38,7 +38,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
 describe('the limits of the exchange', () => {
   function connect({ features = OWN_FEATURES, isMember = true, isIntact = true } = {}) {
     const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
-    const exchange = new RecentExchange({
+    const exchange = new RecentMessagesExchange({
       runner: { commitIndex: 10 },
       detached: { addUnlessLogged },
       group: {

@@ -12,7 +12,7 @@ import { monotonicNow, sleep } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { FRAME_BYTES_MAX } from '../network/limits.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
-import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
+import { ANSWER_BYTES_MAX, type RecentMessagesSource } from './recent-source.ts';
 
 /** A peer that lacks more entries than this requests the recent messages. */
 export const LAG_THRESHOLD = 2_000;
@@ -26,11 +26,11 @@ const ANSWER_RATE_LIMIT = { rate: 0.5, capacity: 2 };
 const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
 const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
-export interface RecentExchangeDeps extends Pick<
+export interface RecentMessagesExchangeDeps extends Pick<
   GroupParts,
   'detached' | 'group' | 'network' | 'runner'
 > {
-  readonly source: Pick<RecentSource, 'select'>;
+  readonly source: Pick<RecentMessagesSource, 'select'>;
 }
 
 interface Partner {
@@ -39,8 +39,8 @@ interface Partner {
   expectedBytes: number;
 }
 
-export class RecentExchange {
-  readonly #deps: RecentExchangeDeps;
+export class RecentMessagesExchange {
+  readonly #deps: RecentMessagesExchangeDeps;
   /** The connected peers that have the feature. */
   readonly #partners = new Map<PeerId, Partner>();
   /** By key, so that reconnecting does not refill a bucket. */
@@ -51,7 +51,7 @@ export class RecentExchange {
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
 
-  constructor(deps: RecentExchangeDeps) {
+  constructor(deps: RecentMessagesExchangeDeps) {
     this.#deps = deps;
   }
 

@@ -18,16 +18,16 @@ const ENTRY_BYTES_MAX = 512 * 1024;
 const CONTEXT_BYTES_MAX = 1_536 * 1024;
 export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 
-export type RecentSourceDeps = Pick<GroupParts, 'group' | 'store'>;
+export type RecentMessagesSourceDeps = Pick<GroupParts, 'group' | 'store'>;
 
-export class RecentSource implements MessageListener {
+export class RecentMessagesSource implements MessageListener {
   readonly wantsTexts = false;
-  readonly #deps: RecentSourceDeps;
+  readonly #deps: RecentMessagesSourceDeps;
   /** Membership and topic records, and the latest record of each name, in log order. */
   readonly #context = new Map<string, Message & { readonly seq: Seq }>();
   #contextBytes = 0;
 
-  constructor(deps: RecentSourceDeps) {
+  constructor(deps: RecentMessagesSourceDeps) {
     this.#deps = deps;
   }
 

@@ -100,7 +100,7 @@ function VirtualMessageList(props: MessageListProps) {
   useEffect(() => setPresent(focused), [focused, setPresent]);
 
   const { atEnd, jumping, showsEnd } = list;
-  // Don't report the read position while the list moves: rows may yet be measured taller, and push the end out of the viewport.
+  // Don't report the read mark while the list moves: rows may yet be measured taller, and push the end out of the viewport.
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
     // With missed messages, check the actual scroll position too: those that just arrived may extend beyond the viewport.

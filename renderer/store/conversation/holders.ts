@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, isOwnPerson, readPositionOf } from '../selectors.ts';
+import { authorName, isOwnPerson, readMarkOf } from '../selectors.ts';
 import type { MessageRow } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -99,6 +99,6 @@ export function readersOf(
     id <= last ? personOf(key, status?.members ?? []) : [],
   );
   const hasRead = (who: PersonKey): boolean =>
-    byId.includes(who) || (seq !== null && readPositionOf({ presence, status }, who) >= seq);
+    byId.includes(who) || (seq !== null && readMarkOf({ presence, status }, who) >= seq);
   return recipientsOf(status).filter((who) => who !== author && hasRead(who));
 }

@@ -12,7 +12,7 @@ import { emit, nextRequest, markStatusDirty, read } from '../output.ts';
 import type { Checkpoint, Mail } from '../ready.ts';
 import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
-import { isReachableEpoch, voterIdOf } from '../trust.ts';
+import { isEpochWithinLimit, voterIdOf } from '../trust.ts';
 import {
   type Entry,
   type Epoch,
@@ -117,7 +117,7 @@ function adoptSegment(s: ReplicaState, { seq, hash }: Checkpoint, entries: reado
   const prev = s.log.positionAt(s.commitIndex);
   if (last === undefined || prev === undefined || open[0]?.seq !== prev.seq + 1) return;
   if (last.seq !== seq || !bytesEqual(last.hash, hash)) return;
-  if (!isChain(s, open) || !isReachableEpoch(s, last.epoch)) return;
+  if (!isChain(s, open) || !isEpochWithinLimit(s, last.epoch)) return;
   dropReusedPositions(s, open);
   giveUpOutdatedLead(s, open);
   adopt(s, { prev, entries: open, commitIndex: seq });

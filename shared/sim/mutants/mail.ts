@@ -91,7 +91,7 @@ export const mailMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/mail.ts',
-        find: '  if (!isChain(s, open) || !isReachableEpoch(s, last.epoch)) return;',
+        find: '  if (!isChain(s, open) || !isEpochWithinLimit(s, last.epoch)) return;',
         replace: '',
       },
       { file: 'replication/append.ts', find: ' || !isChain(s, fresh)', replace: '' },

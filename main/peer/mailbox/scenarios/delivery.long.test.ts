@@ -183,8 +183,8 @@ test.each([true, false])(
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const receipts = new ReceiptSender(session);
-      const readPosition = () => receipts.position;
-      const peer = (started.peer = await person.start({ readPosition }));
+      const readMark = () => receipts.readMark;
+      const peer = (started.peer = await person.start({ readMark }));
       const { events } = person;
       const readOwnTo = () => {
         for (const { frame, from } of events.filter(({ kind }) => kind === 'ephemeral'))

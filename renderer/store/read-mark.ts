@@ -7,7 +7,7 @@ import type { IpcRequests } from './requests.ts';
 import type { StateStore } from './state-store.ts';
 
 /** Marks everything as read whenever the user sees something new at the end. Returns the function that stops this. */
-export function reportReadPosition(requests: IpcRequests, store: StateStore): () => void {
+export function reportReadMark(requests: IpcRequests, store: StateStore): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
     // Don't mark from a cached screen: a read mark also covers all pending messages, and the cache may lack some of them.

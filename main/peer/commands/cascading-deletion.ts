@@ -22,7 +22,7 @@ import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 
-export type OwnAdditionsDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
+export type CascadingDeletionDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
 
@@ -30,15 +30,15 @@ function ownDeletionOf(message: MessageId): DeletionRecord {
   return { type: DELETION, content: encodeDeletion(message) };
 }
 
-export class OwnAdditions implements MessageListener {
+export class CascadingDeletion implements MessageListener {
   readonly wantsTexts = false;
-  readonly #deps: OwnAdditionsDeps;
+  readonly #deps: CascadingDeletionDeps;
   /** The user's additions, by message id and then by addition id. The value is the URL for a link preview, and otherwise null. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
   /** Messages that the user has deleted in this process, or whose deletion was pending at startup. */
   readonly #deleted = new Set<MessageId>();
 
-  constructor(deps: OwnAdditionsDeps) {
+  constructor(deps: CascadingDeletionDeps) {
     this.#deps = deps;
   }
 

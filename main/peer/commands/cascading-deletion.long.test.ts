@@ -1,7 +1,7 @@
 /** A deletion takes every edit of its message, also those that the deleting data folder has not written. */
 import type { MessageId } from '../../../shared/model.ts';
 import { finalAt, joinPeer, startPeer, temporaryFolder, until, valueOf } from '../testing/peers.ts';
-import { OwnAdditions } from './own-additions.ts';
+import { CascadingDeletion } from './cascading-deletion.ts';
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 
@@ -36,7 +36,7 @@ test('a restored folder deletes the edits that it catches up with, after the del
 
 test('a start deletes the edits that an earlier run has left behind', async () => {
   const { backup, erasedAtLeader, lastEdit, messages } = await editedAfterBackup();
-  const deaf = vi.spyOn(OwnAdditions.prototype, 'apply').mockReturnValue();
+  const deaf = vi.spyOn(CascadingDeletion.prototype, 'apply').mockReturnValue();
   const { peer } = await startPeer(1, { data: backup });
   await finalAt(peer, lastEdit);
   await finalAt(peer, peer.messages.deleteMessage({ message: messages[1] }));
