@@ -149,7 +149,7 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   return made;
 }
 
-/** The namesake whose removal would give `who` the plain name. Null if there is none, or several, of which any may be meant. */
+/** The namesake whose removal would give `who` the plain name. Null unless there is exactly one. */
 export function seniorNamesakeOf(
   members: readonly MemberDevice[],
   who: MemberPerson,

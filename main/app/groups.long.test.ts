@@ -256,7 +256,7 @@ describe('stored groups', () => {
     fakePeer.startupEvents = [{ ...ready, origin: 'bb' }];
     await manager.get('damaged')?.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
-    await controller.leaveGroup({ group: 'damaged' });
+    await user.leaveGroup({ group: 'damaged' });
     expect(controller.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
     expect(existsSync(store.folderOf('damaged'))).toBe(false);
     expect(store.group('damaged')).toBeNull();
@@ -1052,7 +1052,7 @@ describe('an open group', () => {
     const gone = gate();
     fakePeer.stopped = gone.passed;
     const order: string[] = [];
-    const parting = controller.leaveGroup({ group: ref });
+    const parting = user.leaveGroup({ group: ref });
     const leaving = manager.shutDown().then(() => order.push('may end'));
     // Everything that does not wait for the peer has finished by then.
     await new Promise((resolve) => setImmediate(resolve));

@@ -25,7 +25,7 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
     membersOf: () => members as unknown as PeerStatus['members'],
     logger: SILENT,
   });
-  pages.onAppViewChanged();
+  pages.onStateChanged();
   return { endpoints, pages, ports };
 }
 

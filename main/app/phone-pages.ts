@@ -78,7 +78,7 @@ export class PhonePages implements GroupListener {
   }
 
   /** Call when a group may have opened. Resumes serving the web client for the stored groups that have browser members. */
-  onAppViewChanged(): void {
+  onStateChanged(): void {
     const due = this.#stored.data.groups.filter(
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
     );

@@ -20,8 +20,8 @@ import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 /** Receives the events of all groups. */
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
-  /** An entry of the group list may have changed. */
-  readonly onAppViewChanged?: () => void;
+  /** A group's phase, status, settings or messages, or the user's state across groups, may have changed. */
+  readonly onStateChanged?: () => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
   /** A new group could not be opened; `session.openFailure` has the reason. */
@@ -218,9 +218,9 @@ export class GroupManager {
     this.notifyChanged();
   }
 
-  /** Notifies the listeners that a card or app-wide state may have changed. */
+  /** See {@link GroupListener.onStateChanged}. */
   notifyChanged(): void {
-    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onAppViewChanged?.();
+    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onStateChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */

@@ -78,11 +78,6 @@ export class SessionContext {
     return this.#lastStatus;
   }
 
-  /** {@link lastStatus}, also before the peer's first status event. Null if no peer has run yet. */
-  get status(): PeerStatus | null {
-    return this.#lastStatus ?? this.peerHandle?.status() ?? null;
-  }
-
   /** Others may have final messages that this peer lacks. */
   get isBehind(): boolean {
     return this.#isBehind;

@@ -3,7 +3,7 @@
  * built on user/. This class loads the services lazily, and triggers their reconciliation.
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
-import { RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
+import { type Answer, type Args, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
@@ -13,6 +13,7 @@ import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectServiceDeps } from './direct/direct-service.ts';
 import { LazyDirectService } from './direct/lazy-direct-service.ts';
+import { forwardFile } from './forward-file.ts';
 import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
@@ -79,11 +80,18 @@ export class UserServices implements GroupListener, DraftListener {
    * Leaves a group permanently. The departure record reaches only online members, so notes inform the user's other devices
    * and a direct chat's partner.
    */
-  async announceAndLeave(session: GroupSession): Promise<void> {
+  async leaveGroup({ group }: Args<'leaveGroup'>): Promise<null> {
+    const session = this.#manager.get(group);
+    if (session === null) return null;
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
     const toPartner = this.#direct.announceLeaving(session);
     await withTimeout(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
+    return null;
+  }
+
+  forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
+    return forwardFile(this.#manager, args);
   }
 
   onEarlyMessagesChanged(): void {
@@ -107,8 +115,8 @@ export class UserServices implements GroupListener, DraftListener {
     if (!this.#manager.isShutDown) (await this.#recovery.tryLoad(this.#logger))?.reconcile();
   }
 
-  /** No event reports a sent draft or a finished catch-up, so a service that is waiting for one of them has to reconcile after every change. */
-  onAppViewChanged(): void {
+  /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
+  onStateChanged(): void {
     this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery])
       if (loaded?.needsReconcile) loaded.reconcile();

@@ -472,12 +472,16 @@ export const WINDOW_REQUESTS = {
   selectGroup: ask({ group: v.nullable(group) }, done),
   /** Null for a group that this app is no longer in. */
   getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
+  /** Clears `AppView.damage`. */
+  dismissDamage: ask({}, done),
+};
+
+/** What concerns several groups, or the user's other devices; handled by main/groups/user-services.ts. */
+export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: inGroup({}, done),
-  /** Clears `AppView.damage`. */
-  dismissDamage: ask({}, done),
 };
 
 /** Starting and joining; handled by main/groups/window/start-screen.ts. */
@@ -601,6 +605,7 @@ export const REQUESTS = {
   ...FILE_REQUESTS,
   ...COMPOSER_REQUESTS,
   ...WINDOW_REQUESTS,
+  ...USER_REQUESTS,
   ...START_SCREEN_REQUESTS,
   ...NEARBY_REQUESTS,
   ...SYSTEM_REQUESTS,

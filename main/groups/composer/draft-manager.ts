@@ -151,8 +151,17 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
   }
 
+  /** Mends the drafts whose message or topic is gone. Call before they are shown. */
+  async mendStaleDrafts(ref: GroupRef): Promise<void> {
+    const { manager, store } = this.#deps;
+    await dropDeletedEdits(store, manager.get(ref));
+    const { lastStatus = null, openGroup = null } = manager.get(ref) ?? {};
+    const showsAllTopics = openGroup !== null && openGroup.conversation.shown.topic === undefined;
+    if (showsAllTopics && lastStatus !== null) this.#moveOrphanedDrafts(ref, lastStatus.topics);
+  }
+
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */
-  moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
+  #moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
     const { store } = this.#deps;
     for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;

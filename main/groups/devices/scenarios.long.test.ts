@@ -202,7 +202,7 @@ describe('staying in step', () => {
     await desktop.untilSettled('Choir');
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
     await until(() => expect(desktop.card('Choir').notificationLevel).toBe('off'));
-    await laptop.session.leaveGroup({ group: laptop.group('Choir').ref });
+    await laptop.user.leaveGroup({ group: laptop.group('Choir').ref });
     await until(() => expect(desktop.store.groups()).toEqual([]));
   });
 });

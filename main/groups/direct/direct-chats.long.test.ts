@@ -49,7 +49,7 @@ test('who deletes a chat while the other is away tells them in their group, and 
   expect(hasLeft()).toBe(false);
 
   await ada.quit();
-  await ben.session.leaveGroup({ group: ben.group('Ada').ref });
+  await ben.user.leaveGroup({ group: ben.group('Ada').ref });
   await ada.start();
   await until(() => expect(hasLeft()).toBe(true));
   await ada.quit();
@@ -220,7 +220,7 @@ test('a block holds for new chats, in all groups and on all devices, and sends t
   valueOf(await answer(ben, 'block'));
   await until(() => expect(desktop.direct.view()?.blocked).toHaveLength(2));
 
-  await ada.session.leaveGroup({ group: ada.group('Ben').ref });
+  await ada.user.leaveGroup({ group: ada.group('Ben').ref });
   valueOf(await writeTo(ada, 'Chess', 'Ben'));
   await ada.say('Ben', 'please');
   await until(async () =>
@@ -266,7 +266,7 @@ test('the invitation is withdrawn with its chat, and none goes to an app that is
   expect(await writeTo(ada, 'Choir', 'Olga')).toMatchObject({ error: { message } });
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
-  await ada.session.leaveGroup({ group: ada.group('Ben').ref });
+  await ada.user.leaveGroup({ group: ada.group('Ben').ref });
   await until(() => expect(invitersAt(ben)).toEqual([]));
   expect(ada.groupNames).toEqual(['Choir']);
 });

@@ -23,6 +23,7 @@ let fakePeer: FakePeer;
 let store: SettingsStore;
 let manager: GroupManager;
 let controller: WindowController;
+let user;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-drafts-'));
@@ -72,7 +73,7 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   fakePeer.startupEvents = [ready];
   fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
   store = openSettingsStore(root, logger);
-  ({ manager, controller } = createGroupFixture(fakePeer.open, store));
+  ({ manager, controller, user } = createGroupFixture(fakePeer.open, store));
   await manager.openAll();
   await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');
 }
@@ -101,7 +102,7 @@ test('each topic keeps its own text and target across a restart, until the group
   expect(await draftIn(FOOD)).toEqual(['', null]);
   expect(await draftIn(null)).toEqual(['for everybody', null]);
   expect(await draftIn(TRIP)).toEqual(['the tent', reply]);
-  await controller.leaveGroup({ group });
+  await user.leaveGroup({ group });
   expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toMatch(/tent|everybody|reply/);
 });
 

@@ -31,7 +31,11 @@ function appAt(root = temporaryFolder()) {
   const peers = new SuspendablePeers(open);
   const news: NotifiableMessage[] = [];
   const sent: RendererEvent[] = [];
-  const { manager, controller: session } = createGroupFixture(open, store, {
+  const {
+    manager,
+    user,
+    controller: session,
+  } = createGroupFixture(open, store, {
     openPeerHandle: peers.openPeerHandle,
     send: (event) => void sent.push(event),
     notifier: {
@@ -82,6 +86,7 @@ function appAt(root = temporaryFolder()) {
     /** The cards that the renderer got last. */
     cards: (): readonly GroupCard[] =>
       sent.findLast(({ kind }) => kind === 'app-changed')?.payload.groups ?? [],
+    user,
     names: () => session.view().groups.map(({ name }) => name),
     saved: async (limit = 50) => texts(await session.listings.getBookmarks({ limit })),
     found: async (query: string, limit = 50) =>
@@ -212,7 +217,7 @@ test('pins keep their order, the archive comes last, and marks outlast a restart
 });
 
 test('pending messages, edits and deletions count in both lists, and no text is stored', async () => {
-  const { found, root, saved, session, start, store } = appAt();
+  const { found, root, saved, session, start, store, user } = appAt();
   const [choir, lake] = [await start('Choir'), await start('Lake')];
   const ben = (await joinPeer(2, lake.peer)).peer;
   const [song, tree, boat] = [
@@ -241,7 +246,7 @@ test('pending messages, edits and deletions count in both lists, and no text is 
   expect(await saved(1)).toEqual([all[0]]);
   expect(await saved()).toEqual([all[0]]);
   expect(store.bookmarks()).toEqual([{ group: choir.group.ref, message: song }]);
-  await session.leaveGroup({ group: choir.group.ref });
+  await user.leaveGroup({ group: choir.group.ref });
   expect(store.bookmarks()).toEqual([]);
 });
 

@@ -12,7 +12,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { ReadMarks } from './read-state.ts';
 
-type Context = Pick<SessionContext, 'peerHandle' | 'settings' | 'status'>;
+type Context = Pick<SessionContext, 'lastStatus' | 'peerHandle' | 'settings'>;
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -86,8 +86,9 @@ export class ReadMarkSync {
    * topics, since a message in one topic implies nothing about the others.
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
-    const { status } = this.#context;
-    if (status === null || (status.topics?.length ?? 0) > 0) return new Set();
+    // Entries can become final before the first status event.
+    const status = this.#context.lastStatus ?? this.#context.peerHandle?.status();
+    if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const devices = devicesOf(personKeyOf(status), status.members);
     const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
@@ -95,7 +96,7 @@ export class ReadMarkSync {
 
   /** Whether the user has written this pending text on another device. */
   isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
-    const { status } = this.#context;
+    const status = this.#context.lastStatus;
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&

@@ -140,7 +140,7 @@ test('a file that is not saved changes nothing, and one does not bring back a gr
     file: { opens: ['Chess', 'Choir'] },
     hasOtherFiles: false,
   });
-  await ada.session.leaveGroup({ group: ada.group('Chess').ref });
+  await ada.user.leaveGroup({ group: ada.group('Chess').ref });
   await until(() => expect(ben.people('Chess')).toEqual(['Ben']));
   await ada.kill();
 

@@ -18,8 +18,7 @@ export function openConversation(
   { onFailed, origin, peerHandle, selfPerson }: ReadyPeer,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
-  // The conversation still counts unread messages while it closes, when the session has no peer any more.
-  const status = (): PeerStatus => context.status ?? peerHandle.status();
+  const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
   return new Conversation({
     listener,
     onFailed,

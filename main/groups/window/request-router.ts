@@ -36,6 +36,7 @@ const ROUTES: readonly Route[] = [
   toApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
   toApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
   toApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.drafts),
+  toApp(ipc.USER_REQUESTS, (handlers) => handlers.user),
   toApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices.requests),
   toApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
   toApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),

@@ -39,7 +39,7 @@ export interface StartScreenDeps {
 interface OwningWindow {
   readonly selected: GroupRef | null;
   readonly select: (ref: GroupRef | null) => void;
-  readonly onAppViewChanged: () => void;
+  readonly refreshSoon: () => void;
 }
 
 function deviceLinkError(): FormError {
@@ -192,7 +192,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const { accountName, store } = this.#deps;
     const proposed = await proposeProfile(store.groups(), this.#prefill, accountName);
     this.#view = { ...this.#view, proposed };
-    this.#window.onAppViewChanged();
+    this.#window.refreshSoon();
     return proposed;
   }
 

@@ -13,7 +13,6 @@ import type {
   RendererEvent,
 } from '../../../shared/ipc/contract.ts';
 import type {
-  Answer,
   Handlers,
   Args,
   NEARBY_REQUESTS,
@@ -23,12 +22,10 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import type { AppDiscovery } from '../discovery.ts';
 import { warningText } from '../error-text.ts';
-import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
 import { MessageListings } from '../overview/message-listings.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { DraftManager } from '../composer/draft-manager.ts';
-import { dropDeletedEdits } from '../composer/edit-drafts.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 import type { WindowListener } from '../user/windows.ts';
@@ -96,20 +93,20 @@ export class WindowController
     this.#events = new EventBatcher(send);
     this.drafts = deps.drafts;
     this.drafts.subscribe({
-      onDraftChanged: () => this.onAppViewChanged(),
+      onDraftChanged: () => this.refreshSoon(),
       onEarlyMessagesChanged: () => this.#emitAppView(),
     });
     this.listings = new MessageListings({
       manager,
       store,
-      onOutdated: () => this.onAppViewChanged(),
+      onOutdated: () => this.refreshSoon(),
     });
     this.nearby = deps.discovery;
     this.startScreen = new StartScreen(deps, this);
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     manager.subscribe(this);
     deps.user.windows.subscribe(this);
-    store.damage.subscribe(() => this.onAppViewChanged());
+    store.damage.subscribe(() => this.refreshSoon());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -160,17 +157,11 @@ export class WindowController
   }
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
-    const { store, manager } = this.#deps;
-    const session = manager.get(ref);
-    await Promise.all([session?.recountUnread(), dropDeletedEdits(store, session)]);
+    await Promise.all([
+      this.#deps.manager.get(ref)?.recountUnread(),
+      this.drafts.mendStaleDrafts(ref),
+    ]);
     this.#events.flush();
-    const { openGroup = null, lastStatus = null } = manager.get(ref) ?? {};
-    if (
-      openGroup !== null &&
-      lastStatus !== null &&
-      openGroup.conversation.shown.topic === undefined
-    )
-      this.drafts.moveOrphanedDrafts(ref, lastStatus.topics);
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
@@ -201,16 +192,6 @@ export class WindowController
       this.#deps.store.groups().find((stored) => stored.origin === refOrOrigin)?.ref ?? refOrOrigin;
     if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onSelectedByUser();
     this.select(group);
-    return null;
-  }
-
-  forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
-    return forwardFile(this.#deps.manager, args);
-  }
-
-  async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
-    const session = this.#deps.manager.get(ref);
-    if (session !== null) await this.#deps.user.announceAndLeave(session);
     return null;
   }
 
@@ -266,7 +247,7 @@ export class WindowController
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     // Refresh the cards, because timers stop in a frozen browser tab and a mute may have ended meanwhile.
-    if (isVisible) this.onAppViewChanged();
+    if (isVisible) this.refreshSoon();
     this.#pollStatus();
   }
 
@@ -294,7 +275,12 @@ export class WindowController
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
-  onAppViewChanged(): void {
+  onStateChanged(): void {
+    this.refreshSoon();
+  }
+
+  /** Sends the `AppView` again, if it has changed. */
+  refreshSoon(): void {
     this.#cardsDue.within(CARD_UPDATE_DELAY_MS);
     this.#deselectEndedInvitation();
   }

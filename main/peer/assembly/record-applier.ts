@@ -19,7 +19,7 @@ export class RecordApplier {
   readonly #deps: RecordApplierDeps;
   /**
    * The listeners are called in this order for each message. `deviceDeletions` and `detached` queue erasures in the store, so they must
-   * precede `additions`, which asks the store whether a message is erased.
+   * precede `cascadingDeletion`, which asks the store whether a message is erased.
    */
   readonly #messageListeners: readonly MessageListener[];
   readonly #textListeners: readonly MessageListener[];

@@ -1,14 +1,13 @@
 /**
- * Owns the mailbox's store, and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
+ * Decides when the mailbox runs: it loads the store, and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
  * nothing. At startup it holds the replica back until the waiting mail is applied.
  */
 import type { Timer } from '#platform/runtime';
-import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
-import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
-import { MAIL_FETCH_TIMEOUT_MS, type MailboxStatus } from '../../../shared/status/mailbox.ts';
+import { MAIL_FETCH_TIMEOUT_MS } from '../../../shared/status/mailbox.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -16,7 +15,6 @@ import { withTimeout } from '../../util/with-timeout.ts';
 import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
-import { mailboxStatusOf } from './mailbox-status.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './voter-checkpoints.ts';
@@ -47,7 +45,6 @@ export class MailSupervisor {
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #backlogTimer: Timer | null = null;
-  /** See `MailboxStatus.isFetching`. */
   #isFetching = false;
 
   constructor(deps: MailboxDeps, context: MailSupervisorContext) {
@@ -59,6 +56,16 @@ export class MailSupervisor {
   /** Null while the mailbox does not run. */
   get service(): MailService | null {
     return this.#service;
+  }
+
+  /** Null until the mailbox is first needed. */
+  get mailStore(): MailStore | null {
+    return this.#mailStore;
+  }
+
+  /** See `MailboxStatus.isFetching`. */
+  get isFetching(): boolean {
+    return this.#isFetching;
   }
 
   get isClosed(): boolean {
@@ -79,7 +86,7 @@ export class MailSupervisor {
     );
   }
 
-  get #shouldRun(): boolean {
+  get shouldRun(): boolean {
     const isJoining =
       (this.#mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
     return this.takesPart && (this.isOn || isJoining);
@@ -178,7 +185,7 @@ export class MailSupervisor {
       if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
     this.#mailStore?.trackTurn(ready, this.#deps.group.self);
     if (status?.stale === true) this.#askForRefill();
-    if (this.#service !== null && this.#shouldRun) this.#service.wake();
+    if (this.#service !== null && this.shouldRun) this.#service.wake();
     else if (!this.#isSwitching) void this.#startOrStop();
   }
 
@@ -200,31 +207,6 @@ export class MailSupervisor {
     await this.#startOrStop();
   }
 
-  readsSubscriptions(key: PeerKey): boolean {
-    const data = this.#mailStore?.data;
-    return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
-  }
-
-  deliveryReport(): DeliveryReport {
-    const machine = this.#mailStore?.machine;
-    if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
-    return machine.deliveryReport(this.#context.topology.mailGroup, wallNow());
-  }
-
-  statusWith(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
-    const { isOn, service, takesPart } = this;
-    const mailStore = this.#mailStore;
-    if (mailStore === null || !(isOn || this.#shouldRun)) return null;
-    const parts = { ...this.#deps, topology: this.#context.topology, mailStore, service };
-    return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, ...due });
-  }
-
-  setHidden(isHidden: boolean): void {
-    this.#mailStore?.machine.setHidden(isHidden);
-    if (isHidden) this.#service?.onHidden();
-    this.#service?.wake();
-  }
-
   /** Starts or stops the service. Calls are serialised. */
   #startOrStop(): Promise<void> {
     this.#isSwitching = true;
@@ -242,7 +224,7 @@ export class MailSupervisor {
     this.#context.servers.applyOptions(mailStore);
     if (!this.takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
-    while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)
+    while (!this.#isClosed && (this.#service !== null) !== this.shouldRun)
       await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
     this.#context.onChange();
   }

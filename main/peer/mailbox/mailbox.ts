@@ -2,15 +2,19 @@
  * A peer's mailbox: sealed envelopes on Nostr relays for members that are offline (docs/mailbox.md). This class is its API and reports its
  * status; `MailSupervisor` turns it on and off.
  */
+import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
+import type { MailService } from './mail-service.ts';
 import { type MailboxDeps, MailSupervisor } from './mail-supervisor.ts';
 import { MailTopology } from './mail-topology.ts';
+import { mailboxStatusOf } from './mailbox-status.ts';
 import { ServerCommands } from './server-commands.ts';
 
 export class Mailbox implements StatusExtension {
@@ -39,6 +43,11 @@ export class Mailbox implements StatusExtension {
     return this.#status === null ? status : { ...status, mailbox: this.#status };
   }
 
+  /** Null while the mailbox does not run. */
+  get #service(): MailService | null {
+    return this.#supervisor.service;
+  }
+
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
     return this.#supervisor.isOn;
@@ -46,7 +55,7 @@ export class Mailbox implements StatusExtension {
 
   /** Whether every device can get this file of the user from the file servers. False while the mailbox is off. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
-    return (await this.#supervisor.service?.transfers.reachesAllDevices(message)) === true;
+    return (await this.#service?.transfers.reachesAllDevices(message)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
@@ -57,24 +66,24 @@ export class Mailbox implements StatusExtension {
   /** Sets the push subscription that this device's letters carry; null withdraws it. */
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;
-    this.#supervisor.service?.renewSubscription();
+    this.#service?.renewSubscription();
   }
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    this.#supervisor.service?.postGreetings();
+    this.#service?.postGreetings();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
   async probeRelays(): Promise<readonly ServerProbe[]> {
-    const urls = this.#supervisor.service?.relays.map(({ url }) => url) ?? [];
+    const urls = this.#service?.relays.map(({ url }) => url) ?? [];
     const relays = urls.length === 0 ? undefined : await this.#deps.mailboxOptions?.relays();
     return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
   }
 
   /** Like {@link probeRelays}, for the group's file servers. */
   async probeFileServers(): Promise<readonly ServerProbe[]> {
-    const urls = this.#supervisor.service === null ? [] : this.topology.fileServers;
+    const urls = this.#service === null ? [] : this.topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const allowed = this.#deps.mailboxOptions?.fileServers?.allowed ?? [];
@@ -82,12 +91,14 @@ export class Mailbox implements StatusExtension {
   }
 
   deliveries(): readonly MailDelivery[] {
-    return this.#supervisor.deliveryReport().deliveries;
+    return this.#deliveryReport().deliveries;
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
-    this.#supervisor.setHidden(isHidden);
+    this.#supervisor.mailStore?.machine.setHidden(isHidden);
+    if (isHidden) this.#service?.onHidden();
+    this.#service?.wake();
   }
 
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
@@ -102,19 +113,20 @@ export class Mailbox implements StatusExtension {
 
   /** Whether a device's mail shows that its app reads push subscriptions from letters. */
   readsSubscriptions(key: PeerKey): boolean {
-    return this.#supervisor.readsSubscriptions(key);
+    const data = this.#supervisor.mailStore?.data;
+    return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
   /** Called when the user's read mark has advanced. The next receipt reports it. */
   onReadMarkAdvanced(): void {
-    this.#supervisor.service?.onReadMarkAdvanced();
+    this.#service?.onReadMarkAdvanced();
   }
 
   /** Resolves once each upload that is due has succeeded or failed. */
   async finishUploads(): Promise<void> {
     if (this.topology.fileServers.length === 0) return;
     await this.flush();
-    await this.#supervisor.service?.transfers.flush();
+    await this.#service?.transfers.flush();
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */
@@ -143,12 +155,25 @@ export class Mailbox implements StatusExtension {
     return this.#supervisor.close();
   }
 
+  #deliveryReport(): DeliveryReport {
+    const machine = this.#supervisor.mailStore?.machine;
+    if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
+    return machine.deliveryReport(this.topology.mailGroup, wallNow());
+  }
+
+  #statusWith(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
+    const { isFetching, isOn, mailStore, service, shouldRun, takesPart } = this.#supervisor;
+    if (mailStore === null || !(isOn || shouldRun)) return null;
+    const parts = { ...this.#deps, topology: this.topology, mailStore, service };
+    return mailboxStatusOf({ ...parts, isFetching, isOn, takesPart, ...due });
+  }
+
   /** Emits the status and the deliveries, each only if it has changed. */
   #report(): void {
     const { group, lifecycle, status } = this.#deps;
     if (this.#supervisor.isClosed) return;
-    const { deliveries, ...due } = this.#supervisor.deliveryReport();
-    this.#status = this.#supervisor.statusWith(due);
+    const { deliveries, ...due } = this.#deliveryReport();
+    this.#status = this.#statusWith(due);
     const before = this.#reported;
     this.#reported = {
       status: JSON.stringify(this.#status),

@@ -126,7 +126,7 @@ export class Dialler {
     this.#schedule(state);
   }
 
-  /** These peers are up or needed: cancels their long backoff, and restarts their offline time. */
+  /** These peers are up or needed: cancels their long backoff, and resets how long they count as offline. */
   resetBackoff(ids: readonly PeerId[]): void {
     for (const id of ids) {
       this.#resetBackoff(this.#peers.get(id));

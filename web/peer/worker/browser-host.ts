@@ -258,7 +258,7 @@ export class BrowserHost {
     });
     this.#manager.subscribe({
       onGroupEvent: (_, event) => writer.onGroupEvent(event),
-      onAppViewChanged: noop,
+      onStateChanged: noop,
       onRemoved: () => writer.invalidate(),
     });
     return writer;

@@ -36,12 +36,12 @@ export class PushSubscriptions implements GroupListener {
 
   attach(folder: string, peer: Peer): void {
     this.#peers.set(folder, { peer, publishedJson: '' });
-    this.onAppViewChanged();
+    this.onStateChanged();
   }
 
   setTarget(message: PushTargetMessage): void {
     this.#page = message;
-    this.onAppViewChanged();
+    this.onStateChanged();
   }
 
   /** Whether the user expects notifications for this group, but no member can send them by push, so the page has to keep running. */
@@ -61,7 +61,7 @@ export class PushSubscriptions implements GroupListener {
     return others.length > 0 && !getsPushes;
   }
 
-  onAppViewChanged(): void {
+  onStateChanged(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();

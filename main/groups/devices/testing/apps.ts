@@ -41,6 +41,7 @@ export class TestApp {
   store!: SettingsStore;
   manager!: GroupManager;
   session!: WindowController;
+  user!: UserServices;
   devices!: LazyDeviceService;
   direct!: UserServices['direct'] & { view: () => DirectView | null };
   recovery!: UserServices['recovery'] & { view: () => RecoveryView | null };
@@ -101,7 +102,7 @@ export class TestApp {
     const direct = { ...user.direct, view: () => user.view().direct ?? null };
     const recovery = { ...user.recovery, view: () => user.view().recovery ?? null };
     const session = openSession(manager, store, { drafts, user });
-    Object.assign(this, { store, manager, devices, direct, recovery, session });
+    Object.assign(this, { store, manager, devices, direct, recovery, session, user });
     this.#kill = async () => {
       isDead = true;
       // The peers end first, so nothing that the app would do at a quit reaches the others.
