@@ -22,7 +22,7 @@ import { encodeDeletion } from '../shared/record/record.ts';
 import { Roster } from '../shared/record/roster/roster.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
 import { namesSelf, story } from '../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { scratchFolder } from './scratch.ts';
@@ -56,7 +56,7 @@ const reactions: Case = (size) => {
 
 const names: Case = (size) => {
   const entries = story([1], ...times(size, (n) => namesSelf(n, n, `Ada ${n}`)));
-  return () => foldEntries(EMPTY_VIEW, entries, () => true);
+  return () => foldEntries(EMPTY_FOLD_STATE, entries, () => true);
 };
 
 /** Each edit is deleted again, which restores the text. The text grows with their number. */

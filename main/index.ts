@@ -47,7 +47,7 @@ import {
   limitPermissions,
   openExternalLink,
   registerPageScheme,
-  servePage,
+  serveRenderer,
 } from './app/security/hardening.ts';
 import { prefillFrom, runStartupAction } from './app/startup-action.ts';
 import { createSystemHandlers } from './app/system-requests.ts';
@@ -466,7 +466,7 @@ function applyToSystem(now: Settings, before: Settings, args: readonly string[])
 /** Hardens Electron's session. Must run before a renderer exists. */
 function hardenSession({ spelling }: Settings, findFile: FindFile): void {
   configureSpellCheck(spelling, logger);
-  servePage(join(dist, 'renderer'), findFile, logger);
+  serveRenderer(join(dist, 'renderer'), findFile, logger);
   limitPermissions();
   denyNetwork(logger);
   denyDownloads(logger);

@@ -10,7 +10,7 @@ const dist = fileURLToPath(new URL('../../dist', import.meta.url));
 
 /** Sources that a group without a mailbox, browsers or attachments does not need. */
 const ON_DEMAND = {
-  relays: /mailbox\/nostr\/(?:pool|relay-session)|mailbox\/mail-service|node_modules\/ws\//,
+  relays: /mailbox\/nostr\/(?:pool|relay-session)|mailbox\/running-mailbox|node_modules\/ws\//,
   'curves and ciphers': /@noble\/(?:curves|ciphers)/,
   WebRTC: /webrtc\/webrtc-process/,
   'Web Push': /web-push\//,

@@ -9,7 +9,7 @@ import * as types from '../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../shared/record/record.ts';
 import type { Verdicts } from '../../shared/record/roster/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../shared/record/topic.ts';
-import { EMPTY_VIEW, NO_VERDICTS } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, NO_VERDICTS } from '../../shared/view/fold.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
@@ -91,7 +91,7 @@ const VERDICTS: Verdicts = { ...NO_VERDICTS, members };
 
 /** A view of these messages, built in batches of `piece` entries. */
 function viewOf(messages: readonly Message[], verdicts = VERDICTS, piece = Infinity): ViewDatabase {
-  const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
+  const view = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
   const log = story([1], ...messages);
   for (let from = 0; from < log.length; from += piece) {
     view.applyEntries(log.slice(from, from + piece), SEEN, verdicts);

@@ -6,7 +6,7 @@ import { EDIT, TEXT } from '../../shared/record/record-types.ts';
 import { ERASED } from '../../shared/record/record.ts';
 import { unsigned } from '../../shared/record/testing/unsigned.ts';
 import { foldPending } from '../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, foldEntries } from '../../shared/view/fold.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { expect, test } from 'vitest';
@@ -28,7 +28,7 @@ test.each([
   const message = { ...messageOf(1, 2), body: unsigned(type, content) };
   const waiting = foldPending([decodedMessageOf(message, null, hasValidSignature)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
-  const { changes } = foldEntries(EMPTY_VIEW, story([1], message), hasValidSignature);
+  const { changes } = foldEntries(EMPTY_FOLD_STATE, story([1], message), hasValidSignature);
   // The first row is the founding of the group.
   const rows = changes.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
   expect(rows.map(({ kind }) => kind)).toEqual(kinds);

@@ -24,7 +24,7 @@ import {
   TEXT,
 } from '../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../shared/record/record.ts';
-import { EMPTY_VIEW, NO_VERDICTS } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, NO_VERDICTS } from '../../shared/view/fold.ts';
 import type { MessageDetails, SearchResult } from '../../shared/view/results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { says, story } from '../../shared/view/testing/log-builder.ts';
@@ -694,7 +694,7 @@ test('a seq leads to the first row at or after it', () => {
     [1],
     ...texts.flatMap((text, n) => (n % 3 === 0 ? [text, ada.reacts(text, '👍')] : [text])),
   );
-  const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
+  const view = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
   view.applyEntries(told, { after: Infinity, at: 0, clocks: NO_CLOCKS });
   const rows = view.rows(1, 100);
   for (let seq = 0; seq < told.length + 3; seq++)

@@ -7,7 +7,7 @@ import { runtime } from '#platform/runtime';
 import type { PeerError, Seq } from '../../shared/model.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
-import { emptyViewAfter } from '../../shared/view/fold.ts';
+import { foldStateAfter } from '../../shared/view/fold.ts';
 import type { ListNotice, Unread } from '../../shared/view/results.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { Alarm, wallNow } from '../util/clock.ts';
@@ -191,7 +191,7 @@ export class Projector {
     if (isFirst && commitIndex - onDisk.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(
         this.#source.origin,
-        emptyViewAfter(commitIndex - IN_MEMORY_ENTRIES),
+        foldStateAfter(commitIndex - IN_MEMORY_ENTRIES),
       );
     }
     const newest = this.#inMemory;

@@ -9,7 +9,12 @@ import { isMentioned } from '../../shared/mute.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type FoldState } from '../../shared/view/fold.ts';
+import {
+  EMPTY_FOLD_STATE,
+  foldEntries,
+  NO_VERDICTS,
+  type FoldState,
+} from '../../shared/view/fold.ts';
 import type {
   SearchResult,
   ListNotice,
@@ -101,7 +106,7 @@ export class ViewDatabase {
   /** A temporary view that may be larger than memory. */
   static temporary(origin: Uint8Array): ViewDatabase {
     const db = sql.openTemporary('disk');
-    return new ViewDatabase(db, createViewSchema(db, hexOf(origin), EMPTY_VIEW));
+    return new ViewDatabase(db, createViewSchema(db, hexOf(origin), EMPTY_FOLD_STATE));
   }
 
   /** Seq of the last applied entry. */

@@ -1,6 +1,6 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
-import { EMPTY_VIEW, type FoldState } from '../../shared/view/fold.ts';
+import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
@@ -77,7 +77,7 @@ export function openViewFile<T>(
   const existing = closeOnError(sql.open(folder, VIEW_FILE), (db) => {
     const isNew = isEmpty(db);
     configure(db);
-    const state = isNew ? createViewSchema(db, origin, EMPTY_VIEW) : storedState(db);
+    const state = isNew ? createViewSchema(db, origin, EMPTY_FOLD_STATE) : storedState(db);
     if (state?.group === origin) return begin(db, state);
     db.close();
     return null;
@@ -86,7 +86,7 @@ export function openViewFile<T>(
   removeView(folder);
   return closeOnError(sql.open(folder, VIEW_FILE), (db) => {
     configure(db);
-    return begin(db, createViewSchema(db, origin, EMPTY_VIEW));
+    return begin(db, createViewSchema(db, origin, EMPTY_FOLD_STATE));
   });
 }
 

@@ -39,7 +39,7 @@ export type ScrollRequest =
 /** The open modal dialog. */
 export type DialogState =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
-  | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'fork' | 'mailbox' }
+  | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'bookmarks' }

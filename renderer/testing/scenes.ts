@@ -236,7 +236,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     const app = appView({ groups: [groupCard({ mailbox: 'undecided' })] });
     return over({ kind: 'invite' }, { ...talk(1, { status: status({ members }) }), app });
   },
-  compare: () => over({ kind: 'compare' }),
+  compare: () => over({ kind: 'safety-number' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
   'always-on': () => over({ kind: 'always-on' }),

@@ -434,7 +434,7 @@ export const FILE_REQUESTS = {
     orNull<Uint8Array>,
   ),
   /** Starts or stops downloading a message's file from the peers that have it. */
-  fetchFile: inGroup({ message, isOn: v.boolean() }, done),
+  setDownloadRequested: inGroup({ message, isOn: v.boolean() }, done),
   /** Records that the user has played an audio message. This stays local. */
   markPlayed: inGroup({ message }, done),
   /**

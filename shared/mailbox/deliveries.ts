@@ -26,7 +26,7 @@ export class Deliveries {
     this.#records = records;
   }
 
-  /** The order of acceptance counts, also for a message that {@link restore} has seen before it was durable. */
+  /** Keeps the user's records in the order of their acceptance, even one that {@link restore} has seen before it was durable. */
   accepted(message: Message): void {
     const at = this.#records.findIndex(({ id }) => id === message.id);
     this.#records.push(...(at < 0 ? [ownRecordOf(message)] : this.#records.splice(at, 1)));

@@ -236,8 +236,8 @@ export class PostingNeeds {
   }
 
   /**
-   * The need of each message of `pending`, which must be in author order. `committed` holds those ids from the receipts' heads that are
-   * in this peer's committed log. A head that is neither committed nor pending here is newer than anything that this peer has.
+   * The need of each message of `pending`, which must be in author order. `committed` holds the last ids of the receipts' ranges, if they are
+   * in this peer's committed log. A last id that is neither committed nor pending here is newer than anything that this peer has.
    */
   ofMessages(pending: readonly Message[], committed: ReadonlySet<MessageId>): readonly Need[] {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));

@@ -82,9 +82,9 @@ test('only an admin forbids learners, with or without a quorum', () => {
     record(by, BROWSER_POLICY, encodeBrowserPolicy({ isAllowed }));
   learners.applyPending(policy(MIA, false));
   learners.applyFinal(policy(MIA, false));
-  expect(learners.areForbidden).toBe(false);
+  expect(learners.areBrowsersForbidden).toBe(false);
   learners.applyFinal(policy(ADMIN, false));
-  expect(learners.areForbidden).toBe(true);
+  expect(learners.areBrowsersForbidden).toBe(true);
   learners.applyPending(policy(ADMIN, true));
-  expect(learners.areForbidden).toBe(false);
+  expect(learners.areBrowsersForbidden).toBe(false);
 });

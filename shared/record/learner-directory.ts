@@ -107,7 +107,7 @@ export class LearnerDirectory {
   }
 
   /** Whether learners are forbidden, according to the newest BROWSER_POLICY record by an admin, pending or final. */
-  get areForbidden(): boolean {
+  get areBrowsersForbidden(): boolean {
     const admins = this.#roster().admins;
     const pending = [...this.#pendingPolicies.values()].findLast(({ author }) =>
       admins.has(author),

@@ -2,7 +2,13 @@
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster/roster.ts';
-import { EMPTY_VIEW, type FoldChange, foldEntries, NO_VERDICTS, emptyViewAfter } from './fold.ts';
+import {
+  EMPTY_FOLD_STATE,
+  type FoldChange,
+  foldEntries,
+  NO_VERDICTS,
+  foldStateAfter,
+} from './fold.ts';
 import type { Row } from './row.ts';
 import {
   answers,
@@ -27,7 +33,7 @@ const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;
 
 function rowsOf(
   entries: readonly Entry[],
-  start = EMPTY_VIEW,
+  start = EMPTY_FOLD_STATE,
   verdicts = NO_VERDICTS,
 ): readonly Partial<Row>[] {
   const { changes } = foldEntries(start, entries, () => true, verdicts);
@@ -51,7 +57,7 @@ test('a new member who writes before becoming a voter gets one join row, above t
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1))).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1))).toMatchObject([
     { kind: 'founded' },
     { seq: 2, kind: 'joined', people: [ben] },
     { seq: 4, kind: 'text', author: ben },
@@ -68,7 +74,7 @@ test('elections and voter-set changes are summarised on the next row', () => {
     back: [],
     away: [ben],
   });
-  const { state } = foldEntries(EMPTY_VIEW, log, () => true);
+  const { state } = foldEntries(EMPTY_FOLD_STATE, log, () => true);
   expect(state.trailingSummary).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
@@ -81,7 +87,7 @@ test('a changed name gets a row, and only a member can set their own name', () =
     namesSelf(4, 2, 'Benjamin'),
     namesSelf(5, 1, 'Mallory'),
   );
-  const { changes } = foldEntries(EMPTY_VIEW, log, ({ id }) => id !== idOf(5));
+  const { changes } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(5));
   expect(changes.slice(1)).toMatchObject([
     { row: { kind: 'group-name', name: 'Lake weekend', rowIndex: 2 } },
     { row: { kind: 'member-name', name: 'Ben', was: 'peer 2', rowIndex: 3 } },
@@ -102,7 +108,7 @@ test('of several removals of one member, only the first valid one gets a row', (
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1)).slice(3)).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
 });
@@ -118,7 +124,7 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1)).slice(2)).toMatchObject([
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(2)).toMatchObject([
     { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
     { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
   ]);
@@ -138,7 +144,7 @@ test('a hiding counts only if its author is an admin at that seq', () => {
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.verdictsFrom(1));
+  const { changes } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.verdictsFrom(1));
   expect(changes.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
@@ -157,7 +163,7 @@ test('a change of a message has no row, and counts only if it is signed', () => 
     deletes(5, 1, 1),
     deletes(6, 2, 1),
   );
-  const { changes, state } = foldEntries(EMPTY_VIEW, log, ({ id }) => id !== idOf(6));
+  const { changes, state } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(6));
   const message = idOf(1);
   expect(changes.slice(2)).toMatchObject([
     { row: { kind: 'text', text: 'What?', re: message, rowIndex: 3 } },
@@ -172,14 +178,14 @@ test('a fork gets a row that names its author', () => {
   const log = story([1], [1, 2, 3], [2], [2, 3]);
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
   const verdicts = { ...NO_VERDICTS, forks: [{ from: 3, by: ben }] };
-  expect(rowsOf(byBen, EMPTY_VIEW, verdicts).slice(2)).toMatchObject([
+  expect(rowsOf(byBen, EMPTY_FOLD_STATE, verdicts).slice(2)).toMatchObject([
     { seq: 3, kind: 'forked', author: ben, protocol: { away: [ada, clara] } },
   ]);
 });
 
 test('a view that begins in the middle has messages only', () => {
   const log = story([1], says(1, 1, 'old'), [1, 2], says(2, 2, 'new'));
-  expect(rowsOf(log.slice(2), emptyViewAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);
+  expect(rowsOf(log.slice(2), foldStateAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);
 });
 
 /** Builds an entry's content from its index. */
@@ -209,20 +215,20 @@ test('the rows do not depend on how the log is batched', () => {
     fc.property(fc.array(fc.array(told, { maxLength: 8 }), { maxLength: 6 }), (pieces) => {
       const log = story(...pieces.flat().map((content, n) => content(n)));
       const changes: FoldChange[] = [];
-      let [state, from] = [EMPTY_VIEW, 0];
+      let [state, from] = [EMPTY_FOLD_STATE, 0];
       for (const { length } of pieces) {
         const next = foldEntries(state, log.slice(from, from + length), () => true);
         changes.push(...next.changes);
         [state, from] = [next.state, from + length];
       }
-      expect({ changes, state }).toEqual(foldEntries(EMPTY_VIEW, log, () => true));
+      expect({ changes, state }).toEqual(foldEntries(EMPTY_FOLD_STATE, log, () => true));
     }),
   );
 });
 
 test('folding name records leaves the initial state unchanged', () => {
   const crowd = Array.from({ length: 100 }, (_, n) => namesSelf(n + 1, n + 1, `Ada ${n}`));
-  const { state } = foldEntries(EMPTY_VIEW, story([1], ...crowd), () => true);
+  const { state } = foldEntries(EMPTY_FOLD_STATE, story([1], ...crowd), () => true);
   expect(Object.keys(state.people)).toHaveLength(100);
-  expect(EMPTY_VIEW.people).toEqual({});
+  expect(EMPTY_FOLD_STATE.people).toEqual({});
 });

@@ -54,7 +54,7 @@ const NEVER_SIGNED: SignatureCheck = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, hasJoined: false };
 
-export const EMPTY_VIEW: FoldState = {
+export const EMPTY_FOLD_STATE: FoldState = {
   seq: 0,
   rowCount: 0,
   trailingSummary: null,
@@ -68,8 +68,8 @@ export const EMPTY_VIEW: FoldState = {
  * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from row index
  * 1.
  */
-export function emptyViewAfter(seq: Seq): FoldState {
-  return { ...EMPTY_VIEW, seq, voters: null };
+export function foldStateAfter(seq: Seq): FoldState {
+  return { ...EMPTY_FOLD_STATE, seq, voters: null };
 }
 
 /** What an entry does to the rows. */

@@ -14,7 +14,7 @@ export type PendingOrder =
 
 export const BY_POSITION: PendingOrder = { kind: 'position' };
 
-/** Backlog order if the group uses the mailbox: disconnected peers each assign their own provisional positions, which disagree. */
+/** With a mailbox, pending messages are sorted as a backlog, because disconnected peers each assign their own provisional positions, which disagree. */
 export function pendingOrderOf(status: Pick<PeerStatus, 'key' | 'mailbox'> | null): PendingOrder {
   return status?.mailbox === undefined ? BY_POSITION : { kind: 'backlog', self: status.key };
 }

@@ -96,7 +96,7 @@ export function registerPageScheme(): void {
 }
 
 /** Items 7 and 18: serves the built renderer with content types and the CSP, and serves attachments. */
-export function servePage(folder: string, findFile: FindFile, logger: Logger): void {
+export function serveRenderer(folder: string, findFile: FindFile, logger: Logger): void {
   protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {

@@ -162,7 +162,7 @@ export class SlashCommands {
     if (entry === null || file === null || path === '')
       return usageError('/save takes the number of a message with a file, and a path');
     this.#toSave.set(file.digest, { message: entry.id, path });
-    peer.files.want(entry.id, true);
+    peer.files.setDownloadRequested(entry.id, true);
     this.saveIfComplete(file);
     return this.#toSave.has(file.digest) ? ['-- the file is on its way'] : [];
   }

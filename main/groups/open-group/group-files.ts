@@ -100,8 +100,8 @@ export class GroupFiles {
     return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
   }
 
-  async fetchFile({ isOn, message }: GroupArgs<'fetchFile'>): Promise<null> {
-    (await this.#whenFilesLoaded()).want(message, isOn);
+  async setDownloadRequested({ isOn, message }: GroupArgs<'setDownloadRequested'>): Promise<null> {
+    (await this.#whenFilesLoaded()).setDownloadRequested(message, isOn);
     return null;
   }
 

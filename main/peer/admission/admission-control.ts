@@ -131,7 +131,7 @@ export class AdmissionControl {
     if (removed !== null || this.#roster.isFinalMember(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
-      // Don't write the admission of a peer that `refusalFor` is about to refuse: it needs its invite to reconnect under another id.
+      // Don't write the admission of a peer that is about to be refused: it needs its invite to reconnect under another id.
       const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
       if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);

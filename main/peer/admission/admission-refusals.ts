@@ -10,14 +10,18 @@ export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not deci
  * The refusal that a browser gets if an admin has forbidden browsers. Its code is NOT_INVITED, which older apps know. The evidence is an
  * unsigned marker, so the refused peer reports the ban but does not treat it as fatal.
  */
-export const NO_BROWSERS: Refusal = {
+export const BROWSERS_FORBIDDEN_REFUSAL: Refusal = {
   code: 'NOT_INVITED',
   message: 'an admin has forbidden browsers',
   evidence: Uint8Array.of(BROWSER_POLICY),
 };
 
 export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
-  return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
+  return (
+    code === BROWSERS_FORBIDDEN_REFUSAL.code &&
+    evidence?.length === 1 &&
+    evidence[0] === BROWSER_POLICY
+  );
 }
 
 /** The refusal for each reason why the roster rejects an admission. */

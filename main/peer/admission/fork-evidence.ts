@@ -21,7 +21,7 @@ export class ForkEvidence {
    * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `remoteGroupId` and the same history. Null if the
    * remote peer must offer its fork instead.
    */
-  refusalFor(remoteGroupId: Uint8Array): Refusal | null {
+  refusalIfForked(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.fork?.former.some((old) => bytesEqual(old.id, remoteGroupId)) === true;
     // If both sides have forked, the one with the lower group id makes the offer.

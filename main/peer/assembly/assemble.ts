@@ -129,7 +129,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     inviteCredentials,
     inviteStore,
     onTurnedAway: () => status.invalidate(),
-    wouldBeRefused: (peer) => authoriser.refusalFor(peer) !== null,
+    wouldBeRefused: (peer) => authoriser.refusalAfterHandshake(peer) !== null,
   });
   const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({
     runner,

@@ -135,7 +135,7 @@ interface PublicParts extends Pick<
     | 'startImport'
     | 'stateOf'
     | 'undelivered'
-    | 'want'
+    | 'setDownloadRequested'
   >;
 }
 

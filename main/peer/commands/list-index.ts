@@ -20,7 +20,7 @@ import {
   type MessageChange,
   contentAfterChanges,
 } from '../../../shared/view/changes.ts';
-import { foldEntries, emptyViewAfter } from '../../../shared/view/fold.ts';
+import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
@@ -156,7 +156,7 @@ export class ListIndex implements MessageListener {
   #changesIn(records: readonly Entry[], list: Entry): readonly ListChange[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const { group, history } = this.#deps;
-    const [view, verdicts] = [emptyViewAfter(list.seq), group.roster.verdictsFrom(list.seq)];
+    const [view, verdicts] = [foldStateAfter(list.seq), group.roster.verdictsFrom(list.seq)];
     const { changes } = foldEntries(view, entries, history.hasValidSignature, verdicts);
     return changes.flatMap((change): readonly ListChange[] => {
       if (change.kind !== 'added') return [change];

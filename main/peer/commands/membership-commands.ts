@@ -201,7 +201,7 @@ export class MembershipCommands {
     return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }));
   }
 
-  /** Forbids or allows learners; for admins. */
+  /** Forbids or allows browsers; for admins. */
   async allowBrowsers(policy: BrowserPolicy): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');

@@ -167,7 +167,7 @@ describe('the quota', () => {
     await start(1);
     const { id } = await send(1, 300_000);
     await stop(1);
-    (await start(2, log, new DiskQuota(() => 100_000))).want(id, true);
+    (await start(2, log, new DiskQuota(() => 100_000))).setDownloadRequested(id, true);
     await stop(2);
     await start(1);
     await arrived(await start(2, log, new DiskQuota(() => 100_000)), id);

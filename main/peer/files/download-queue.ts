@@ -54,7 +54,7 @@ export class DownloadQueue {
     for (const [digest, file] of knownFiles) {
       const preference = preferences.of(digest);
       if (this.#isDownloaded(digest) || preference === 'refused') continue;
-      if (preference === 'asked') file.isAskedFor = true;
+      if (preference === 'asked') file.isDownloadRequested = true;
       if (preference !== undefined) this.fetch(digest);
       else if (file.isAutoDownload) backlog.push([digest, file.usedAt]);
     }
@@ -135,11 +135,12 @@ export class DownloadQueue {
     if (sizes.includes(0))
       void this.begin(digest, 0, new Uint8Array(0)).then(() => onFileChanged(digest));
     if (largest(sizes) === 0) return;
-    preferences.set(digest, file.isAskedFor ? 'asked' : 'wanted');
+    preferences.set(digest, file.isDownloadRequested ? 'asked' : 'wanted');
     if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
     onFileChanged(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
-    if (isNew || file.isAskedFor || exchange.fitsOneFindRound) void this.#findIfRoom(digest);
+    if (isNew || file.isDownloadRequested || exchange.fitsOneFindRound)
+      void this.#findIfRoom(digest);
     this.#findTimer ??= setInterval(() => this.#findMissing(), FIND_MS);
   }
 
@@ -155,7 +156,7 @@ export class DownloadQueue {
       this.updateUsage(digest);
       ({ reserved } = this.#usage.total);
     };
-    if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
+    if (file.isDownloadRequested || this.#usage.of(digest).bytes > 0) reserve();
     else await quota.admit({ size: diskUsageOf(size), usedAt: file.usedAt }, reserve);
     if (!this.#admitted.has(digest) && blobs.holding(digest) === null) {
       if (preferences.of(digest) === 'wanted') preferences.set(digest, null);
@@ -186,7 +187,7 @@ export class DownloadQueue {
       exchange.stop(digest);
       if (file.isDamaged) file.repairs += 1;
       file.isDamaged = false;
-      file.isAskedFor = false;
+      file.isDownloadRequested = false;
       preferences.set(digest, null);
       void blobs.touch(digest, file.usedAt);
       exchange.announce(digest);

@@ -316,7 +316,7 @@ export class FileSharing implements QuotaTenant {
     const { downloads, exchange, blobs, preferences } = this.#components;
     const known = this.#index.files.get(digest);
     const wasHere = this.#isDownloaded(digest);
-    if (known !== undefined) known.isAskedFor = false;
+    if (known !== undefined) known.isDownloadRequested = false;
     downloads.stop(digest);
     preferences.set(digest, null);
     await blobs.remove(digest);
@@ -449,12 +449,12 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Starts or cancels the download of a message's file. */
-  want(message: MessageId, isWanted: boolean): void {
+  setDownloadRequested(message: MessageId, isWanted: boolean): void {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return;
     if (isWanted) {
       this.#trackUse(digest);
-      this.#fetchAsked(digest);
+      this.#downloadOnRequest(digest);
       void this.#quota.evictToLimit();
     } else if (!this.#isDownloaded(digest)) {
       this.#components?.preferences.set(digest, 'refused');
@@ -462,10 +462,10 @@ export class FileSharing implements QuotaTenant {
     }
   }
 
-  #fetchAsked(digest: string): void {
+  #downloadOnRequest(digest: string): void {
     const known = this.#index.files.get(digest);
     if (known === undefined || this.#isDownloaded(digest)) return;
-    known.isAskedFor = true;
+    known.isDownloadRequested = true;
     this.#components?.downloads.fetch(digest);
   }
 
@@ -551,7 +551,7 @@ export class FileSharing implements QuotaTenant {
         known.isDamaged = true;
         exchange.announce(digest);
         const needsRepair = !exchange.isWanted(digest) && preferences.of(digest) !== 'refused';
-        if (needsRepair && known.repairs < REPAIRS_MAX) this.#fetchAsked(digest);
+        if (needsRepair && known.repairs < REPAIRS_MAX) this.#downloadOnRequest(digest);
       }
       downloads.onProgress(digest);
     });

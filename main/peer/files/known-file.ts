@@ -15,7 +15,7 @@ export interface FileRecord {
 export class KnownFile {
   readonly #records = new Map<MessageId, FileRecord>();
   /** The user has requested the download. */
-  isAskedFor = false;
+  isDownloadRequested = false;
   /** The time of its newest record, milliseconds since 1970. */
   sentAt = 0;
   /** When the file was last used or sent, milliseconds since 1970. */
@@ -62,7 +62,7 @@ export class KnownFile {
   }
 
   get isAutoDownload(): boolean {
-    return !this.isAskedFor && this.#all.some(({ isAutoDownload }) => isAutoDownload);
+    return !this.isDownloadRequested && this.#all.some(({ isAutoDownload }) => isAutoDownload);
   }
 
   /**

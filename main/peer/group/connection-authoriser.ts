@@ -4,7 +4,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { NO_BROWSERS } from '../admission/admission-refusals.ts';
+import { BROWSERS_FORBIDDEN_REFUSAL } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
 import type { GroupState, GroupStateDeps } from './group-state.ts';
@@ -52,7 +52,7 @@ export class ConnectionAuthoriser {
     const { features = 0, peer } = remote;
     const control = this.#deps.group.admissionControl;
     this.#trackOutdated(peer.key, features);
-    const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
+    const ban = hasLearnerFlag(features) ? this.refusalIfBrowsersForbidden(peer.key) : null;
     if (ban !== null) return Promise.resolve(control?.refusalIfRemoved(peer.key) ?? ban);
     return (
       control?.authorise(remote) ?? Promise.resolve(this.#deps.inviteCredentials.authorise(remote))
@@ -60,18 +60,18 @@ export class ConnectionAuthoriser {
   }
 
   /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
-  refusalFor(peer: ConnectedPeer): Refusal | null {
+  refusalAfterHandshake(peer: ConnectedPeer): Refusal | null {
     if (this.#outdatedPeers.has(peer.key)) return LACKS_MULTI_DEVICE;
     const { group, runner } = this.#deps;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
   }
 
-  refusalForLearner(key: PeerKey): Refusal | null {
-    return this.#deps.group.bansLearner(key) ? NO_BROWSERS : null;
+  refusalIfBrowsersForbidden(key: PeerKey): Refusal | null {
+    return this.#deps.group.isForbiddenIfBrowser(key) ? BROWSERS_FORBIDDEN_REFUSAL : null;
   }
 
   /**
-   * Records whether a joining peer's app is too old. {@link refusalFor} refuses it later, once this peer has authenticated itself, because
+   * Records whether a joining peer's app is too old. {@link refusalAfterHandshake} refuses it later, once this peer has authenticated itself, because
    * the joining peer does not show the reason of an unauthenticated refusal.
    */
   #trackOutdated(key: PeerKey, features: number): void {

@@ -147,8 +147,8 @@ export class GroupState {
     true;
 
   /** Whether an admin's ban of browsers applies to this learner. A learner with a vote is exempt, so that it can hand the vote over. */
-  bansLearner(key: PeerKey): boolean {
-    return this.learners.areForbidden && !this.hasVote(key);
+  isForbiddenIfBrowser(key: PeerKey): boolean {
+    return this.learners.areBrowsersForbidden && !this.hasVote(key);
   }
 
   /**

@@ -49,7 +49,7 @@ export class PeerNetwork {
   readonly #gate: CatchUpGate;
   #connections: ConnectionManager | null = null;
   #listening: Listening | null = null;
-  #reachability: NatTraversalState;
+  #natTraversal: NatTraversalState;
   /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
   #isLoopbackOnly = false;
   #relistening: Promise<void> = Promise.resolve();
@@ -62,7 +62,7 @@ export class PeerNetwork {
       holdCatchUp: deps.holdCatchUp,
       send: ({ frame, to }) => this.#connections?.send(to, frame),
     });
-    this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
+    this.#natTraversal = deps.metadata.current.anywhere ? 'seeking' : 'off';
   }
 
   /** This peer's WebRTC role, and the slot in which the mailbox installs its signalling; null without WebRTC. */
@@ -81,8 +81,8 @@ export class PeerNetwork {
   }
 
   /** Whether peers in other networks can reach this one through the DHT. */
-  get reachability(): NatTraversalState {
-    return this.#reachability;
+  get natTraversal(): NatTraversalState {
+    return this.#natTraversal;
   }
 
   /** This peer as it appears in a voter set. */
@@ -196,11 +196,11 @@ export class PeerNetwork {
         credentials: (knock) => authoriser.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (remoteGroupId) =>
-          group.knownGroup?.forkEvidence.refusalFor(remoteGroupId) ?? null,
+          group.knownGroup?.forkEvidence.refusalIfForked(remoteGroupId) ?? null,
         authorise: (remote) => authoriser.authorise(remote),
         isMemberBySignatures: (remote) => authoriser.isMemberBySignatures(remote),
         promised: () => runner.durablePromise,
-        refusalFor: (peer) => authoriser.refusalFor(peer),
+        refusalAfterHandshake: (peer) => authoriser.refusalAfterHandshake(peer),
         hasVote: group.hasVote,
         isStranger: group.isStranger,
         mayReach: (member, to) => runner.replica?.mayHear(member, to) !== false,
@@ -264,7 +264,7 @@ export class PeerNetwork {
 
   #onReachability(isFound: boolean, missingAddon?: string): void {
     const { events, lifecycle } = this.#deps;
-    this.#reachability = isFound ? 'on' : 'blocked';
+    this.#natTraversal = isFound ? 'on' : 'blocked';
     events().onStatusChange();
     if (isFound) return;
     if (missingAddon !== undefined) {

@@ -64,9 +64,9 @@ export class StatusReporter {
       groupName: directories.profile.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
       ...(direct && founder && { direct: { founder, to: direct.name } }),
-      ...(group.learners.areForbidden && { browsersForbidden: true }),
+      ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
-      anywhere: network.reachability,
+      anywhere: network.natTraversal,
       farLinks: network.connections?.indirectConnections() ?? [],
     });
   }

@@ -53,7 +53,7 @@ export class BanNotices {
 
   constructor(deps: BanNoticesDeps) {
     this.#deps = deps;
-    this.#wasForbidden = deps.group.learners.areForbidden;
+    this.#wasForbidden = deps.group.learners.areBrowsersForbidden;
   }
 
   /** The tags to subscribe to. */
@@ -93,11 +93,16 @@ export class BanNotices {
   /** Posts a notice if a ban has just shut members out. */
   trackBan(): void {
     const { group, topology } = this.#deps;
-    const { areForbidden } = group.learners;
-    if (areForbidden && !this.#wasForbidden && topology.hasForbiddenBrowsers && topology.isPoster)
+    const { areBrowsersForbidden } = group.learners;
+    if (
+      areBrowsersForbidden &&
+      !this.#wasForbidden &&
+      topology.hasForbiddenBrowsers &&
+      topology.isPoster
+    )
       this.post();
-    if (!areForbidden) this.#postedAt = -Infinity;
-    this.#wasForbidden = areForbidden;
+    if (!areBrowsersForbidden) this.#postedAt = -Infinity;
+    this.#wasForbidden = areBrowsersForbidden;
   }
 
   post(): void {

@@ -98,7 +98,7 @@ export class LetterApplier {
     if (
       group.knownGroup !== null &&
       letter.fork.length > 0 &&
-      group.knownGroup.forkEvidence.refusalFor(letter.groupId) === null
+      group.knownGroup.forkEvidence.refusalIfForked(letter.groupId) === null
     ) {
       mailStore.keepForkEvidence(letter.fork);
       forkAnnouncements.receive(letter.fork);

@@ -1,4 +1,4 @@
-/** Builds the parts of a running mailbox, and connects them. `MailService` decides when each of them acts. */
+/** Builds the parts of a running mailbox, and connects them. `RunningMailbox` decides when each of them acts. */
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { Greetings } from '../commands/greetings.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
@@ -28,7 +28,7 @@ import { directoryOf } from './signalling/signalling-directory.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
 import { MailGroupSync } from './mail-group-sync.ts';
 
-export interface MailServiceDeps
+export interface RunningMailboxDeps
   extends
     Pick<
       ServiceParts,
@@ -82,7 +82,7 @@ interface MailPartsOwner {
 }
 
 interface CommonDeps
-  extends MailServiceDeps, Pick<MailContext, 'relays' | 'mailStore' | 'topology'> {
+  extends RunningMailboxDeps, Pick<MailContext, 'relays' | 'mailStore' | 'topology'> {
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
 }
@@ -110,7 +110,7 @@ export interface MailParts extends AdmissionParts {
 }
 
 export function assembleMail(
-  deps: MailServiceDeps,
+  deps: RunningMailboxDeps,
   context: MailContext,
   { joiner, onInboxFull, wake }: MailPartsOwner,
 ): MailParts {
@@ -223,7 +223,7 @@ function assembleAdmission(
 
 /** Null for a member, and for a peer that has nothing to put into a join request, such as one that came with a join code. */
 export function joinerOf(
-  deps: MailServiceDeps,
+  deps: RunningMailboxDeps,
   context: MailContext,
   keys: MailIdentity,
 ): MailJoiner | null {
@@ -232,7 +232,7 @@ export function joinerOf(
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 
-function joinStageOf({ group, inviteLink }: MailServiceDeps): JoinStage | null {
+function joinStageOf({ group, inviteLink }: RunningMailboxDeps): JoinStage | null {
   const { knownGroup, ownAdmission: admission } = group;
   if (knownGroup === null) return inviteLink && { kind: 'invited', inviteLink };
   return admission && { kind: 'admitted', admission, group: knownGroup };

@@ -4,14 +4,14 @@ import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
 import type { MailboxStatus, RelayStatus } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { MailService } from './mail-service.ts';
+import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
 interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
-  readonly service: MailService | null;
+  readonly running: RunningMailbox | null;
   readonly isOn: boolean;
   readonly takesPart: boolean;
   readonly isFetching: boolean;
@@ -21,18 +21,18 @@ interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
 }
 
 export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
-  const { isFetching, isOn, service, mailStore, takesPart, topology, unposted, unwelcomed } =
+  const { isFetching, isOn, running, mailStore, takesPart, topology, unposted, unwelcomed } =
     sources;
   const { joining, withoutQuorumSince } = mailStore.data;
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
   const markReplaced = (relay: RelayStatus): RelayStatus =>
     urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
-  const [transfers, choice] = [service?.transfers.status, topology.fileServerChoice];
+  const [transfers, choice] = [running?.transfers.status, topology.fileServerChoice];
   const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
-  const relays = takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
+  const relays = takesPart ? (running?.relays.map(markReplaced) ?? connecting) : [];
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
   const mayLackExpiredMail =
-    service?.joiner?.hasMissedWelcome === true ||
+    running?.joiner?.hasMissedWelcome === true ||
     mailStore.machine.mayLackExpiredMail(topology.absent, wallNow());
   return {
     state: !takesPart ? 'opted-out' : isOn ? 'on' : 'joining',
@@ -62,9 +62,9 @@ function phonesNeedComputer({ online, mailStore, status }: StatusSources): boole
   });
 }
 
-function joinStatusOf({ isOn, service, mailStore }: StatusSources): Partial<MailboxStatus> {
+function joinStatusOf({ isOn, running, mailStore }: StatusSources): Partial<MailboxStatus> {
   const { joining } = mailStore.data;
-  const { isUnanswered, otherGreetings = [], preview, willNotify } = service?.joiner ?? {};
+  const { isUnanswered, otherGreetings = [], preview, willNotify } = running?.joiner ?? {};
   return {
     ...(!isOn && joining?.isRefused === true && { isRequestRefused: true }),
     ...(!isOn && joining?.notified && { notified: joining.notified }),

@@ -14,11 +14,11 @@ import {
 } from '../../../shared/record/mailbox.ts';
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
-import type { MailServiceDeps } from './mail-parts.ts';
+import type { RunningMailboxDeps } from './mail-parts.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
-type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'mailboxOptions' | 'outbox'>;
+type ServerCommandsDeps = Pick<RunningMailboxDeps, 'group' | 'mailboxOptions' | 'outbox'>;
 
 export class ServerCommands {
   readonly #deps: ServerCommandsDeps;

@@ -515,7 +515,7 @@ export class ConnectionManager {
     // The other side is about to report that its group has forked.
     if (this.#otherForkIdIn(connection.hello) !== null) return 'yield';
     const hasOwnKey = self.identity.publicKey === peer.key;
-    if (peer.id !== self.id && !hasOwnKey) return this.#deps.refusalFor(peer);
+    if (peer.id !== self.id && !hasOwnKey) return this.#deps.refusalAfterHandshake(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
     return keepsId ? clashRefusal({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }

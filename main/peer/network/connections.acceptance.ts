@@ -42,7 +42,7 @@ export interface TestPeerOptions {
   readonly nonce?: number;
   readonly port?: number;
   readonly keys?: ConnectionManagerDeps['keys'];
-  readonly refusalFor?: ConnectionManagerDeps['refusalFor'];
+  readonly refusalAfterHandshake?: ConnectionManagerDeps['refusalAfterHandshake'];
   readonly judge?: ConnectionManagerDeps['authorise'];
   readonly hasVote?: ConnectionManagerDeps['hasVote'];
   /** Treats all other peers as if they had never been voters. */
@@ -89,7 +89,7 @@ export class TestPeer {
       authorise: options.judge ?? (() => Promise.resolve(null)),
       isMemberBySignatures: () => true,
       promised: () => ({ number: options.id, leader: options.id }),
-      refusalFor: options.refusalFor ?? (() => null),
+      refusalAfterHandshake: options.refusalAfterHandshake ?? (() => null),
       hasVote: options.hasVote ?? (() => false),
       isStranger: () => options.isStranger === true,
       mayReach: () => options.mayReach !== false,
@@ -312,7 +312,7 @@ export function describeConnectionsContract(
 
     test('that its owner disconnects closes on both sides, and the other side gets the reason', async () => {
       let refusal: Refusal | null = null;
-      const a = await listening({ id: 1, refusalFor: () => refusal });
+      const a = await listening({ id: 1, refusalAfterHandshake: () => refusal });
       const b = await listening({ id: 2 });
       b.links.setAddresses([a.member]);
       await Promise.all([a.untilUp(b), b.untilUp(a)]);
@@ -497,7 +497,7 @@ export function describeConnectionsContract(
       ['higher', 2, 1],
     ])('if the admit callback of the %s peer refuses it', async (_which, seedId, newcomerId) => {
       const refusal: Refusal = { code: 'ROLLED_BACK', message: 'an old copy of the data' };
-      const seed = await listening({ id: seedId, refusalFor: () => refusal });
+      const seed = await listening({ id: seedId, refusalAfterHandshake: () => refusal });
       const newcomer = await listening({ id: newcomerId });
       newcomer.links.addSeed(seed.address);
       await newcomer.until(() => newcomer.count('refused') > 0, 'refused');

@@ -171,7 +171,7 @@ export interface ConnectionManagerDeps {
    * The last check of an authenticated peer before its connection comes up; null accepts it. Called on both sides. It
    * checks the binding of ids to keys (ID_TAKEN) and promises that have decreased (ROLLED_BACK).
    */
-  readonly refusalFor: (peer: ConnectedPeer) => Refusal | null;
+  readonly refusalAfterHandshake: (peer: ConnectedPeer) => Refusal | null;
   /** Whether a peer is in the newest voter set. Decides between two identities that claim one id. */
   readonly hasVote: (key: PeerKey) => boolean;
   /** Whether a peer has never been a voter and is no learner; reading from such peers is throttled. Called at each read. */

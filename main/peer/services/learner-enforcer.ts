@@ -28,7 +28,9 @@ export class LearnerEnforcer {
     this.#correctOwnRecord();
     const { authoriser, network, online } = this.#deps;
     for (const [id, key] of online.connected) {
-      const refusal = online.hasAnnouncedLearner(key) ? authoriser.refusalForLearner(key) : null;
+      const refusal = online.hasAnnouncedLearner(key)
+        ? authoriser.refusalIfBrowsersForbidden(key)
+        : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
     }
   }

@@ -26,7 +26,7 @@ export interface AttachmentProps {
 
 /** The attachment's download state; undefined while loading. */
 export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
-  const { fetchFile, ensureFileState } = useActions();
+  const { setDownloadRequested, ensureFileState } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
   const hasAsked = useRef(false);
   // A snapshot clears all file states while the row may stay mounted. Each snapshot has a new phase object, which
@@ -40,8 +40,8 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   useEffect(() => {
     if (!isMissing || !isAutoFetched || hasAsked.current) return;
     hasAsked.current = true;
-    void fetchFile({ message, isOn: true });
-  }, [isAutoFetched, fetchFile, isMissing, message]);
+    void setDownloadRequested({ message, isOn: true });
+  }, [isAutoFetched, setDownloadRequested, isMissing, message]);
   // A file that waits for an unmetered connection gets the same button as one that the user has not asked for.
   return state?.mail?.kind === 'metered' ? { ...state, isWanted: false } : state;
 }
@@ -98,7 +98,7 @@ export function DownloadProgress(props: TransferProps) {
 
 /** A progress ring around the cancel button, in the middle of a picture or video. */
 export function DownloadRing({ isTabbable, message, state: { here, size } }: TransferProps) {
-  const { fetchFile } = useActions();
+  const { setDownloadRequested } = useActions();
   const progress = t.files.coming(here, size);
   return (
     <div className="download-ring">
@@ -119,7 +119,7 @@ export function DownloadRing({ isTabbable, message, state: { here, size } }: Tra
         tabIndex={isTabbable ? 0 : -1}
         aria-label={t.files.stop}
         title={`${t.files.stop} (${progress})`}
-        onClick={() => void fetchFile({ message, isOn: false })}
+        onClick={() => void setDownloadRequested({ message, isOn: false })}
       >
         <X size={18} aria-hidden />
       </button>
@@ -170,9 +170,9 @@ export function TileUpload({ isTile, state }: AttachmentStateProps) {
 }
 
 export function DownloadButton({ isTabbable, message, state: { isWanted, size } }: TransferProps) {
-  const { fetchFile } = useActions();
+  const { setDownloadRequested } = useActions();
   const common = { type: 'button', tabIndex: isTabbable ? 0 : -1 } as const;
-  const change = (): void => void fetchFile({ message, isOn: !isWanted });
+  const change = (): void => void setDownloadRequested({ message, isOn: !isWanted });
   if (!isWanted) {
     return (
       <Button {...common} onClick={change}>

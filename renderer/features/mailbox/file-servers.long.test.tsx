@@ -148,7 +148,7 @@ test.each([FILE, PHOTO])('on a metered connection only a tap fetches a $media', 
     state: { ...MISSING, mail: { kind: 'metered' } },
   });
   await click(t.files.fetch(9));
-  expect(fake.asked('fetchFile')).toMatchObject([{ isOn: true }]);
+  expect(fake.asked('setDownloadRequested')).toMatchObject([{ isOn: true }]);
 });
 
 test.each([0, 1])('a draft’s file of 100 MB and %i bytes', async (excess) => {

@@ -32,7 +32,7 @@ const SEEK_STEP_SECONDS = 5;
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function AudioAttachment(props: AttachmentStateProps) {
   const { file, isTabbable, message, state } = props;
-  const { fetchFile, markPlayed } = useActions();
+  const { setDownloadRequested, markPlayed } = useActions();
   const group = useChat(({ app }) => app.selected);
   const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
   const duration = useDuration(address);
@@ -60,7 +60,7 @@ export function AudioAttachment(props: AttachmentStateProps) {
   if (duration === 'never') return <FileLine {...props} />;
   const downloadAndPlay = (): void => {
     setPlayQueued(true);
-    void fetchFile({ message, isOn: true });
+    void setDownloadRequested({ message, isOn: true });
   };
   return (
     <SoundPlayer

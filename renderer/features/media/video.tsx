@@ -27,7 +27,7 @@ const POSTER_SECONDS = 1;
 /** Player for a video attachment. Falls back to a file line if it cannot be played. */
 export function Video(props: AttachmentStateProps) {
   const { file, isTabbable, message, state } = props;
-  const { fetchFile, openDialog } = useActions();
+  const { setDownloadRequested, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [duration, setDuration] = useState<Duration>(null);
   /** The user has pressed play; playback starts once the file is downloaded. */
@@ -37,7 +37,7 @@ export function Video(props: AttachmentStateProps) {
   const isHere = isDownloaded(state);
   const start = (): void => {
     setOn(true);
-    if (!isHere) void fetchFile({ message, isOn: true });
+    if (!isHere) void setDownloadRequested({ message, isOn: true });
   };
   return (
     <figure

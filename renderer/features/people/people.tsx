@@ -103,7 +103,7 @@ function Members(props: { readonly status: PeerStatus; readonly areOthersOffline
           <button
             type="button"
             className="people-compare"
-            onClick={() => openDialog({ kind: 'compare' })}
+            onClick={() => openDialog({ kind: 'safety-number' })}
           >
             <ShieldCheck size={16} aria-hidden />
             {t.people.compare}

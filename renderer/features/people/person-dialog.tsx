@@ -62,7 +62,10 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
           </>
         )}
         {!isOwnPerson(status, who) && member.uninvited !== true && !isVerified && (
-          <Button look={isTouch ? 'plain' : 'soft'} onClick={() => openDialog({ kind: 'compare' })}>
+          <Button
+            look={isTouch ? 'plain' : 'soft'}
+            onClick={() => openDialog({ kind: 'safety-number' })}
+          >
             {isTouch ? t.people.compare : t.person.compare}
           </Button>
         )}

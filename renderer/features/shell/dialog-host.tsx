@@ -33,7 +33,7 @@ const ArchiveDialogs = lazy(async () => ({
 /** The dialogs that take no prop but `onClose`. */
 const SIMPLE_DIALOGS = {
   'always-on': AlwaysOnDialog,
-  compare: SafetyNumberDialog,
+  'safety-number': SafetyNumberDialog,
   diagnostics: DiagnosticsDialog,
   fork: ForkDialog,
   mailbox: MailboxDialog,

@@ -55,10 +55,10 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
       app: appView({ capabilities }),
       snapshot: snapshot({ conversation, status: status({ peers: [] }) }),
     });
-    const fetchFile = vi.fn(fake.bridge.fetchFile);
+    const setDownloadRequested = vi.fn(fake.bridge.setDownloadRequested);
     renderApp({
       ...fake,
-      bridge: { ...fake.bridge, fetchFile, getFile: () => Promise.resolve(missing) },
+      bridge: { ...fake.bridge, setDownloadRequested, getFile: () => Promise.resolve(missing) },
     });
     await screen.findByRole('img', { name: note });
     expect(screen.queryByText(note)).toBeNull();
@@ -72,7 +72,7 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
     const row = within(screen.getByRole('article'));
     expect(row.getByRole('progressbar').getAttribute('aria-valuetext')).toBe(t.files.coming(3, 9));
     await userEvent.click(row.getByRole('button', { name: t.files.stop }));
-    expect(fetchFile).toHaveBeenLastCalledWith(expect.objectContaining({ isOn: false }));
+    expect(setDownloadRequested).toHaveBeenLastCalledWith(expect.objectContaining({ isOn: false }));
   },
 );
 

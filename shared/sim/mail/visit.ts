@@ -1,5 +1,5 @@
 /**
- * One online session of a simulated device. Like `MailService`, it drives the mailbox's state machine, but without encryption and
+ * One online session of a simulated device. Like `RunningMailbox`, it drives the mailbox's state machine, but without encryption and
  * signatures.
  */
 import { recordsIn } from '../../mailbox/letter.ts';

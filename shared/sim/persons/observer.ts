@@ -5,7 +5,7 @@ import { GroupProfile } from '../../record/group-profile.ts';
 import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';
-import { foldEntries, emptyViewAfter } from '../../view/fold.ts';
+import { foldEntries, foldStateAfter } from '../../view/fold.ts';
 import { leaverIn, type Row } from '../../view/row.ts';
 import type { MemberGoneStep } from '../../view/seats.ts';
 import { verify } from './intents.ts';
@@ -18,7 +18,7 @@ export class Observer {
   /** How many entries the roster has. The view lags behind it, as the view worker does. */
   applied = 0;
   readonly #seen = new Set<MessageId>();
-  #view = emptyViewAfter(1);
+  #view = foldStateAfter(1);
   readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberGoneStep)[] }>();
 
   constructor(founder: PeerKey) {

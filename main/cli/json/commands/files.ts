@@ -12,7 +12,7 @@ const message = v.string();
 export function jsonFileCommands(): JsonCommandTable {
   return {
     fetch: fileCommand(v.object({ message, on: onField() }), ({ message, on }, { peer }) =>
-      peer.files.want(message, on),
+      peer.files.setDownloadRequested(message, on),
     ),
     save: fileCommand(
       v.object({ message, to: stringField('"save" needs a path in "to"') }),

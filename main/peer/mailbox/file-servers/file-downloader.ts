@@ -51,8 +51,8 @@ export class FileDownloader {
     const [file] = this.#messagesOf(digest);
     if (file === undefined) return null;
     if (this.#candidatesOf(digest).length === 0) return { kind: 'not-uploaded' };
-    const isAskedFor = index.files.get(digest)?.isAskedFor === true;
-    if (!isAskedFor && this.#deps.isTooCostly(file.size)) return { kind: 'metered' };
+    const isDownloadRequested = index.files.get(digest)?.isDownloadRequested === true;
+    if (!isDownloadRequested && this.#deps.isTooCostly(file.size)) return { kind: 'metered' };
     return { kind: this.#failures.get(digest) ?? 'downloading' };
   }
 
@@ -70,17 +70,22 @@ export class FileDownloader {
       const { digest, sentAt } = file;
       const id = shortIdOf(file.message);
       const kind = this.transferStateOf(digest)?.kind;
-      const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
+      const isDownloadRequested = files.index.files.get(digest)?.isDownloadRequested === true;
       const isMissing =
         kind === 'gone' ||
-        (kind === 'not-uploaded' && (isAskedFor || ageOf(sentAt) > UPLOAD_GRACE_MS));
+        (kind === 'not-uploaded' && (isDownloadRequested || ageOf(sentAt) > UPLOAD_GRACE_MS));
       if (isMissing || mailStore.data.blobs.wants.includes(id)) wants.push(file);
       if (isMissing && !this.#announced.has(id)) {
         this.#announced.add(id);
         announce();
       }
       if (kind !== 'downloading' && kind !== 'gone' && kind !== 'unreachable') continue;
-      const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor, newestLetter];
+      const inputs = [
+        ...servers,
+        this.#candidatesOf(digest).length,
+        isDownloadRequested,
+        newestLetter,
+      ];
       this.jobs.tryStart(digest, inputs.join(), () => this.#download(digest));
     }
     mailStore.data.blobs.wants = wants

@@ -156,7 +156,7 @@ export class MailAdmitter {
         nextDueAt = dueAt;
         break;
       }
-      if (isLearner && group.learners.areForbidden) {
+      if (isLearner && group.learners.areBrowsersForbidden) {
         this.#requests.delete(admission.who);
         onBanned();
         continue;

@@ -20,7 +20,7 @@ import {
   mayMove,
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
-import { foldEntries, emptyViewAfter } from '../../../../shared/view/fold.ts';
+import { foldEntries, foldStateAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { GroupParts } from '../../group/parts.ts';
@@ -212,7 +212,7 @@ export class RecordIndex {
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
     const { changes } = foldEntries(
-      emptyViewAfter(record.seq - 1),
+      foldStateAfter(record.seq - 1),
       [record],
       hasValidSignature,
       this.#verdicts,

@@ -90,7 +90,7 @@ test('a recent file that came over a connection can be fetched again by mail', a
   await quit(host);
   await peer.files.evict(message, true);
   await until(() => expect(peer.files.stateOf(message)?.here).toBe(0));
-  peer.files.want(message, true);
+  peer.files.setDownloadRequested(message, true);
   await expectMail(peer, message, { kind: 'not-uploaded' });
   await quit(peer);
   await quit(await ada.startAndRead());

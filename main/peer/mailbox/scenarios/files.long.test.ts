@@ -122,7 +122,7 @@ test('a large file waits on a metered connection until it is asked for, and a la
   await expectMail(peer, huge, { kind: 'too-large' });
   await expectMail(peer, message, { kind: 'metered' });
   await expectFile(peer, unasked, VIDEO);
-  peer.files.want(message, true);
+  peer.files.setDownloadRequested(message, true);
   await expectFile(peer, message, large);
 });
 

@@ -11,15 +11,15 @@ import {
   assembleMail,
   joinerOf,
   type MailParts,
-  type MailServiceDeps,
+  type RunningMailboxDeps,
   type MailContext,
 } from './mail-parts.ts';
 
 /** Changes of the group, and envelopes that arrive live, are batched for this long. */
 const REFRESH_MS = 50;
 
-export class MailService {
-  readonly #deps: MailServiceDeps;
+export class RunningMailbox {
+  readonly #deps: RunningMailboxDeps;
   readonly #context: MailContext;
   readonly #parts: MailParts;
   readonly #alarm = new Alarm(() => void this.#refresh());
@@ -31,7 +31,7 @@ export class MailService {
   #pendingReads: string | undefined;
   #isClosed = false;
 
-  constructor(deps: MailServiceDeps, context: MailContext) {
+  constructor(deps: RunningMailboxDeps, context: MailContext) {
     this.#deps = deps;
     this.#context = context;
     this.#pendingReads = JSON.stringify(deps.readReceipts.own.pending);

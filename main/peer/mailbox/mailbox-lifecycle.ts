@@ -1,5 +1,5 @@
 /**
- * Decides when the mailbox runs: it loads the store, and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
+ * Decides when the mailbox runs: it loads the store, and runs running-mailbox.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
  * nothing. At startup it holds the replica back until the waiting mail is applied.
  */
 import type { Timer } from '#platform/runtime';
@@ -12,8 +12,8 @@ import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
-import type { MailServiceDeps, MailContext } from './mail-parts.ts';
-import type { MailService } from './mail-service.ts';
+import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
+import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
@@ -22,23 +22,23 @@ import { VoterCheckpoints } from './voter-checkpoints.ts';
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_TIMEOUT_MS = 2_000;
 
-export interface MailboxDeps extends MailServiceDeps {
+export interface MailboxDeps extends RunningMailboxDeps {
   readonly loadPushSender: (owner: MailPushSenderOwner) => Promise<MailPushSender>;
 }
 
-interface MailSupervisorContext extends Pick<
+interface MailboxLifecycleContext extends Pick<
   MailContext,
   'onChange' | 'subscription' | 'topology'
 > {
   readonly servers: ServerCommands;
 }
 
-export class MailSupervisor {
+export class MailboxLifecycle {
   readonly #deps: MailboxDeps;
-  readonly #context: MailSupervisorContext;
+  readonly #context: MailboxLifecycleContext;
   readonly #checkpoints: VoterCheckpoints;
   #mailStore: MailStore | null = null;
-  #service: MailService | null = null;
+  #running: RunningMailbox | null = null;
   #isSwitching = false;
   #isClosed = false;
   #switching: Promise<void> = Promise.resolve();
@@ -47,15 +47,15 @@ export class MailSupervisor {
   #backlogTimer: Timer | null = null;
   #isFetching = false;
 
-  constructor(deps: MailboxDeps, context: MailSupervisorContext) {
+  constructor(deps: MailboxDeps, context: MailboxLifecycleContext) {
     this.#deps = deps;
     this.#context = context;
     this.#checkpoints = new VoterCheckpoints(deps);
   }
 
   /** Null while the mailbox does not run. */
-  get service(): MailService | null {
-    return this.#service;
+  get running(): RunningMailbox | null {
+    return this.#running;
   }
 
   /** Null until the mailbox is first needed. */
@@ -185,7 +185,7 @@ export class MailSupervisor {
       if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
     this.#mailStore?.trackTurn(ready, this.#deps.group.self);
     if (status?.stale === true) this.#askForRefill();
-    if (this.#service !== null && this.shouldRun) this.#service.wake();
+    if (this.#running !== null && this.shouldRun) this.#running.wake();
     else if (!this.#isSwitching) void this.#startOrStop();
   }
 
@@ -207,7 +207,7 @@ export class MailSupervisor {
     await this.#startOrStop();
   }
 
-  /** Starts or stops the service. Calls are serialised. */
+  /** Starts or stops the running mailbox. Calls are serialised. */
   #startOrStop(): Promise<void> {
     this.#isSwitching = true;
     const switching = this.#switching
@@ -223,35 +223,35 @@ export class MailSupervisor {
     if (mailStore === null || this.#isClosed) return;
     this.#context.servers.applyOptions(mailStore);
     if (!this.takesPart) await this.#withdrawKeys();
-    // The group may switch again while the service starts or stops.
-    while (!this.#isClosed && (this.#service !== null) !== this.shouldRun)
-      await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
+    // The group may switch again while the running mailbox starts or stops.
+    while (!this.#isClosed && (this.#running !== null) !== this.shouldRun)
+      await (this.#running === null ? this.#start(mailStore) : this.#stop(this.#running));
     this.#context.onChange();
   }
 
-  async #stop(service: MailService): Promise<void> {
-    await service.close();
-    await service.transfers.clearSpools();
-    this.#service = null;
+  async #stop(running: RunningMailbox): Promise<void> {
+    await running.close();
+    await running.transfers.clearSpools();
+    this.#running = null;
   }
 
   async #start(mailStore: MailStore): Promise<void> {
     const { onChange, subscription, topology } = this.#context;
     const onBacklogApplied = (): void => this.#onBacklogApplied();
-    const [{ MailService }, relays, pushSender] = await Promise.all([
-      import('./mail-service.ts'),
+    const [{ RunningMailbox }, relays, pushSender] = await Promise.all([
+      import('./running-mailbox.ts'),
       must(this.#deps.mailboxOptions, 'an active mailbox has options').relays(),
       this.#deps.loadPushSender({
         mail: mailStore.data,
         topology,
         isActive: () => this.isOn && this.takesPart,
         isPageHidden: () => mailStore.machine.pacing.isPageHidden,
-        wake: () => this.#service?.wake(),
+        wake: () => this.#running?.wake(),
       }),
     ]);
     if (this.#isClosed) return;
     const context = { onBacklogApplied, onChange, subscription, topology };
-    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, pushSender });
+    this.#running = new RunningMailbox(this.#deps, { ...context, mailStore, relays, pushSender });
     this.#hasWithdrawn = false;
   }
 
@@ -267,13 +267,13 @@ export class MailSupervisor {
       return;
     this.#hasWithdrawn = true;
     if (!(await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(null)))) return;
-    if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_TIMEOUT_MS);
+    if (this.#running !== null) await withTimeout(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }
 
-  /** Flushes the service, after any start or stop that is under way. Resolves with false if the mailbox is off. */
+  /** Flushes the running mailbox, after any start or stop that is under way. Resolves with false if the mailbox is off. */
   async flush(): Promise<boolean> {
-    if (this.#service === null && !this.#isSwitching) return false;
-    const flushed = this.#switching.then(() => this.#service?.flush());
+    if (this.#running === null && !this.#isSwitching) return false;
+    const flushed = this.#switching.then(() => this.#running?.flush());
     await withTimeout(flushed, FLUSH_TIMEOUT_MS);
     return true;
   }
@@ -281,7 +281,7 @@ export class MailSupervisor {
   async close(): Promise<void> {
     this.#isClosed = true;
     if (this.#backlogTimer !== null) clearTimeout(this.#backlogTimer);
-    await this.#service?.close();
+    await this.#running?.close();
     await this.#mailStore?.save();
   }
 }
