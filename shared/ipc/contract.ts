@@ -260,7 +260,7 @@ export interface FirstText {
 
 /** A direct chat, as seen from the shared group in which it began. The inherited `ChatProfile` fields describe the other person. */
 export interface DirectChatView extends ChatProfile {
-  /** The chat's group id, hex. */
+  /** The chat's origin, hex. */
   readonly chat: string;
   /** The group where it began. */
   readonly group: GroupRef;

@@ -59,7 +59,7 @@ export interface RunningMailboxDeps
   readonly join: (group: GroupIdentity) => Promise<void>;
 }
 
-/** What `Mailbox` and its supervisor provide to a running service. */
+/** What `Mailbox` and `MailboxLifecycle` give `RunningMailbox`. */
 export interface MailContext {
   readonly relays: Relays;
   readonly topology: MailTopology;
