@@ -2,7 +2,7 @@
  * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
  * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
-import { type Features, isCurrentMember, type MemberDevice } from './model.ts';
+import { type Features, isCurrentMember, type MemberDevice, type MemberPerson } from './model.ts';
 
 /** Bit numbers, 0 to 29, by feature name. Bits 13 and 15 are free: no version has used them. */
 export const FEATURE = {
@@ -83,10 +83,10 @@ export function hasFeature(features: Features, feature: number): boolean {
 }
 
 /** The members, online or offline, whose apps lack a feature. */
-export function membersWithout(
+export function membersWithout<Member extends MemberDevice | MemberPerson>(
   feature: number,
-  members: readonly MemberDevice[],
-): readonly MemberDevice[] {
+  members: readonly Member[],
+): readonly Member[] {
   return members.filter(
     (member) => isCurrentMember(member) && !hasFeature(member.features ?? 0, feature),
   );

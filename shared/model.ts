@@ -11,10 +11,33 @@ export type PeerId = number;
  * A peer's Ed25519 public key as 64 lower-case hex digits: its permanent identity. An id is bound to a key once a final
  * voter set has both; until then two joining peers may choose the same id.
  */
-export type PeerKey = string;
+export type PeerKey = string & { readonly keyOf?: 'device' };
 
-/** Identifies a person in a group: the key of their first device, also once that is retired (persons.ts). */
-export type PersonKey = string;
+/**
+ * Identifies a person in a group: the key of their first device, also once that is retired (persons.ts). `keyOf` exists only for the
+ * compiler, which therefore rejects a device where a person is meant, and the reverse.
+ */
+export type PersonKey = string & { readonly keyOf?: 'person' };
+
+/** The argument of a lookup that answers for a device as it does for the device's person. */
+export type DeviceOrPersonKey = PeerKey | PersonKey;
+
+/** The person whose first device this is. For any other device, ask `personOf`. */
+export function personKeyFrom(firstDevice: PeerKey): PersonKey {
+  return firstDevice as string;
+}
+
+export function firstDeviceOf(person: PersonKey): PeerKey {
+  return person as string;
+}
+
+/** The device that signed a message. `device` is absent if it is the author's first. */
+export function signerOf(message: {
+  author: DeviceOrPersonKey;
+  device?: PeerKey | undefined;
+}): PeerKey {
+  return message.device ?? (message.author as string);
+}
 
 /** Identifies an invite: the public key of the key pair in its invite link. */
 export type InviteKey = string;
@@ -189,22 +212,24 @@ export interface MemberDevice extends Member {
 /** A person in a group: the entries of their devices, merged by `personsOf`. */
 export interface MemberPerson extends Omit<
   MemberDevice,
-  'linkedAt' | 'linkedBy' | 'person' | 'retired'
+  'key' | 'linkedAt' | 'linkedBy' | 'person' | 'retired'
 > {
   readonly key: PersonKey;
 }
 
+type Standing = Pick<MemberDevice, 'departed' | 'removed' | 'uninvited'>;
+
 /** Whether the device was admitted and has not been removed, like `Roster.isMember`. It may have left. */
-export function isMember({ removed, uninvited }: MemberDevice): boolean {
+export function isMember({ removed, uninvited }: Standing): boolean {
   return removed !== true && uninvited !== true;
 }
 
-export function hasLeftOrWasRemoved({ departed, removed }: MemberDevice): boolean {
+export function hasLeftOrWasRemoved({ departed, removed }: Standing): boolean {
   return departed === true || removed === true;
 }
 
 /** Whether the member was admitted, and has neither left nor been removed. */
-export function isCurrentMember(member: MemberDevice): boolean {
+export function isCurrentMember(member: Standing): boolean {
   return isMember(member) && !hasLeftOrWasRemoved(member);
 }
 
@@ -438,10 +463,10 @@ export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
   return code === 'CORRUPT' || meansInvalidInvite(code);
 }
 
-/** A fork that left some members behind: its first entry, and the person who created it. */
+/** A fork that left some members behind: its first entry, and the device that created it. */
 export interface ForkPoint {
   readonly from: Seq;
-  readonly by: PersonKey;
+  readonly by: PeerKey;
 }
 
 /** Result of sending a message: its id, or why it was rejected. */

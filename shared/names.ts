@@ -7,10 +7,11 @@ import { proseIn } from './markup/prose.ts';
 import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
 import {
   APP_FOUNDER_ID,
+  type DeviceOrPersonKey,
   hasLeftOrWasRemoved,
+  type Member,
   type MemberDevice,
   type MemberPerson,
-  type Member,
   type Mention,
   type PersonKey,
 } from './model.ts';
@@ -18,6 +19,9 @@ import { personOf, personsOf } from './persons.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
 import { skeletonOf } from './util/confusables.ts';
 import { sanitizeLine } from './util/sanitize-line.ts';
+
+/** Each person's unique name, under the person's key and the keys of their devices. */
+export type DisplayNames = ReadonlyMap<DeviceOrPersonKey, string>;
 
 /** Limit on the mentions in one message. */
 export const MENTIONS_MAX = 32;
@@ -39,14 +43,14 @@ export function hasTypedIds({ members }: { readonly members: readonly MemberDevi
 }
 
 /** Cached per member list, because every row needs the names and there may be many members. */
-const namesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<PersonKey, string>>();
+const namesCache = new WeakMap<readonly MemberDevice[], DisplayNames>();
 
 /**
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
  * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key
  * gives the name of its person.
  */
-export function displayNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
   const cached = namesCache.get(members);
   if (cached !== undefined) return cached;
   /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
@@ -65,13 +69,13 @@ export function displayNamesOf(members: readonly MemberDevice[]): ReadonlyMap<Pe
 }
 
 /** Cache of {@link windowNamesOf}, per member list. */
-const windowNamesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<PersonKey, string>>();
+const windowNamesCache = new WeakMap<readonly MemberDevice[], DisplayNames>();
 
 /**
  * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so namesakes are
  * “Ann (id 1)” and “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
  */
-export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+export function windowNamesOf(members: readonly MemberDevice[]): DisplayNames {
   const cached = windowNamesCache.get(members);
   if (cached !== undefined) return cached;
   const made = hasTypedIds({ members }) ? namesWithIds(members) : namesAfterRemovals(members);
@@ -79,7 +83,7 @@ export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<Per
   return made;
 }
 
-function namesWithIds(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+function namesWithIds(members: readonly MemberDevice[]): DisplayNames {
   const namesakes = namesakesIn(members);
   return uniqueNames(members, (member, isTaken) => {
     const suffix = ` (id ${member.id})`;
@@ -93,7 +97,7 @@ function namesWithIds(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, 
  * A removed “Ann” becomes “Ann (1)” and frees her name for a namesake, who is often the same person on a new phone. Only admins
  * remove, so no member can take a name over this way.
  */
-function namesAfterRemovals(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+function namesAfterRemovals(members: readonly MemberDevice[]): DisplayNames {
   const names = displayNamesOf(members);
   if (!members.some(({ removed }) => removed === true)) return names;
   const kept = personsOf(members).filter(({ removed }) => removed !== true);
@@ -112,7 +116,7 @@ function namesAfterRemovals(members: readonly MemberDevice[]): ReadonlyMap<Perso
 function uniqueNames(
   members: readonly MemberDevice[],
   freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
-): ReadonlyMap<PersonKey, string> {
+): DisplayNames {
   const sinceOf = ({ since }: MemberPerson): number => since ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
@@ -120,7 +124,7 @@ function uniqueNames(
   );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
-  const made = new Map<PersonKey, string>();
+  const made = new Map<DeviceOrPersonKey, string>();
   for (const member of byAge) {
     const name = freeName(member, (wanted) => taken.has(skeletonOf(wanted)));
     taken.add(skeletonOf(name));
@@ -173,7 +177,10 @@ export function mentionCandidates(
   const names = [...namesOf(members)].filter(([key]) => personOf(key, members) === key);
   return [
     EVERYBODY,
-    ...names.map(([who, name]) => ({ name: name.replaceAll(/[\u2068\u2069]/g, ''), who })),
+    ...names.map(([who, name]) => ({
+      name: name.replaceAll(/[\u2068\u2069]/g, ''),
+      who: personOf(who, members),
+    })),
   ];
 }
 

@@ -1,17 +1,19 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
+  type DeviceOrPersonKey,
+  firstDeviceOf,
   hasLeftOrWasRemoved,
   type MemberDevice,
   type MemberPerson,
   type PeerId,
-  type PeerKey,
   type PersonKey,
+  personKeyFrom,
 } from './model.ts';
 import type { PeerStatus } from './status/peer.ts';
 
 /** The person that a member entry or a peer's status belongs to: `person` for a linked device, otherwise the device's own key. */
 export function personKeyOf({ key, person }: Pick<MemberDevice, 'key' | 'person'>): PersonKey {
-  return person ?? key;
+  return person ?? personKeyFrom(key);
 }
 
 /** This peer's own entry in the member list; null before its admission. */
@@ -22,7 +24,7 @@ export function ownMemberOf(
 }
 
 interface Index {
-  readonly owners: ReadonlyMap<PeerKey, PersonKey>;
+  readonly owners: ReadonlyMap<DeviceOrPersonKey, PersonKey>;
   readonly devices: ReadonlyMap<PersonKey, readonly MemberDevice[]>;
   readonly persons: readonly MemberPerson[];
 }
@@ -46,8 +48,8 @@ function indexOf(members: readonly MemberDevice[]): Index {
 }
 
 /** The person who owns a device; the key itself if it is a person's, or unknown. */
-export function personOf(key: PeerKey, members: readonly MemberDevice[]): PersonKey {
-  return indexOf(members).owners.get(key) ?? key;
+export function personOf(key: DeviceOrPersonKey, members: readonly MemberDevice[]): PersonKey {
+  return indexOf(members).owners.get(key) ?? (key as PersonKey);
 }
 
 /** All devices of a person, also those that are retired or have left. */
@@ -65,8 +67,9 @@ export function personsOf(members: readonly MemberDevice[]): readonly MemberPers
 
 /** Merges a person's devices into one entry. A person whose devices are all retired stays a member: a recovery file can restore them. */
 function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson {
-  const first = devices.find((device) => device.key === key);
-  if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
+  const first = devices.find((device) => device.key === firstDeviceOf(key));
+  if (first !== undefined && devices.length === 1 && first.retired !== true)
+    return { ...first, key };
   const current = devices.filter((member) => !hasLeftOrWasRemoved(member));
   const shown =
     current.find(({ learner }) => learner !== true) ??

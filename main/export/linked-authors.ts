@@ -2,7 +2,7 @@
  * The `person` fields of a JSON export. The writer and the verifier both derive them from the entries alone, so a file
  * can't attribute a message to a person whose device has not signed it.
  */
-import type { PersonKey } from '../../shared/model.ts';
+import { firstDeviceOf, type PersonKey } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { Roster } from '../../shared/record/roster/roster.ts';
@@ -26,7 +26,8 @@ export class LinkedAuthors {
       this.#signatures.isSignedByAuthor(message);
     this.#roster ??= new Roster(entry.author, { hasValidSignature, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);
-    const isLinked = person !== entry.author && this.#roster.isFinalMember(entry.author);
+    const isLinked =
+      firstDeviceOf(person) !== entry.author && this.#roster.isFinalMember(entry.author);
     if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyFinal(entry);
     return isLinked ? person : null;
   }

@@ -4,13 +4,15 @@
  */
 import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import type {
-  MemberDevice,
-  Member,
-  PeerKey,
-  PersonKey,
-  Seq,
-  TopicView,
+import {
+  firstDeviceOf,
+  type Member,
+  type MemberDevice,
+  type PeerKey,
+  type PersonKey,
+  type Seq,
+  signerOf,
+  type TopicView,
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
@@ -132,7 +134,7 @@ class DirectoryFromLog {
     const topicAssignments: TopicAssignments = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
       // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
-      const device = given.device ?? given.author;
+      const device = signerOf(given);
       const key = this.#roster.personOf(given.author);
       const message = { ...given, author: key, device };
       const { payload } = message;
@@ -140,7 +142,9 @@ class DirectoryFromLog {
       const topic = topicOf(topicAssignments, message, assigned);
       if (payload.kind === 'member-name') {
         this.#pendingNames.set(key, payload.name);
-        if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
+        const first = firstDeviceOf(key);
+        if (!this.#members.has(first))
+          this.#members.set(first, { id: 0, key: first, name: '', address: '' });
       }
       this.#info.trackDecoded(message, this.#roster);
       return topic === undefined ? message : { ...message, topic };
@@ -161,7 +165,10 @@ class DirectoryFromLog {
   }
 
   picturesIn(folder: string): PictureReaders {
-    const readers = [null, ...this.names.keys()].flatMap((owner) => {
+    const readers = [
+      null,
+      ...new Set(Array.from(this.names.keys(), this.#roster.personOf)),
+    ].flatMap((owner) => {
       const picture = owner === null ? this.#info.picture : this.#info.pictureOf(owner);
       return picture === null ? [] : [[owner, () => readStoredPicture(folder, picture)] as const];
     });
@@ -179,7 +186,7 @@ class DirectoryFromLog {
       const name = this.#pendingNames.get(person) ?? this.#profile.nameOf(person) ?? first.name;
       return {
         ...member,
-        ...(person !== member.key && { person }),
+        ...(firstDeviceOf(person) !== member.key && { person }),
         name,
         voter: false,
         ...this.#profile.seniorityOf(person),

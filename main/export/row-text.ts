@@ -2,6 +2,7 @@
 import { resultLines, rowAsText } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { PersonKey, TopicView } from '../../shared/model.ts';
+import type { DisplayNames } from '../../shared/names.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
 
@@ -11,7 +12,7 @@ const CONTROLS = /(?![\n\t])\p{Cc}/gu;
 /** Bidirectional embeddings and overrides affect the rest of the line. Isolates are self-contained and are kept. */
 const BIDI_OVERRIDES = /[\u202a-\u202e]/gu;
 
-export type Names = ReadonlyMap<PersonKey, string>;
+export type Names = DisplayNames;
 
 export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.common.somebody;

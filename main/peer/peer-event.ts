@@ -36,8 +36,8 @@ export type PeerEvent =
   /** The group has forked without this peer, which may follow the fork. */
   | {
       readonly kind: 'fork-announced';
-      /** The person who created the fork. */
-      readonly by: PersonKey;
+      /** The device that created the fork. */
+      readonly by: PeerKey;
       /** This peer follows the fork without asking the user, because it was connected to that member (fork-policy.ts). */
       readonly followsAutomatically: boolean;
       /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */

@@ -1,5 +1,6 @@
 /** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
-import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
+import type { MessageId, Seq, TopicView } from '../../shared/model.ts';
+import type { DisplayNames } from '../../shared/names.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import type { GroupInfoView } from '../../shared/status/group-info.ts';
@@ -21,7 +22,7 @@ export interface ExportSource {
   /** The group's origin, hex. */
   readonly origin: string;
   /** The members' current names. */
-  readonly names: ReadonlyMap<PersonKey, string>;
+  readonly names: DisplayNames;
   /** Absent if the group has no topics. */
   readonly topics?: readonly TopicView[];
   /** The pins and the description. */

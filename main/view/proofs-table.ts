@@ -4,6 +4,7 @@
  * it.
  */
 import type { SqlDatabase } from '#platform/sql';
+import { firstDeviceOf } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -43,7 +44,7 @@ export class ProofsTable {
       this.#sql.markForged.run(row.rowIndex);
       return;
     }
-    const signer = author === row.author ? null : keyBytes(author);
+    const signer = author === firstDeviceOf(row.author) ? null : keyBytes(author);
     const head = body.subarray(0, body.length - contentBytes);
     this.#sql.add.run(row.rowIndex, after === null ? null : idBytes(after), head, signer);
   }

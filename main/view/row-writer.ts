@@ -1,6 +1,6 @@
 /** Writes the result of folding the log's entries to the view's tables: new rows, changes to messages, and deletions. */
 import type { SqlDatabase } from '#platform/sql';
-import type { PeerKey, Seq } from '../../shared/model.ts';
+import { firstDeviceOf, type PersonKey, type Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
 import type { FoldChange } from '../../shared/view/fold.ts';
@@ -51,7 +51,7 @@ export class RowWriter {
   readonly #sql: ReturnType<typeof prepare>;
   readonly #tables: Tables;
   /** A cache of the `authors` table. */
-  readonly #authors = new Map<PeerKey, number>();
+  readonly #authors = new Map<PersonKey, number>();
 
   constructor(db: SqlDatabase, tables: Tables) {
     this.#sql = prepare(db);
@@ -89,7 +89,9 @@ export class RowWriter {
     const isNew = row.seq > timing.after;
     const sentAt = isNew ? writtenAt(entry, timing.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
-    const arrivedAt = mayBeLate ? finalArrival(entry, timing.clocks, timing.arrivals) : undefined;
+    const arrivedAt = mayBeLate
+      ? finalArrival(entry, row.author, timing.clocks, timing.arrivals)
+      : undefined;
     const { id, kind, body, more } = columnsOf(row, entry, sentAt, arrivedAt);
     const { rowIndex, seq, topic = null } = row;
     const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
@@ -101,7 +103,7 @@ export class RowWriter {
     return leaver === null ? NO_ROWS : this.#tables.lists.trackDeparture(leaver, row.seq);
   }
 
-  #authorNumberOf(author: PeerKey): number {
+  #authorNumberOf(author: PersonKey): number {
     const number = this.#authors.get(author) ?? (this.#sql.author.get(keyBytes(author)) as number);
     this.#authors.set(author, number);
     return number;
@@ -115,7 +117,9 @@ export class RowWriter {
         // A message that precedes its device's admission has that device as its author.
         return (
           this.#erase(message, keyBytes(change.author)) ??
-          (entry.author === change.author ? null : this.#erase(message, keyBytes(entry.author)))
+          (entry.author === firstDeviceOf(change.author)
+            ? null
+            : this.#erase(message, keyBytes(entry.author)))
         );
       case 'move':
         return this.#move(change, entry);

@@ -1,6 +1,7 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
-import type { PersonKey, TopicView } from '../../shared/model.ts';
+import type { TopicView } from '../../shared/model.ts';
+import type { DisplayNames } from '../../shared/names.ts';
 import { containsUrl } from '../../shared/record/link-preview.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { FoldChange } from '../../shared/view/fold.ts';
@@ -32,7 +33,7 @@ const DIRTY_MAX = 500;
 
 interface SearchScope {
   /** Display names, for `from:`. */
-  readonly people: ReadonlyMap<PersonKey, string>;
+  readonly people: DisplayNames;
   readonly topics: readonly TopicView[];
   /** Rows to leave out. */
   readonly hidden: readonly RowIndex[];

@@ -1,5 +1,6 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
-import { type PersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
+import { type DeviceOrPersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
+import type { DisplayNames } from '../../shared/names.ts';
 import {
   nameMatches,
   isEmptySearch,
@@ -27,9 +28,9 @@ type FindWords = (part: string, limit: number) => readonly string[];
 /** Null if nothing can match: the search is empty, or no name matches its `from:` filter. */
 export function ftsQueryFor(
   wanted: ParsedSearch,
-  people: ReadonlyMap<PersonKey, string>,
+  people: DisplayNames,
   findWords: FindWords,
-  tokenOf: (author: PersonKey) => string,
+  tokenOf: (author: DeviceOrPersonKey) => string,
 ): SearchQuery | null {
   const { after, before, from, has, words } = wanted;
   const authors = [...people].flatMap(([key, name]) =>

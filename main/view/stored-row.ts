@@ -1,6 +1,6 @@
 /** Converts between a `Row` and its columns in the `rows` table. */
 import { runtime } from '#platform/runtime';
-import type { MessageId, PeerKey, TopicId } from '../../shared/model.ts';
+import type { DeviceOrPersonKey, MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../shared/protocol/wire/key.ts';
 import { decodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
@@ -181,7 +181,7 @@ export function idOf(bytes: Uint8Array): MessageId {
   return readUuid(bytes, 0) ?? '';
 }
 
-export function keyBytes(key: PeerKey): Uint8Array {
+export function keyBytes(key: DeviceOrPersonKey): Uint8Array {
   const bytes = new Uint8Array(KEY_BYTES);
   writeKey(key, bytes, 0);
   return bytes;

@@ -7,6 +7,7 @@ import type {
   TopicId,
   TopicView,
 } from '../../shared/model.ts';
+import type { DisplayNames } from '../../shared/names.ts';
 import type { Verdicts } from '../../shared/record/roster/roster.ts';
 import type { Deletion, PendingHidings } from '../../shared/view/changes.ts';
 import type { ArrivalContext } from '../../shared/view/late-arrival.ts';
@@ -143,7 +144,7 @@ export interface ViewSearchQuery {
   readonly before: RowIndex | null;
   readonly limit: number;
   /** Display names from the renderer. Other people are matched by their names in the log. */
-  readonly names?: ReadonlyMap<PersonKey, string>;
+  readonly names?: DisplayNames;
   /** The topics of the group. */
   readonly topics?: readonly TopicView[];
   /** Messages to exclude. The view does not store pending hidings, because they may never take effect. */

@@ -4,6 +4,8 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
+  type DeviceOrPersonKey,
+  firstDeviceOf,
   hasLeftOrWasRemoved,
   isLive,
   type MemberDevice,
@@ -43,13 +45,13 @@ export function nameOf(status: PeerStatus | null, id: PeerId): string {
  * An author's display name: see {@link windowNamesOf}. “Somebody new” is a member who joined and went
  * offline while the user was away, and whose name no other member has relayed yet.
  */
-export function authorName(status: PeerStatus | null, key: PersonKey): string {
+export function authorName(status: PeerStatus | null, key: DeviceOrPersonKey): string {
   const isNew = status !== null && key !== '';
   return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.common.somebody);
 }
 
 /** An author's display name, or null if it is unknown. */
-export function knownAuthorName(status: PeerStatus | null, key: PersonKey): string | null {
+export function knownAuthorName(status: PeerStatus | null, key: DeviceOrPersonKey): string | null {
   return (status === null ? undefined : windowNamesOf(status.members).get(key)) ?? null;
 }
 
@@ -99,7 +101,10 @@ export function describeTyping({ presence, status }: ChatState): string {
 
 /** The keys of all devices of a person. */
 function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerKey[] {
-  return [who, ...(status === null ? [] : devicesOf(who, status.members)).map(({ key }) => key)];
+  return [
+    firstDeviceOf(who),
+    ...(status === null ? [] : devicesOf(who, status.members)).map(({ key }) => key),
+  ];
 }
 
 /** How far a person has read, on whichever device; 0 if it is unknown. */
@@ -111,7 +116,10 @@ export function readMarkOf(
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */
-export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberPerson | undefined {
+export function personEntryOf(
+  status: PeerStatus | null,
+  key: DeviceOrPersonKey,
+): MemberPerson | undefined {
   const members = status?.members ?? [];
   const person = personOf(key, members);
   return personsOf(members).find((member) => member.key === person);
@@ -173,7 +181,10 @@ export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf 
 }
 
 /** Whether this is the app's user. */
-export function isOwnPerson(status: PeerStatus | null, who: PersonKey | null | undefined): boolean {
+export function isOwnPerson(
+  status: PeerStatus | null,
+  who: DeviceOrPersonKey | null | undefined,
+): boolean {
   return (
     status !== null &&
     typeof who === 'string' &&
@@ -182,7 +193,7 @@ export function isOwnPerson(status: PeerStatus | null, who: PersonKey | null | u
 }
 
 /** Whether this member takes part in a browser, and so has no vote. */
-export function isLearner(status: PeerStatus | null, who: PersonKey): boolean {
+export function isLearner(status: PeerStatus | null, who: DeviceOrPersonKey): boolean {
   return status?.members.some(({ key, learner }) => learner === true && key === who) === true;
 }
 

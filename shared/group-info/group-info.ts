@@ -6,7 +6,14 @@
  * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
  * - A member's picture is set by that member alone.
  */
-import type { Attribution, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import {
+  type Attribution,
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  type Seq,
+  signerOf,
+} from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
 import { PINS_MAX } from '../record/group-info-limits.ts';
@@ -165,10 +172,9 @@ export class GroupInfo {
   }
 
   /** Like {@link applyPending}, for a decoded message whose signature is already verified. */
-  trackDecoded(
-    { author, device = author, id, payload, sentAt }: DecodedMessage,
-    rights: Pick<Rights, 'admins'>,
-  ): void {
+  trackDecoded(message: DecodedMessage, rights: Pick<Rights, 'admins'>): void {
+    const { author, id, payload, sentAt } = message;
+    const device = signerOf(message);
     const record = { id, device, by: author, at: sentAt };
     const isAdmin = rights.admins.has(device);
     this.#pending.set(id, { record, payload, isAdmin, hasValidSignature: () => true });

@@ -346,7 +346,7 @@ export type GroupPhase =
       readonly person?: PersonKey;
       readonly origin: string;
       /** The person who has forked the group without this peer, which may follow the fork. */
-      readonly forkedBy?: PersonKey;
+      readonly forkedBy?: PeerKey;
     }
   | { readonly kind: 'ended'; readonly error: PeerError | null };
 

@@ -9,13 +9,13 @@ import type { Finding } from '../diagnostics/findings.ts';
 import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
 import {
-  type SafetyNumber,
   INVITE_USES_MAX,
   type InviteView,
   type JoinCode,
   type MessageId,
   type PeerError,
-  type PeerKey,
+  type PersonKey,
+  type SafetyNumber,
   TIME_MAX,
   type TopicId,
 } from '../model.ts';
@@ -376,7 +376,7 @@ export const SAFETY_NUMBER_REQUESTS = {
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
    * their keys; null if the safety number has changed meanwhile.
    */
-  confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
+  confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PersonKey[]>),
 };
 
 /** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */

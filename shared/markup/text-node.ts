@@ -1,6 +1,6 @@
 /** The syntax tree of a message. Everything that is not an element is text as typed. */
 
-import type { PeerKey, Seq } from '../model.ts';
+import type { PersonKey, Seq } from '../model.ts';
 
 export type TextTag =
   | ('p' | 'item' | 'strong' | 'em' | 's' | 'code' | 'pre' | 'blockquote' | 'a')
@@ -19,7 +19,7 @@ export type TextNode =
       /** Code blocks: the info string after the opening fence. */
       readonly language?: string;
       /** The mentioned member; null for a mention of all members. */
-      readonly who?: PeerKey | null;
+      readonly who?: PersonKey | null;
       /** Message references: the referenced message's number. */
       readonly seq?: Seq;
     };

@@ -3,7 +3,16 @@
  * derives it from the control records (record.ts), so peers with the same final messages agree. Pending records apply
  * as well, so that a group without a quorum sees changes at once.
  */
-import type { Features, MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import {
+  type DeviceOrPersonKey,
+  type Features,
+  firstDeviceOf,
+  type MemberDevice,
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  type Seq,
+} from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { type SignatureCheck, payloadOf } from './payload.ts';
 import { FEATURES } from './record-types.ts';
@@ -35,7 +44,7 @@ export class GroupProfile {
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
   /** See {@link sinceOf} and {@link joinSeqOf}. */
-  readonly #since = new Map<PeerKey, Seq>();
+  readonly #since = new Map<DeviceOrPersonKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
   /** `hasValidSignature` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
@@ -101,13 +110,14 @@ export class GroupProfile {
   }
 
   /** The seq of the member's join or latest rename; null until that is final. */
-  sinceOf(key: PeerKey): Seq | null {
+  sinceOf(key: DeviceOrPersonKey): Seq | null {
     return this.#since.get(key) ?? null;
   }
 
   /** The sort key among members with the same name. Falls back to the admission, because a learner may have no vote and no name record. */
   seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'since'> {
-    const { seq = null, voucher = null } = this.#persons().admittedDevices.get(person) ?? {};
+    const { seq = null, voucher = null } =
+      this.#persons().admittedDevices.get(firstDeviceOf(person)) ?? {};
     const since = this.sinceOf(person) ?? seq;
     if (since !== null) return { since };
     return voucher === null ? {} : { admittedAt: voucher.sentAt };

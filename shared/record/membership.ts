@@ -182,14 +182,14 @@ export function decodeAdmission(content: Uint8Array): Admission | null {
 }
 
 /** The content of a revocation, a removal or a retirement. */
-export function encodeKey(key: PeerKey): Uint8Array {
+export function encodeKey(key: string): Uint8Array {
   writer.reset();
   writer.key(key);
   return writer.take();
 }
 
 /** Null if malformed. */
-export function decodeKey(content: Uint8Array): PeerKey | null {
+export function decodeKey(content: Uint8Array): string | null {
   return decodeWhole(content, (r) => r.key());
 }
 

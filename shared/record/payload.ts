@@ -3,16 +3,18 @@
  * fields (main/export/entry-fields.ts). Decoding is strict, so that all peers treat a malformed record alike.
  */
 import type { ReducedPicture } from '../files/attachment.ts';
-import type {
-  Edit,
-  Features,
-  Hiding,
-  InviteKey,
-  MessageId,
-  PeerKey,
-  PersonKey,
-  Reaction,
-  TopicId,
+import {
+  type Edit,
+  type Features,
+  firstDeviceOf,
+  type Hiding,
+  type InviteKey,
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Reaction,
+  type TopicId,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -198,7 +200,7 @@ export function decodedMessageOf(
   message: Message,
   provisionalSeq: number | null,
   hasValidSignature: SignatureCheck,
-  personOf: (device: PeerKey) => PersonKey = (device) => device,
+  personOf: (device: PeerKey) => PersonKey = personKeyFrom,
 ): DecodedMessage {
   const { after, author, id, sentAt } = message;
   const payload = verifiedPayloadOf(message, hasValidSignature);
@@ -206,7 +208,7 @@ export function decodedMessageOf(
   return {
     id,
     author: person,
-    ...(person !== author && { device: author }),
+    ...(firstDeviceOf(person) !== author && { device: author }),
     after,
     sentAt,
     payload,

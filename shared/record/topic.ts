@@ -8,7 +8,13 @@
  *
  * The topic assignment comes first so that a message never appears without its topic.
  */
-import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
+import {
+  type DeviceOrPersonKey,
+  type MessageId,
+  type PeerKey,
+  signerOf,
+  type TopicId,
+} from '../model.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -37,12 +43,12 @@ export type TopicAction = { readonly topic: TopicId } & (
 );
 
 /** Each author's latest record, if that record is a topic assignment. Plain data, so that it can be persisted. */
-export type TopicAssignments = Record<PersonKey, TopicAssignment & { readonly id: MessageId }>;
+export type TopicAssignments = Record<PeerKey, TopicAssignment & { readonly id: MessageId }>;
 
 /** A record as {@link topicOf} needs it. */
 interface AuthoredRecord {
   readonly id: MessageId;
-  readonly author: PersonKey;
+  readonly author: DeviceOrPersonKey;
   /** The id of the author's previous record; missing if unknown. */
   readonly after?: MessageId | null;
   /** See `DecodedMessage.device`. */
@@ -55,12 +61,14 @@ interface AuthoredRecord {
  */
 export function topicOf(
   topicAssignments: TopicAssignments,
-  { after, author: person, device: author = person, id }: AuthoredRecord,
+  record: AuthoredRecord,
   assignedTopic: TopicId | null,
 ): TopicId | undefined {
-  const before = topicAssignments[author];
-  if (assignedTopic !== null) topicAssignments[author] = { id, topic: assignedTopic };
-  else if (before !== undefined) delete topicAssignments[author];
+  const { after, id } = record;
+  const signer = signerOf(record);
+  const before = topicAssignments[signer];
+  if (assignedTopic !== null) topicAssignments[signer] = { id, topic: assignedTopic };
+  else if (before !== undefined) delete topicAssignments[signer];
   return after === undefined || after === before?.id ? before?.topic : undefined;
 }
 

@@ -2,7 +2,7 @@
  * The order in which pending messages are shown and submitted: a topological sort (Kahn's algorithm) that takes the earliest available
  * message first. Peers that hold the same messages agree, unless a timestamp lies too far ahead for a hybrid clock to follow.
  */
-import type { MessageId, PeerKey, PersonKey } from '../model.ts';
+import { type MessageId, type PeerKey, type PersonKey, signerOf } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
@@ -81,10 +81,6 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   return sortTopologically([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
 }
 
-function deviceOf({ author, device }: BacklogItem): PeerKey {
-  return device ?? author;
-}
-
 function timeOf({ sentAt, signedAt }: BacklogItem): number {
   return signedAt ?? sentAt;
 }
@@ -97,9 +93,9 @@ function predecessorsOf<Item extends BacklogItem>(
   const latest = new Map<PeerKey, Item>();
   for (const item of items) {
     const { after } = item;
-    const author = deviceOf(item);
+    const author = signerOf(item);
     const before = after === undefined ? latest.get(author) : byId.get(after ?? '');
-    if (before !== undefined && deviceOf(before) === author) predecessors.set(item, before);
+    if (before !== undefined && signerOf(before) === author) predecessors.set(item, before);
     latest.set(author, item);
   }
   return predecessors;
@@ -119,7 +115,7 @@ function verticesOf<Item extends BacklogItem>(
   for (const item of items.toReversed()) {
     const isFarAhead = timeOf(item) >= nextOwn + CLOCK_LEAD_MAX_MS;
     const time = Math.min(timeOf(item), isFarAhead ? nextOwn - 1 : now + CLOCK_LEAD_MAX_MS);
-    if (deviceOf(item) === self) nextOwn = time;
+    if (signerOf(item) === self) nextOwn = time;
     vertices.set(item, {
       items: [item],
       isUrgent: URGENT.has(item.payload.kind),
@@ -210,9 +206,10 @@ function providedBy(payload: Payload): string | null {
 }
 
 /** What a record depends on: message ids, and the keys of {@link providedBy}. */
-function* neededBy({ author, device = author, payload }: BacklogItem): Generator<string> {
+function* neededBy(item: BacklogItem): Generator<string> {
+  const { payload } = item;
   const { kind } = payload;
-  yield `member ${device}`;
+  yield `member ${signerOf(item)}`;
   if ('message' in payload) yield payload.message;
   if (kind === 'text' && payload.re !== undefined) yield payload.re;
   if (kind === 'pick') yield `option ${payload.message} ${payload.option}`;
@@ -229,7 +226,7 @@ function* neededBy({ author, device = author, payload }: BacklogItem): Generator
   )
     yield `topic ${payload.topic}`;
   const isByAdmin = 'asAdmin' in payload ? payload.asAdmin : BY_ADMINS.has(kind);
-  if (isByAdmin) yield `admin ${author}`;
+  if (isByAdmin) yield `admin ${item.author}`;
 }
 
 const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([

@@ -2,7 +2,13 @@
  * Applies edits, reactions, link previews, list steps, moves, hidings and deletions to messages. Pending and final
  * changes both go through here, so they look the same. Pure.
  */
-import type { MessageId, PersonKey, TopicId } from '../model.ts';
+import {
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type TopicId,
+} from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
 import type { Payload, PayloadOfKind } from '../record/payload.ts';
 import type { PendingMessage } from './pending-message.ts';
@@ -173,7 +179,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   const changes = new Map<MessageId, MessageChange[]>();
   const rowSources: (readonly [PendingMessage, MessageRowContent])[] = [];
   const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
-  const admitted = new Set<PersonKey>();
+  const admitted = new Set<PeerKey>();
   let joinedSinceLastRow: PersonKey[] = [];
   for (const message of messages) {
     const { payload } = message;
@@ -187,7 +193,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         break;
       case 'admission':
         if (payload.invite.device === undefined && !admitted.has(payload.who))
-          joinedSinceLastRow.push(payload.who);
+          joinedSinceLastRow.push(personKeyFrom(payload.who));
         admitted.add(payload.who);
         break;
       case 'deletion':

@@ -2,7 +2,7 @@
  * Folds final log entries into changes of the conversation's rows. Pure: the same entries give the same rows, however
  * they are batched.
  */
-import type { PeerKey, PersonKey, Seq } from '../model.ts';
+import { firstDeviceOf, type PeerKey, type PersonKey, personKeyFrom, type Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { isInfoChangePermitted } from '../record/group-info.ts';
@@ -32,8 +32,8 @@ export interface FoldState {
   readonly hasMailbox?: boolean;
   /** Only admins may change the group info. Absent until an admin first sets this. */
   readonly isInfoRestricted?: boolean;
-  /** Everyone who was ever admitted, was a voter, or has set a name. */
-  readonly people: Readonly<Record<PersonKey, KnownPerson>>;
+  /** By key: each person who was ever admitted or has set a name, and each device that was a voter. */
+  readonly people: Readonly<Record<string, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
   /** Topic assignments whose message has not been folded yet, by the device that wrote them. */
@@ -80,7 +80,7 @@ export type FoldChange =
 
 /** The state during one batch. Its maps are private copies, and are mutated in place. */
 type BatchState = FoldState & {
-  readonly people: Record<PersonKey, KnownPerson>;
+  readonly people: Record<string, KnownPerson>;
   readonly topicAssignments: TopicAssignments;
 };
 
@@ -155,7 +155,7 @@ function isMemberAt(members: Verdicts['members'], { author, seq }: PersonEntry):
 
 function withPersonAsAuthor(entry: Entry, verdicts: Verdicts): PersonEntry {
   const author = personAt(verdicts, entry.author, entry.seq);
-  return author === entry.author ? entry : { ...entry, author };
+  return { ...entry, author };
 }
 
 function foldMessage(
@@ -207,7 +207,7 @@ function foldMessage(
     case 'retirement':
       return foldRemovalOrRetirement(state, entry, payload, verdicts);
     case 'admission': {
-      const { who } = payload;
+      const who = personKeyFrom(payload.who);
       const isEffective = members.get(who)?.[0] === entry.seq;
       return isEffective ? foldAdmission(state, entry, who) : { state, change: null };
     }
@@ -239,11 +239,12 @@ function foldRemovalOrRetirement(
   payload: PayloadOfKind<'removal' | 'retirement'>,
   verdicts: Verdicts,
 ): Step {
-  const who = personAt(verdicts, payload.who, entry.seq);
+  const device = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
+  const who = personAt(verdicts, device, entry.seq);
   const isShown =
     payload.kind === 'removal'
       ? verdicts.removals.includes(entry.id)
-      : verdicts.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
+      : verdicts.devices.get(device)?.until === entry.seq && who !== entry.author;
   return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
 }
 
@@ -328,9 +329,10 @@ function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts):
   const trailingSummary = hasOnlyJoins
     ? state.trailingSummary
     : withVoters(state.trailingSummary, entry.seq, { back, away });
-  const needJoinRow = joined.filter(
-    (key) => personAt(verdicts, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
-  );
+  const needJoinRow = joined
+    .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
+    .filter((key) => before.people[key]?.isAdmitted !== true)
+    .map(personKeyFrom);
   if (needJoinRow.length === 0) return { state: { ...state, trailingSummary }, change: null };
   return withRow({ ...state, trailingSummary }, entry, { kind: 'joined', people: needJoinRow });
 }

@@ -1,7 +1,6 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
 import type { MessageId, PersonKey, Seq } from '../model.ts';
-import type { PendingMessage } from './pending-message.ts';
-import { type Clocks, writtenAt } from './written-at.ts';
+import { type Clocks, type Written, writtenAt } from './written-at.ts';
 
 /** A message delayed by more than this is late. */
 const LATE_MS = 15 * 60_000;
@@ -15,8 +14,6 @@ export interface ArrivalContext {
   readonly shownWhilePending: ReadonlyMap<MessageId, number | undefined>;
 }
 
-type Written = Pick<PendingMessage, 'author' | 'sentAt'>;
-
 /** The current time if a message that arrives now is late; otherwise undefined. */
 export function lateArrival(message: Written, clocks: Clocks): number | undefined {
   const { now } = clocks;
@@ -26,12 +23,13 @@ export function lateArrival(message: Written, clocks: Clocks): number | undefine
 /** The arrival time of a message that has just become final, if it was late; otherwise undefined. */
 export function finalArrival(
   entry: Written & { readonly id: MessageId; readonly seq: Seq },
+  author: PersonKey,
   clocks: Clocks,
   arrivals: ArrivalContext | undefined,
 ): number | undefined {
   if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
   if (arrivals.shownWhilePending.has(entry.id)) return arrivals.shownWhilePending.get(entry.id);
-  return entry.author === arrivals.selfPerson ? undefined : lateArrival(entry, clocks);
+  return author === arrivals.selfPerson ? undefined : lateArrival(entry, clocks);
 }
 
 /** Whether a message is shown below one that was written clearly later. Only then is its arrival time worth showing. */

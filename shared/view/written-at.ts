@@ -1,13 +1,19 @@
 /** Corrects a message's timestamp for its author's clock skew. Pure. */
-import type { PeerKey } from '../model.ts';
-import type { PendingMessage } from './pending-message.ts';
+import { type DeviceOrPersonKey, type PeerKey, signerOf } from '../model.ts';
+
+/** A message, as an entry or decoded. */
+export interface Written {
+  readonly author: DeviceOrPersonKey;
+  readonly device?: PeerKey;
+  readonly sentAt: number;
+}
 
 /** The reference time, and the peers' offsets from it. */
 export interface Clocks {
   /** The current reference time, milliseconds since 1970. */
   readonly now: number;
-  /** How far each peer's clock is ahead, milliseconds; 0 for those that agree. */
-  readonly ahead: Readonly<Record<PeerKey, number>>;
+  /** By device key: how far its clock is ahead, milliseconds; 0 for those that agree. */
+  readonly ahead: Readonly<Record<string, number>>;
 }
 
 /** No known offsets: every timestamp is taken as it is. */
@@ -17,11 +23,9 @@ export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 const SKEW_ERROR_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
-export function writtenAt(
-  { author, device = author, sentAt }: Pick<PendingMessage, 'author' | 'device' | 'sentAt'>,
-  { ahead, now }: Clocks,
-): number {
-  const offset = ahead[device];
+export function writtenAt(message: Written, { ahead, now }: Clocks): number {
+  const { sentAt } = message;
+  const offset = ahead[signerOf(message)];
   if (offset === undefined) return sentAt;
   const at = sentAt - offset;
   // A result in the future means that the offset is outdated: the author's wall clock was adjusted after the

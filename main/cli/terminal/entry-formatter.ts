@@ -1,7 +1,7 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
 import { assertNever } from '../../../shared/util/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
-import type { MessageId, Seq, TopicId } from '../../../shared/model.ts';
+import { type MessageId, personKeyFrom, type Seq, type TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import {
   assignedTopicIn,
@@ -68,7 +68,10 @@ export class EntryFormatter {
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
     const isVoid = needsAdmin(entry.body) && !peer.verdictsFrom(seq).byAdmins.has(seq);
-    return this.messageLine({ author, payload: isVoid ? { kind: 'opaque' } : payload });
+    return this.messageLine({
+      author: personKeyFrom(author),
+      payload: isVoid ? { kind: 'opaque' } : payload,
+    });
   }
 
   #trackSeq(message: MessageId, seq: Seq): void {

@@ -1,4 +1,5 @@
 /** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
+import { personOf } from '../../../shared/persons.ts';
 import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
@@ -56,7 +57,8 @@ async function listPins(peer: Peer): Promise<Lines> {
 }
 
 /** The text of a message's last edit, final or pending; null if it has none. */
-async function lastEditOf({ history }: Peer, message: MessageId): Promise<string | null> {
+async function lastEditOf(peer: Peer, message: MessageId): Promise<string | null> {
+  const { history } = peer;
   const author = (await history.find(message))?.author;
   if (author === undefined) return null;
   const editIn = (payload: Payload): string | null =>
@@ -68,8 +70,9 @@ async function lastEditOf({ history }: Peer, message: MessageId): Promise<string
       if (edit !== null && history.hasValidSignature(entry)) text = edit;
     }
   }
+  const person = personOf(author, peer.status().members);
   for (const pending of history.pending())
-    if (pending.author === author) text = editIn(pending.payload) ?? text;
+    if (pending.author === person) text = editIn(pending.payload) ?? text;
   return text;
 }
 

@@ -1,11 +1,11 @@
 /** Display names of the members, by peer id and by public key, sanitised for the terminal. */
-import type { MemberDevice, Member, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, Member, MemberDevice, PeerId } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 export class TerminalNames {
-  readonly #names = new Map<PeerId | PeerKey, string>();
-  readonly #ids = new Map<PeerKey, PeerId>();
+  readonly #names = new Map<PeerId | DeviceOrPersonKey, string>();
+  readonly #ids = new Map<DeviceOrPersonKey, PeerId>();
 
   /** Takes the current names from the peer's status. */
   update(members: readonly MemberDevice[]): void {
@@ -24,12 +24,12 @@ export class TerminalNames {
   }
 
   /** Undefined for an unknown member. */
-  find(member: PeerId | PeerKey): string | undefined {
+  find(member: PeerId | DeviceOrPersonKey): string | undefined {
     const name = this.#names.get(member);
     return name === undefined ? undefined : printable(name);
   }
 
-  ofKey(key: PeerKey): string {
+  ofKey(key: DeviceOrPersonKey): string {
     return this.find(key) ?? 'somebody';
   }
 
@@ -37,7 +37,7 @@ export class TerminalNames {
     return this.find(id) ?? defaultNameOf(id);
   }
 
-  idOf(key: PeerKey): PeerId | undefined {
+  idOf(key: DeviceOrPersonKey): PeerId | undefined {
     return this.#ids.get(key);
   }
 

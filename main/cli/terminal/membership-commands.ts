@@ -1,6 +1,11 @@
 /** The terminal's commands for invites and members. */
 import { HOUR_MS } from '../../../shared/util/durations.ts';
-import type { InviteView, MemberDevice, MemberPerson } from '../../../shared/model.ts';
+import {
+  firstDeviceOf,
+  type InviteView,
+  type MemberDevice,
+  type MemberPerson,
+} from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
@@ -82,7 +87,7 @@ function listInvites(peer: Peer): Lines {
 }
 
 function describe(invite: InviteView, members: readonly MemberDevice[]): string {
-  const maker = members.find(({ key }) => key === invite.maker)?.name ?? 'somebody';
+  const maker = members.find(({ key }) => key === firstDeviceOf(invite.maker))?.name ?? 'somebody';
   const uses = invite.uses === 0 ? 'any number' : String(invite.uses);
   return `by ${maker}, used by ${invite.used} of ${uses}, ${validityOf(invite)}`;
 }
@@ -97,7 +102,8 @@ function validityOf({ isRevoked, until }: InviteView): string {
 async function changeMember(peer: Peer, nameOrId: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
-  const displayNameOf = ({ key, name }: MemberPerson): string => names.get(key) ?? name;
+  const displayNameOf = ({ key, name }: MemberPerson): string =>
+    names.get(firstDeviceOf(key)) ?? name;
   const found = personsOf(members).filter((person) => {
     const ids = devicesOf(person.key, members).map(({ id }) => String(id));
     return (

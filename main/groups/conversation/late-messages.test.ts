@@ -17,6 +17,8 @@ const WRITTEN = 1_800_000_000_000;
 
 interface Story {
   readonly author?: number;
+  /** The author is a linked device of this user. */
+  readonly isLinked?: boolean;
   readonly joined?: number;
   /** Hours after which the message arrives as pending, and after which it is final. */
   readonly waitsAt?: number;
@@ -31,10 +33,13 @@ test.each<[string, Story, number | undefined]>([
   ['is on screen at once, and final after hours', { waitsAt: 0, finalAt: 5 }, undefined],
   ['comes after hours, and is final still later', { waitsAt: 3, finalAt: 5 }, 3],
   ['is this user’s own', { author: 1, finalAt: 5 }, undefined],
+  ['is from this user’s other device', { isLinked: true, finalAt: 5 }, undefined],
   ['was written before this user joined', { joined: 3, finalAt: 5 }, undefined],
   ['comes at once from a slow clock', { ahead: -5, finalAt: 5 }, undefined],
 ])('the arrival of a message that %s', async (_, told, hours) => {
-  const { ahead = 0, author = 2, finalAt, joined = 2, waitsAt } = told;
+  const { ahead = 0, author = 2, finalAt, isLinked, joined = 2, waitsAt } = told;
+  const linked = { person: keyOf(1), from: 2, until: Infinity };
+  const devices = new Map(isLinked === true ? [[keyOf(author), linked]] : []);
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-late-'));
   const log = story([1], [1, 2], says(7, author, 'Lunch?')).map((one) => ({
     ...one,
@@ -64,7 +69,7 @@ test.each<[string, Story, number | undefined]>([
     clocks,
     read: async (from) => ({
       packed: packEntries(log.slice(from - 1, final)),
-      verdicts: NO_VERDICTS,
+      verdicts: { ...NO_VERDICTS, devices },
       clocks: clocks(),
     }),
     readState: { readTo: 1, topics: () => ({ topics: [], readIn: {}, muted: [] }) },

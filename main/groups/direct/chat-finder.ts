@@ -1,6 +1,12 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../shared/direct-partner.ts';
-import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
+import {
+  firstDeviceOf,
+  hasLeftOrWasRemoved,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+} from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
@@ -107,7 +113,9 @@ export class ChatFinder {
       terms?.person === contact.person &&
       hexOf(terms.group) === contact.carrier.origin &&
       status.direct?.founder === personKeyOf(status) &&
-      !status.members.some(({ key, retired }) => key === personKeyOf(status) && retired === true) &&
+      !status.members.some(
+        ({ key, retired }) => key === firstDeviceOf(personKeyOf(status)) && retired === true,
+      ) &&
       !this.#deps.devices.isUntrusted(session.ref)
     );
   }
@@ -221,7 +229,7 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 export function isOrphan(chat: ActiveMembership): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some(
-    (member) => member.key === direct?.founder && !hasLeftOrWasRemoved(member),
+    (member) => personKeyFrom(member.key) === direct?.founder && !hasLeftOrWasRemoved(member),
   );
   return chatStageOf(chat) === 'inviting' && !isHeld;
 }

@@ -9,7 +9,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import type { PeerError, PersonKey } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -413,7 +413,7 @@ export class DirectService {
 /** The user's aliases in those groups that have other people. They are about the key `subject`: see keys/alias.ts. */
 function aliasesFor(
   chat: string,
-  subject: PersonKey,
+  subject: DeviceOrPersonKey,
   groups: readonly ActiveMembership[],
 ): readonly Uint8Array[] {
   return groups

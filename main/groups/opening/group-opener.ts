@@ -6,6 +6,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PeerId, PersonKey, Seq } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
@@ -325,7 +326,7 @@ export class GroupOpener {
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const selfPerson = (this.#context.selfPerson = ready.person ?? ready.key);
+    const selfPerson = (this.#context.selfPerson = personKeyOf(ready));
     const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
     const openGroup = this.#deps.createOpenGroup({
       peerHandle,

@@ -6,8 +6,8 @@ import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ListedMessage } from '../../../shared/ipc/overview.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
-import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { windowNamesOf } from '../../../shared/names.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
 import {
   type FoldedPending,
   foldPending,
@@ -99,7 +99,7 @@ function isText(row: Row | PendingMessageRow): row is AnyTextRow {
 
 function toListedMessage(
   { ref }: Source,
-  names: ReadonlyMap<PersonKey, string>,
+  names: DisplayNames,
   row: AnyTextRow,
   marks: readonly HighlightRange[],
 ): ListedMessage {

@@ -10,12 +10,14 @@ import {
   type PeerKey,
   type PeerView,
   type Seq,
+  signerOf,
 } from '../../../shared/model.ts';
 import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { PendingMessage } from '../../../shared/view/pending-message.ts';
+import type { DecodedMessage } from '../../../shared/record/payload.ts';
+import type { Written } from '../../../shared/view/written-at.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { LastKnownMember } from '../settings/settings-schema.ts';
@@ -147,7 +149,7 @@ export class PresenceTracker {
     if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
   }
 
-  trackPending(message: PendingMessage): void {
+  trackPending(message: DecodedMessage): void {
     const isOrdered = message.provisionalSeq !== null;
     if (isOrdered) this.#trackAuthors([message]);
     this.#trackActivity([message]);
@@ -168,16 +170,16 @@ export class PresenceTracker {
   }
 
   /** Marks the messages' authors as heard now, even though a message may have been relayed and its timestamp may be wrong. */
-  #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
-    const authors = new Set(messages.map(({ author, device }) => device ?? author));
+  #trackAuthors(messages: readonly Written[]): void {
+    const authors = new Set(messages.map(signerOf));
     const status = this.#context.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
     this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
   /** Updates each author's last-activity time from its newest record of any type, such as a message, a vote or a reaction. */
-  #trackActivity(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
-    const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
+  #trackActivity(records: readonly Written[]): void {
+    const newest = new Map(records.map((record) => [signerOf(record), record.sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#context.lastStatus?.key)
         this.trackActivityAt(device, sentAt - this.#deps.clockOffsetOf(device));

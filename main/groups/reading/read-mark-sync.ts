@@ -2,7 +2,13 @@
  * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
  * them in notes (state-notes.ts).
  */
-import { hasLeftOrWasRemoved, type PeerId, type PeerKey, type Seq } from '../../../shared/model.ts';
+import {
+  hasLeftOrWasRemoved,
+  type PeerId,
+  type PeerKey,
+  type Seq,
+  signerOf,
+} from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -95,7 +101,9 @@ export class ReadMarkSync {
   }
 
   /** Whether the user has written this pending text on another device. */
-  isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
+  isSentElsewhere(message: PendingMessage): boolean {
+    const { author, payload } = message;
+    const device = signerOf(message);
     const status = this.#context.lastStatus;
     const isOwn = status !== null && author === personKeyOf(status);
     return (

@@ -1,6 +1,6 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
-import type { Member, PeerError } from '../../../shared/model.ts';
+import { firstDeviceOf, type Member, type PeerError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
@@ -177,7 +177,7 @@ export class Startup {
     const { id, key } = self;
     const commit = durable.commitIndex;
     const person = this.#deps.group.selfPerson;
-    const owner = person !== key && { person };
+    const owner = firstDeviceOf(person) !== key && { person };
     lifecycle.emit({
       kind: 'ready',
       id,
@@ -218,7 +218,7 @@ export class Startup {
     const listed = runner.replica?.status().members.find(isSelf)?.name;
     const announced =
       directories.profile.announcedBy(group.self) ??
-      (group.selfPerson === group.self ? listed : name);
+      (firstDeviceOf(group.selfPerson) === group.self ? listed : name);
     const self = status.current().members.find(isSelf);
     if (announced !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));

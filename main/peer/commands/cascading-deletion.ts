@@ -2,7 +2,13 @@
  * Cascading deletion. Tracks the user's additions (edits, link previews, added list options and reduced pictures) by their
  * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk.
  */
-import type { MessageId, PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
+import {
+  type MessageId,
+  type PeerError,
+  type PeerKey,
+  type SendOutcome,
+  signerOf,
+} from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
   deletionTargetOf,
@@ -68,8 +74,10 @@ export class CascadingDeletion implements MessageListener {
     if (!deletion.ok) return deletion;
     const pending = history
       .pending(isAddition)
-      .flatMap(({ author: person, device = person, id, payload }) =>
-        'message' in payload && payload.message === message ? [[id, device] as const] : [],
+      .flatMap((addition) =>
+        'message' in addition.payload && addition.payload.message === message
+          ? [[addition.id, signerOf(addition)] as const]
+          : [],
       );
     const additions = new Map(pending.filter(([, device]) => otherDevices.includes(device)));
     for (const additionsBy of otherDevices) {

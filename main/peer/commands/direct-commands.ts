@@ -2,7 +2,7 @@
  * The commands for direct chats. They turn this peer's group into a direct chat, and sign aliases: statements that this device belongs
  * to a given person in a direct chat, which is a separate group.
  */
-import type { PeerError, PersonKey } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PeerError } from '../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
 import { ALIAS, DIRECT } from '../../../shared/record/record-types.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -69,7 +69,7 @@ export class DirectCommands {
   }
 
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
-  signAlias(chat: string, person: PersonKey): Uint8Array {
+  signAlias(chat: string, person: DeviceOrPersonKey): Uint8Array {
     const { group, identity } = this.#deps;
     const { origin } = must(group.knownGroup, 'the group is open when signing');
     return createAlias(identity, { origin: hexOf(origin), chat, person });

@@ -1,8 +1,10 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import {
+  type DeviceOrPersonKey,
+  firstDeviceOf,
   hasLeftOrWasRemoved,
-  type SafetyNumber,
+  type InviteKey,
   type InviteTerms,
   type InviteView,
   isCurrentMember,
@@ -10,8 +12,8 @@ import {
   type JoinCode,
   type MemberDevice,
   type PeerError,
-  type InviteKey,
   type PersonKey,
+  type SafetyNumber,
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
@@ -59,7 +61,7 @@ export type MembershipCommandsDeps = Pick<
 >;
 
 interface Removal {
-  readonly who: PersonKey;
+  readonly who: DeviceOrPersonKey;
   readonly revokesInvites?: boolean | undefined;
 }
 
@@ -178,7 +180,7 @@ export class MembershipCommands {
    */
   #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
     const roster = this.#deps.group.roster;
-    const usedInvite = roster.admittedDevices.get(who)?.admission?.invite.key;
+    const usedInvite = roster.admittedDevices.get(firstDeviceOf(who))?.admission?.invite.key;
     for (const invite of roster.invites.values()) {
       const mayHaveLink =
         invite.key === usedInvite ||

@@ -2,6 +2,7 @@
 import { files } from '#platform/files';
 import { fileDigest } from '../../../shared/files/chunks.ts';
 import type { PersonKey } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
 import type { PictureFile } from '../../../shared/record/group-info.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -28,7 +29,7 @@ export function pictureReadersOf(
     );
   };
   add(null, status.picture);
-  for (const { key, person = key, picture } of status.members) add(person, picture);
+  for (const member of status.members) add(personKeyOf(member), member.picture);
   return readers;
 }
 

@@ -1,5 +1,5 @@
 /** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
-import type { ForkPoint, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, ForkPoint, PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
@@ -162,7 +162,7 @@ export class GroupState {
   }
 
   /** The person who owns a device. Pending admissions count. */
-  readonly personOf = (key: PeerKey): PersonKey =>
+  readonly personOf = (key: DeviceOrPersonKey): PersonKey =>
     key === this.self ? this.selfPerson : this.roster.personOf(key);
 
   /** All devices that the owner of `key` has ever had. */
@@ -192,7 +192,7 @@ export class GroupState {
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
-  isOwnPerson(key: PeerKey): boolean {
+  isOwnPerson(key: DeviceOrPersonKey): boolean {
     return this.personOf(key) === this.selfPerson;
   }
 

@@ -2,6 +2,7 @@
 import { FEATURES_OF_MAIL_APPS, recordFeaturesIn } from '../../../shared/features.ts';
 import {
   type Features,
+  firstDeviceOf,
   isLive,
   type MemberDevice,
   type PeerKey,
@@ -42,7 +43,8 @@ export class MemberDescriber {
     const { id, key } = member;
     const { profile } = directories;
     const person = group.personOf(key);
-    const firstDevice = person === key ? member : members.find((device) => device.key === person);
+    const first = firstDeviceOf(person);
+    const firstDevice = first === key ? member : members.find((device) => device.key === first);
     const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
     // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
     const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
@@ -77,7 +79,7 @@ export class MemberDescriber {
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {
     const { group } = this.#deps;
     const person = group.personOf(key);
-    if (person === key) return {};
+    if (firstDeviceOf(person) === key) return {};
     const { admission, voucher } = group.roster.admittedDevices.get(key) ?? {};
     const link = admission &&
       voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
@@ -88,7 +90,8 @@ export class MemberDescriber {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);
-    const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;
+    const inviter = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission
+      ?.invite.maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
     const isUninvited =
       device === undefined && this.#deps.directories.profile.sinceOf(key) !== null;

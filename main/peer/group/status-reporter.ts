@@ -1,5 +1,5 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
-import type { ReplicaStatus } from '../../../shared/model.ts';
+import { firstDeviceOf, personKeyFrom, type ReplicaStatus } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
@@ -60,10 +60,10 @@ export class StatusReporter {
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => memberDescriber.describe(member, status)),
-      ...(group.selfPerson !== group.self && { person: group.selfPerson }),
+      ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
       groupName: directories.profile.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
-      ...(direct && founder && { direct: { founder, to: direct.name } }),
+      ...(direct && founder && { direct: { founder: personKeyFrom(founder), to: direct.name } }),
       ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
       anywhere: network.natTraversal,

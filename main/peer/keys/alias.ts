@@ -3,7 +3,7 @@
  * direct chat, so that the chat can be found from that group too. It consists of a tag and a signature. Neither can be verified without
  * that group's id: the tag is an HMAC keyed with the id, and the signature covers the id.
  */
-import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PeerKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
@@ -16,7 +16,7 @@ export interface AliasStatement {
   readonly device: PeerKey;
   readonly chat: string;
   /** The device's owner in the chat; in an invitation, the device that has sent it. */
-  readonly person: PersonKey;
+  readonly person: DeviceOrPersonKey;
 }
 
 function signedBytes({ chat, device, origin, person }: AliasStatement): Uint8Array {

@@ -3,7 +3,7 @@
  * of an invalid invite, and the joining peer does not trust an unidentified peer. So the refusal carries signatures: by the founder, by
  * admins, by the invite's creator, or by the peers that have used the invite.
  */
-import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import { type DeviceOrPersonKey, type PersonKey, personKeyFrom } from '../../../shared/model.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -98,9 +98,9 @@ function isInvalidatedByRecords(
     groupId !== null && (bytesEqual(groupId, id) || bytesEqual(groupId, origin));
   if (!isInvitedGroup || !records.every((record) => hasValidSignature(origin, record)))
     return false;
-  const admins = new Set<PersonKey>([roots.founder]);
-  const owners = new Map<PeerKey, PersonKey>();
-  const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;
+  const admins = new Set<PersonKey>([personKeyFrom(roots.founder)]);
+  const owners = new Map<DeviceOrPersonKey, PersonKey>();
+  const personOf = (key: DeviceOrPersonKey): PersonKey => owners.get(key) ?? (key as PersonKey);
   for (const { author, body } of records) {
     const payload = payloadOf(body);
     if (payload.kind === 'admission') {

@@ -2,7 +2,7 @@
  * The group's safety number, which people compare by phone or side by side. It is a hash of all members' names and
  * public keys, so if two screens show the same one, no man in the middle has substituted a key.
  */
-import type { SafetyNumber, Member } from '../../../shared/model.ts';
+import type { MemberPerson, SafetyNumber } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from './identity.ts';
@@ -16,7 +16,9 @@ const WORDS = 9;
  * The safety number in digits and in words. The words are English in every language, so that all members can compare
  * them.
  */
-export function safetyNumberOf(members: readonly Pick<Member, 'key' | 'name'>[]): SafetyNumber {
+export function safetyNumberOf(
+  members: readonly Pick<MemberPerson, 'key' | 'name'>[],
+): SafetyNumber {
   const lines = members.map(({ key, name }) => `${key} ${name}`).toSorted();
   const digest = sha256(encodeUtf8(['lockstep people', ...lines].join('\n')));
   const number = BigInt(`0x${hexOf(digest)}`);

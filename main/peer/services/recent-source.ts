@@ -1,5 +1,5 @@
 /** Selects the newest committed messages for a peer that is far behind, with the earlier records that it needs to show them. */
-import type { Seq } from '../../../shared/model.ts';
+import { firstDeviceOf, type Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { compactionKeyOf } from '../../../shared/record/context.ts';
@@ -77,6 +77,6 @@ export class RecentMessagesSource implements MessageListener {
     if (payload.kind === 'admission')
       return roster.admittedDevices.get(payload.who)?.voucher?.id !== id;
     if (payload.kind === 'retirement') return !roster.isRetirementFinal(payload.who);
-    return payload.kind === 'removal' && roster.removed.get(payload.who)?.id !== id;
+    return payload.kind === 'removal' && roster.removed.get(firstDeviceOf(payload.who))?.id !== id;
   }
 }

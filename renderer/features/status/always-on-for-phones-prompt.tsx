@@ -5,6 +5,7 @@
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { firstDeviceOf } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -16,7 +17,7 @@ import { Banner } from '../../ui/banner.tsx';
 function isOffered({ app, status }: ChatState): boolean {
   if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;
   if (status?.mailbox?.phonesNeedComputer !== true || !usesMailbox(status)) return false;
-  const self = status.members.find(({ key }) => key === personKeyOf(status));
+  const self = status.members.find(({ key }) => key === firstDeviceOf(personKeyOf(status)));
   return self?.admin === true && self.invitedBy === undefined;
 }
 

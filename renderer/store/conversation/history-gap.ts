@@ -2,7 +2,7 @@
  * Detects whether messages may be missing around the detached ones, which are kept outside the log until their authors' earlier
  * records arrive. It looks for breaks in the chain of each record's `after` link to its predecessor. Pure.
  */
-import type { PeerKey } from '../../../shared/model.ts';
+import { type PeerKey, signerOf } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
 /**
@@ -12,11 +12,13 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const held = new Set(pending.map(({ id }) => id));
   const afterPicture = new Set<PeerKey>();
-  for (const { after, author, device = author, isDetached, payload } of pending) {
+  for (const message of pending) {
+    const { after, isDetached, payload } = message;
     if (isDetached !== true) continue;
     const isBroken = after !== null && !held.has(after ?? '');
-    if (isBroken && !afterPicture.delete(device)) return true;
-    if (payload.kind === 'text' && payload.file?.media === 'picture') afterPicture.add(device);
+    if (isBroken && !afterPicture.delete(signerOf(message))) return true;
+    if (payload.kind === 'text' && payload.file?.media === 'picture')
+      afterPicture.add(signerOf(message));
   }
   return false;
 }

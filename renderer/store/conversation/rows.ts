@@ -5,7 +5,14 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import {
+  type DeviceOrPersonKey,
+  type MessageId,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+  type TopicId,
+} from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
@@ -331,7 +338,7 @@ export function describePendingJoin(
 ): string {
   const newcomers = (status?.members ?? [])
     .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
-    .map(({ key }) => key)
+    .map(({ key }) => personKeyFrom(key))
     .filter((who) => people.includes(who));
   return newcomers.length === 0 ? '' : describeJoin(status, newcomers);
 }
@@ -373,6 +380,9 @@ export function describeProtocolSummary(
   return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;
 }
 
-function namesIn(status: PeerStatus | null, people: readonly PersonKey[]): readonly string[] {
+function namesIn(
+  status: PeerStatus | null,
+  people: readonly DeviceOrPersonKey[],
+): readonly string[] {
   return people.map((key) => authorName(status, key));
 }

@@ -6,7 +6,13 @@
  * rights once an admin of a lower rank joins the fork, and cannot act against such an admin. A fork therefore grants no
  * permanent rights while the group still has an admin.
  */
-import type { ForkPoint, PeerKey, PersonKey, Seq } from '../../model.ts';
+import {
+  type ForkPoint,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+} from '../../model.ts';
 
 /** The rank of a member who has never been an admin. */
 const NO_RANK = Infinity;
@@ -89,7 +95,7 @@ export class Admins {
 
   static of(founders: readonly PersonKey[], forks: ForkHistory): Admins {
     const ranked = founders.map((founder) => [founder, { rank: 0, since: 1 }] as const);
-    return new Admins(forks, ranked, (device) => device);
+    return new Admins(forks, ranked, personKeyFrom);
   }
 
   copy(personOf = this.#personOf): Admins {

@@ -4,7 +4,15 @@
  * A person is a branch in the tree of invites. A key that came with a device invite belongs to the person of that
  * invite's maker; any other key is a new person. A key's first valid admission counts, so no device changes its person.
  */
-import type { InviteKey, PeerKey, PersonKey, Seq } from '../../model.ts';
+import {
+  type DeviceOrPersonKey,
+  firstDeviceOf,
+  type InviteKey,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+} from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import { decodeDirectTerms, type DirectTerms } from '../direct.ts';
@@ -110,13 +118,18 @@ export class RosterState {
     this.#admins = null;
   }
 
-  personOf(device: PeerKey): PersonKey {
-    return this.admittedDevices.get(device)?.person ?? device;
+  personOf(key: DeviceOrPersonKey): PersonKey {
+    const device = key as PeerKey;
+    return this.admittedDevices.get(device)?.person ?? personKeyFrom(device);
   }
 
   /** The person's devices that are not retired or removed. */
   unretiredDevicesOf(person: PersonKey): readonly PeerKey[] {
-    return [person, ...(this.linked.get(person) ?? [])].filter((key) => !this.removed.has(key));
+    return this.#allDevicesOf(person).filter((key) => !this.removed.has(key));
+  }
+
+  #allDevicesOf(person: PersonKey): readonly PeerKey[] {
+    return [firstDeviceOf(person), ...(this.linked.get(person) ?? [])];
   }
 
   /** Whether this device is in the group. */
@@ -125,7 +138,8 @@ export class RosterState {
   }
 
   /** Whether this device's person is in the group, even if all their devices are retired. */
-  hasPersonOf(device: PeerKey): boolean {
+  hasPersonOf(key: DeviceOrPersonKey): boolean {
+    const device = key as PeerKey;
     return (
       this.admittedDevices.has(device) && recordTypeOf(this.removed.get(device)?.body) !== REMOVAL
     );
@@ -197,9 +211,9 @@ export class RosterState {
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
-    const person = invite.device === undefined ? who : this.personOf(invite.maker);
+    const person = invite.device === undefined ? personKeyFrom(who) : this.personOf(invite.maker);
     this.admittedDevices.set(who, { person, admission, seq, voucher: message });
-    if (person === who) return;
+    if (firstDeviceOf(person) === who) return;
     this.linked.set(person, [...(this.linked.get(person) ?? []), who]);
     this.#admins = null;
   }
@@ -218,11 +232,11 @@ export class RosterState {
     this.proofs.set(invite.key, by);
   }
 
-  #remove(by: Message, who: PeerKey, seq: Seq): void {
+  #remove(by: Message, who: PersonKey, seq: Seq): void {
     if (!this.mayRemove(by.author, who, seq)) return;
     const person = this.personOf(who);
     this.#dismiss(person, seq);
-    for (const device of [person, ...(this.linked.get(person) ?? [])]) this.removed.set(device, by);
+    for (const device of this.#allDevicesOf(person)) this.removed.set(device, by);
     for (const invite of this.invites.values()) {
       if (invite.device !== undefined && this.personOf(invite.maker) === person)
         this.#markRevoked(invite, by);
@@ -230,7 +244,7 @@ export class RosterState {
   }
 
   /** Whether the device `by` may remove the person of `who` with a message at this seq. */
-  mayRemove(by: PeerKey, who: PeerKey, seq: Seq): boolean {
+  mayRemove(by: PeerKey, who: DeviceOrPersonKey, seq: Seq): boolean {
     if (!this.isMember(by) || !this.hasPersonOf(who)) return false;
     return this.adminRights.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
   }

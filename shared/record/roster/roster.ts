@@ -5,7 +5,16 @@
  * Pending records apply provisionally, so that admissions and removals take effect without a quorum. They are
  * re-evaluated in log order when they become final.
  */
-import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../../model.ts';
+import {
+  type DeviceOrPersonKey,
+  firstDeviceOf,
+  type ForkPoint,
+  type InviteKey,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+} from '../../model.ts';
 import type { Message, MessageId } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import { Departures } from './departures.ts';
@@ -82,13 +91,16 @@ export class Roster {
       current: new Departures(hasValidSignature),
     };
     const founders = founder === null ? [] : [founder];
-    for (const key of founders) this.#membershipSpans.set(key, [1, Infinity]);
+    for (const key of founders) this.#membershipSpans.set(personKeyFrom(key), [1, Infinity]);
     this.#final = new RosterState({
       admittedDevices: new Map(
-        founders.map((key) => [key, { person: key, admission: null, seq: 1, voucher: null }]),
+        founders.map((key) => [
+          key,
+          { person: personKeyFrom(key), admission: null, seq: 1, voucher: null },
+        ]),
       ),
       linked: new Map(),
-      adminRights: Admins.of(founders, this.#forks),
+      adminRights: Admins.of(founders.map(personKeyFrom), this.#forks),
       removed: new Map(),
       invites: new Map(),
       proofs: new Map(),
@@ -114,7 +126,7 @@ export class Roster {
     const payload = payloadOf(body);
     if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
       return;
-    const { who } = payload;
+    const who = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
     const admitted = this.#final.admittedDevices.get(who);
     const effectiveRecord =
       payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(who);
@@ -124,7 +136,7 @@ export class Roster {
     if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
     else if (payload.kind === 'removal')
       this.#membershipSpans.set(person, [this.#membershipSpans.get(person)?.[0] ?? from, seq]);
-    else if (person === who) this.#membershipSpans.set(person, [from, Infinity]);
+    else if (firstDeviceOf(person) === who) this.#membershipSpans.set(person, [from, Infinity]);
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
@@ -225,7 +237,7 @@ export class Roster {
   }
 
   /** Whether the device `by` may remove the person of `who`, or dismiss them as an admin. */
-  mayRemoveOrDemote(by: PeerKey, who: PeerKey): boolean {
+  mayRemoveOrDemote(by: PeerKey, who: PersonKey): boolean {
     return this.#current.mayRemove(by, who, PENDING_SEQ);
   }
 
@@ -275,7 +287,7 @@ export class Roster {
   }
 
   /** The person who owns a device; the key itself if it is unknown. Pending admissions count. */
-  readonly personOf = (device: PeerKey): PersonKey => this.#current.personOf(device);
+  readonly personOf = (key: DeviceOrPersonKey): PersonKey => this.#current.personOf(key);
 
   /** Like {@link personOf}, by final messages alone. */
   finalPersonOf(device: PeerKey): PersonKey {
@@ -288,8 +300,8 @@ export class Roster {
   }
 
   /** Whether this device's person is a member, even if all their devices are retired. */
-  hasPersonOf(device: PeerKey): boolean {
-    return this.#current.hasPersonOf(device);
+  hasPersonOf(key: DeviceOrPersonKey): boolean {
+    return this.#current.hasPersonOf(key);
   }
 
   /** Whether the log has an admission of a linked device. */
@@ -390,7 +402,7 @@ export class Roster {
    * and each admitter. Only the newest `limit` are returned. They let a peer that was offline recognise the device.
    */
   vouchersFor(device: PeerKey, limit: number): readonly Message[] {
-    if (this.personOf(device) === device) return [];
+    if (firstDeviceOf(this.personOf(device)) === device) return [];
     const needed = new Set([device]);
     const found: Message[] = [];
     for (const [key, { admission, voucher }] of [...this.admittedDevices].toReversed()) {

@@ -1,5 +1,12 @@
 /** The roster's verdicts on final records, as plain data: the fold needs them, and may run on another thread. */
-import type { ForkPoint, MessageId, PeerKey, PersonKey, Seq } from '../../model.ts';
+import {
+  type ForkPoint,
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+} from '../../model.ts';
 
 /** A device's time in the group: the seq of its admission, and that of its retirement or Infinity. */
 export interface DeviceSpan {
@@ -29,7 +36,7 @@ export interface Verdicts {
  */
 export function personAt({ devices }: Verdicts, device: PeerKey, seq: Seq): PersonKey {
   const span = devices.get(device);
-  return span !== undefined && span.from <= seq ? span.person : device;
+  return span !== undefined && span.from <= seq ? span.person : personKeyFrom(device);
 }
 
 /** Whether the entry at `seq` follows this device's retirement. */

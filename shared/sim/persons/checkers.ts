@@ -2,7 +2,7 @@
  * Invariant checkers for the simulation of persons with several devices. Each throws an error that starts with the name of the
  * violated property.
  */
-import type { PeerKey, PersonKey } from '../../model.ts';
+import { firstDeviceOf, type PeerKey, type PersonKey } from '../../model.ts';
 import type { Row } from '../../view/row.ts';
 import type { Model } from './model.ts';
 import type { Observer } from './observer.ts';
@@ -21,9 +21,13 @@ export function checkRoster(
     check(roster.personOf(person) === person, 'persons: two have merged');
     check(roster.hasPersonOf(person) || !roster.isMember(key), 'removal: a device has stayed');
     const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
-    check(person === key || isWilling, 'consent: a device was claimed');
-    for (const device of person === key ? roster.unretiredDevicesOf(key) : []) {
-      check(!listed.has(device) && roster.personOf(device) === key, 'persons: a device is in two');
+    const isFirstDevice = firstDeviceOf(person) === key;
+    check(isFirstDevice || isWilling, 'consent: a device was claimed');
+    for (const device of isFirstDevice ? roster.unretiredDevicesOf(person) : []) {
+      check(
+        !listed.has(device) && roster.personOf(device) === person,
+        'persons: a device is in two',
+      );
       listed.add(device);
     }
   }
@@ -69,7 +73,7 @@ function checkMessage(row: Row, model: Model): void {
   check((row.isUnsigned === true) === shown.isFlagged, 'retirement: a later text is not flagged');
   const options = row.list?.options.map(({ by }) => by) ?? [];
   const areDistinct = (people: readonly PersonKey[]): boolean =>
-    new Set(people.map((key) => model.personOf(key))).size === people.length;
+    new Set(people.map((key) => model.personOf(firstDeviceOf(key)))).size === people.length;
   check(options.every(areDistinct), 'seats: a person has two');
   check(!shown.isSingle || areDistinct(options.flat()), 'votes: one counts twice');
   check(options.join(' ') === shown.options.map((by) => [...by]).join(' '), 'seats: other people');

@@ -1,5 +1,5 @@
 /** The actions that the simulated devices intend, and the records that encode them. */
-import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
+import { type DeviceInviteKind, type MessageId, type PeerKey, personKeyFrom } from '../../model.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { encodeEdit, encodeList, encodeReaction } from '../../record/contents.ts';
 import { encodePick } from '../../record/list.ts';
@@ -112,7 +112,10 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
     case 'retire':
       return unsigned(RETIREMENT, encodeKey(intent.who));
     case 'appoint':
-      return unsigned(APPOINTMENT, encodeAppointment(intent));
+      return unsigned(
+        APPOINTMENT,
+        encodeAppointment({ ...intent, who: personKeyFrom(intent.who) }),
+      );
     case 'depart':
       return unsigned(DEPARTURE, new Uint8Array(0));
     case 'name':

@@ -1,5 +1,5 @@
 /** The reference model: the rules for persons, applied to intents in log order. It shares no code with the roster or the fold. */
-import type { MessageId, PeerKey, PersonKey } from '../../model.ts';
+import { type MessageId, type PeerKey, type PersonKey, personKeyFrom } from '../../model.ts';
 import type { Invite } from '../../record/membership.ts';
 import type { Intent } from './intents.ts';
 
@@ -40,12 +40,12 @@ export class Model {
   readonly #inviteStates = new Map<Invite, InviteState>();
 
   constructor(founder: PeerKey) {
-    this.devices.set(founder, { person: founder, invite: null });
-    this.admins.add(founder);
+    this.devices.set(founder, { person: personKeyFrom(founder), invite: null });
+    this.admins.add(personKeyFrom(founder));
   }
 
   personOf(device: PeerKey): PersonKey {
-    return this.devices.get(device)?.person ?? device;
+    return this.devices.get(device)?.person ?? personKeyFrom(device);
   }
 
   isMember(device: PeerKey): boolean {
@@ -138,9 +138,9 @@ export class Model {
     const isOpen = !state.isEnded && (invite.uses === 0 || state.used < invite.uses);
     if (forgery !== null || this.devices.has(who) || !isMakerEntitled || !isOpen) return;
     this.#inviteStates.set(invite, { ...state, used: state.used + 1 });
-    const person = invite.device === undefined ? who : this.personOf(invite.maker);
+    const person = invite.device === undefined ? personKeyFrom(who) : this.personOf(invite.maker);
     this.devices.set(who, { person, invite });
-    if (person === who) this.joined.push(who);
+    if (invite.device === undefined) this.joined.push(person);
   }
 
   #retire(device: PeerKey): void {

@@ -4,7 +4,7 @@
  * Consensus is assumed here, since the core's simulator covers it: one side appends its records to the log, in any order that
  * preserves each author's order.
  */
-import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
+import { type DeviceInviteKind, firstDeviceOf, type MessageId, type PeerKey } from '../../model.ts';
 import { idOf, keyOf } from '../../protocol/testing/entries.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
 import type { Invite } from '../../record/membership.ts';
@@ -223,7 +223,7 @@ export function runPersonsSchedule(seed: number): PersonsOutcome {
     failure = (error as Error).message;
   }
   const { devices, removed, retired } = schedule.model;
-  const linked = [...devices].filter(([key, { person }]) => key !== person).length;
+  const linked = [...devices].filter(([key, { person }]) => key !== firstDeviceOf(person)).length;
   return {
     failure,
     linked,
