@@ -24,6 +24,7 @@ function message(n: number, payload: PendingMessage['payload']): PendingMessage 
     author: keyOf(1 + (n % AUTHORS)),
     after,
     sentAt: 1_000 * n,
+    writtenAt: 1_000 * n,
     provisionalSeq: null,
     payload,
   };

@@ -127,7 +127,7 @@ async function saveFirst(store: LogStore, first: Entry): Promise<void> {
     name: 'Ada',
     host: '127.0.0.1',
     port: 6001,
-    anywhere: false,
+    usesNatTraversal: false,
     createdAt: BEGUN_AT,
   });
   await store.saveGroup(stored(theGroup), first);

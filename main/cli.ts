@@ -6,6 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
+import { statusToJson } from '../shared/status/json.ts';
 import { DAY_MS } from '../shared/util/durations.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
@@ -116,7 +117,7 @@ async function main(argv: readonly string[]): Promise<number> {
 
 function controlHandlersOf(peer: Peer, pages: PageHost | null): ControlHandlers {
   return {
-    status: () => peer.status(),
+    status: () => statusToJson(peer.status()),
     invite: () => makeSingleUseLink(peer, pages?.url ?? null),
     log: (from) => logBatchOf(peer, from),
     probe: async () =>

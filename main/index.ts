@@ -325,7 +325,7 @@ function openGroups(
     onInvited: (link, name) => void controller.startScreen.joinWithName(link, name),
     onChanged: () => manager.notifyChanged(),
   });
-  const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+  const quota = new DiskQuota(() => store.settings().diskQuotaGb * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
   const mailServerProvider = mailServerProviderFor(line, store.folder);
   const hostServices = {

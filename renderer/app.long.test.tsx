@@ -56,12 +56,16 @@ function firstCard(part: Parameters<typeof firstView>[0] = {}) {
 
 const talk = [
   foundedRow(),
-  textRow(2, { seq: 3, text: 'see **this** https://a.example/x', protocol: protocolRun(2, 2) }),
+  textRow(2, {
+    seq: 3,
+    text: 'see **this** https://a.example/x',
+    protocolEventsBefore: protocolRun(2, 2),
+  }),
   textRow(3, { seq: 4, text: 'and that' }),
 ];
 
 /** Settings that show protocol rows. */
-const watching = settings({ protocol: true });
+const watching = settings({ showsProtocol: true });
 
 function conversation(part: Parameters<typeof status>[0] = {}) {
   return snapshot({ conversation: conversationOf(talk), status: status({ commit: 4, ...part }) });
@@ -298,7 +302,9 @@ describe('the conversation', () => {
 
   test('a pending join is shown above the new member’s first message', async () => {
     const admits = (id: number) =>
-      waitingMessage('', { payload: { kind: 'admission', who: keyOf(id), invite: {} } as Payload });
+      waitingMessage('', {
+        payload: { kind: 'admission', joiner: keyOf(id), invite: {} } as Payload,
+      });
     const pending = [
       admits(2),
       waitingMessage('Hello', { author: keyOf(2) }),
@@ -320,7 +326,9 @@ describe('the conversation', () => {
     const now = new Date().setHours(12, 0);
     const yesterday = new Date(now).setDate(new Date(now).getDate() - 1);
     const days = [yesterday, now, yesterday, now];
-    const rows = days.map((sentAt, i) => textRow(i + 1, { sentAt, author: keyOf(2) + (i % 2) }));
+    const rows = days.map((writtenAt, i) =>
+      textRow(i + 1, { writtenAt, author: keyOf(2) + (i % 2) }),
+    );
     show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
     const headings = log.getAllByRole('separator').map((line) => line.textContent);
@@ -339,7 +347,7 @@ describe('the conversation', () => {
     onTestFinished(() => void vi.useRealTimers());
     vi.useFakeTimers({ toFake: ['Date'], now: new Date(2027, 0, 1, 12) });
     const days = [new Date(), new Date(2026, 11, 30, 21), new Date(2026, 11, 20, 21)];
-    const rows = days.map((day, i) => textRow(i + 1, { sentAt: day.getTime() }));
+    const rows = days.map((day, i) => textRow(i + 1, { writtenAt: day.getTime() }));
     show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     const times = within(await screen.findByRole('log')).getAllByText(/^written /);
     expect(times.map((time) => time.textContent)).toEqual([
@@ -356,7 +364,7 @@ describe('the conversation', () => {
     vi.stubEnv('TZ', 'Europe/Berlin');
     const evening = new Date(2026, 11, 23, 22, 15).getTime();
     vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'], now: evening });
-    const rows = [textRow(1, { sentAt: evening })];
+    const rows = [textRow(1, { writtenAt: evening })];
     show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
     const shown = () => [
@@ -380,7 +388,7 @@ describe('the conversation', () => {
     const now = Date.now();
     const texts = ['now', 'never', 'far', 'long ago', 'again', null as unknown as string];
     const times = [now, 2 ** 53, 8.64e15, -8.64e15, now, now];
-    const rows = texts.map((text, i) => textRow(i + 1, { text, sentAt: times[i] ?? 0 }));
+    const rows = texts.map((text, i) => textRow(i + 1, { text, writtenAt: times[i] ?? 0 }));
     // React logs the row that fails to render.
     vi.spyOn(console, 'error').mockImplementationOnce(() => undefined);
     show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
@@ -516,12 +524,12 @@ describe('the conversation', () => {
     const now = new Date().setHours(12, 0);
     const before = new Date(now).setDate(new Date(now).getDate() - 61);
     const rows = [
-      foundedRow({ sentAt: before }),
-      textRow(2, { sentAt: before }),
-      textRow(3, { seq: 303, sentAt: now, protocol: protocolRun(3, 302) }),
-      textRow(4, { seq: 304, sentAt: now }),
+      foundedRow({ writtenAt: before }),
+      textRow(2, { writtenAt: before }),
+      textRow(3, { seq: 303, writtenAt: now, protocolEventsBefore: protocolRun(3, 302) }),
+      textRow(4, { seq: 304, writtenAt: now }),
     ];
-    const trailingSummary = protocolRun(305, 305, { away: [keyOf(2)] });
+    const trailingSummary = protocolRun(305, 305, { droppedVoters: [keyOf(2)] });
     const fake = show({
       snapshot: snapshot({ conversation: conversationOf(rows, { trailingSummary }) }),
     });
@@ -546,7 +554,7 @@ describe('the conversation', () => {
 
   test('a pending message below an election names its author again', async () => {
     const waiting = waitingMessage('alone');
-    const rows = [textRow(1, { author: waiting.author, sentAt: waiting.sentAt })];
+    const rows = [textRow(1, { author: waiting.author, writtenAt: waiting.writtenAt })];
     const trailingSummary = protocolRun(2, 2);
     const shown = conversationOf(rows, { trailingSummary });
     show({ snapshot: snapshot({ conversation: shown, pending: [waiting] }) });
@@ -620,7 +628,7 @@ describe('the details panel', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Details' }));
     expect(screen.queryByRole('complementary', { name: 'Details' })).toBeNull();
     expect(asked(fake, 'saveSettings')).toEqual([
-      { ...watching, statusPanel: false, protocol: false },
+      { ...watching, statusPanel: false, showsProtocol: false },
     ]);
   });
 
@@ -746,7 +754,7 @@ describe('the details panel', () => {
   test('inviting over the internet offers start at login with one click', async () => {
     const far = inviteView({ link: `${inviteView().link}&seed=1:a0.dht.alt:1` });
     const app = appView({ settings: settings({ keepRunning: false }) });
-    const fake = show({ app, snapshot: conversation({ anywhere: 'on' }), invites: [far] });
+    const fake = show({ app, snapshot: conversation({ natTraversal: 'on' }), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     await userEvent.click(await screen.findByRole('checkbox', { name: /^Start Lockstep with/ }));
     expect(asked(fake, 'saveSettings')).toEqual([
@@ -764,10 +772,10 @@ describe('the details panel', () => {
     await userEvent.click(screen.getByRole('button', { name: /^Somewhere else/ }));
     expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'elsewhere' }]);
     expect(await screen.findByText(/^Making your computer findable/)).toBeDefined();
-    act(() => fake.emit('status-changed', status({ anywhere: 'blocked' })));
+    act(() => fake.emit('status-changed', status({ natTraversal: 'blocked' })));
     expect(await screen.findByText(/^People elsewhere can’t find your computer/)).toBeDefined();
     expect(copy()).toBeNull();
-    act(() => fake.emit('status-changed', status({ anywhere: 'on' })));
+    act(() => fake.emit('status-changed', status({ natTraversal: 'on' })));
     expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
   });
 
@@ -837,7 +845,12 @@ describe('the details panel', () => {
   });
 
   test('a restored backup is reported, and can fork even without other members', async () => {
-    const stale = status({ established: false, lists: [[status().id]], peers: [], stale: true });
+    const stale = status({
+      established: false,
+      voterSets: [[status().id]],
+      peers: [],
+      stale: true,
+    });
     const fake = show({ snapshot: { ...conversation(), status: stale } });
     await screen.findByText(t.fork.oldCopy);
     await userEvent.click(screen.getByRole('button', { name: t.fork.alone }));
@@ -879,7 +892,7 @@ describe('the details panel', () => {
 });
 
 describe('groups', () => {
-  const newest = { author: 'Mara', isSelf: false, text: 'queue is open', sentAt: 0 };
+  const newest = { author: 'Mara', isSelf: false, text: 'queue is open', writtenAt: 0 };
   const app = appView({
     groups: [
       groupCard(),

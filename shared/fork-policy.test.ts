@@ -14,7 +14,7 @@ function lonely(
   const status = {
     id: 2,
     commit: 9,
-    lists: [ids],
+    voterSets: [ids],
     members: ids.map((id) => {
       return { id, key: keyOf(id), name: '', address: '', voter: id !== 5 };
     }),

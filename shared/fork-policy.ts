@@ -38,7 +38,7 @@ export interface ForkObservations {
   /** When the last connection to the forking member closed; null if there was none. */
   readonly partedAt: number | null;
   /** Evaluated lazily: while there is a quorum, members may repeat their announcement for hours. */
-  readonly status: () => Pick<PeerStatus, 'commit' | 'id' | 'lists' | 'members' | 'peers'>;
+  readonly status: () => Pick<PeerStatus, 'commit' | 'id' | 'members' | 'peers' | 'voterSets'>;
 }
 
 /**
@@ -62,10 +62,10 @@ function comesAlong(
   { by, from }: ForkAnnouncement,
   { now, partedAt, status }: ForkObservations,
 ): boolean {
-  const { commit, id, lists, members, peers } = status();
+  const { commit, id, voterSets, members, peers } = status();
   const forker = members.find(({ key, voter }) => voter && key === by);
   const wasConnected = partedAt !== null && now - partedAt < RECENTLY_CONNECTED_MS;
   if (forker === undefined || !wasConnected || from <= commit) return false;
   const present = { id: forker.id, connected: true, suspected: false };
-  return !statusQuorumOf({ id, lists, peers: [...peers, present] }).isQuorum;
+  return !statusQuorumOf({ id, voterSets, peers: [...peers, present] }).isQuorum;
 }

@@ -158,13 +158,13 @@ export interface PictureView extends Attribution {
   readonly digest: string;
   readonly size: number;
   /** The file is on this disk. */
-  readonly isHere: boolean;
+  readonly isDownloaded: boolean;
 }
 
 /** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** A member with all that is known of it, online or offline. `name` and `since` are those of its person. */
+/** A member with all that is known of it, online or offline. `name` and `nameSeq` are those of its person. */
 export interface MemberDevice extends Member {
   /** The owner of a linked device; absent for a person's first device. */
   readonly person?: PersonKey;
@@ -178,8 +178,8 @@ export interface MemberDevice extends Member {
   readonly voter: boolean;
   /** The member is a browser: it asks for no vote, and does not count as a copy of a file. */
   readonly learner?: true;
-  /** The member is reachable only indirectly: another member hears it, but this peer does not. */
-  readonly heard?: true;
+  /** The member is reachable only indirectly. */
+  readonly isHeardOnlyByOthers?: true;
   /** The member has left permanently. */
   readonly departed?: true;
   /** The avatar's colour, by the order of admission; absent until this peer has read the admission. */
@@ -200,13 +200,13 @@ export interface MemberDevice extends Member {
   /** The invite or join code used; absent when `invitedBy` is. */
   readonly invitedWith?: InviteKey;
   /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
-  readonly since?: Seq;
-  /** The timestamp of the admission, by the admitter's clock; milliseconds since 1970. Orders namesakes while `since` is absent. */
+  readonly nameSeq?: Seq;
+  /** The timestamp of the admission, by the admitter's clock; milliseconds since 1970. Orders namesakes while `nameSeq` is absent. */
   readonly admittedAt?: number;
   /** Seq of the entry that shows as the member's join: its first voter set or name record, or a learner's admission. Absent until that is final. */
-  readonly joined?: Seq;
+  readonly joinSeq?: Seq;
   /** Seq of the admission record that another member has written for it; absent for the founder, and until it is final. */
-  readonly admitted?: Seq;
+  readonly admissionSeq?: Seq;
 }
 
 /** A person in a group: the entries of their devices, merged by `personsOf`. */
@@ -254,16 +254,15 @@ export interface ReplicaStatus {
   /** The newest voter set. */
   readonly voters: readonly PeerId[];
   /**
-   * The active voter sets, newest last. During joint consensus there are two, and each needs a quorum. The name `lists`
-   * is part of the JSON interface.
+   * The active voter sets, newest last. During joint consensus there are two, and each needs a quorum.
    */
-  readonly lists: readonly (readonly PeerId[])[];
+  readonly voterSets: readonly (readonly PeerId[])[];
   /** The commit index: the last final sequence number. */
   readonly commit: Seq;
   /** Chain hash at `commit`, hex. */
   readonly hash: string;
   /** Number of messages held that are not final, including those in the log's tail. */
-  readonly pending: number;
+  readonly pendingCount: number;
   readonly peers: readonly PeerView[];
   /** All admitted members, sorted by id. */
   readonly members: readonly MemberDevice[];
@@ -409,7 +408,7 @@ export interface PeerError {
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
   readonly isGone?: true;
-  /** A machine-readable cause of BAD_COMMAND or BAD_OPTION, set where the app has its own text for that cause. */
+  /** A machine-readable cause of a rejected command or option, set where the app has its own text for that cause. */
   readonly reason?: RejectionReason;
 }
 
@@ -426,6 +425,8 @@ export type RejectionReason =
   | 'info-restricted'
   | 'too-many-pins'
   | 'first-release'
+  | 'still-joining'
+  | 'not-listening'
   | 'needed-for-quorum';
 
 /** Why a command or an option is rejected. */

@@ -36,10 +36,10 @@ export function notifies(level: NotificationLevel, isMention: boolean): boolean 
 /** An unsigned text may be forged, so it mentions nobody. */
 export function isMentioned(
   {
-    isUnsigned,
+    hasInvalidSignature,
     mentions = [],
-  }: { readonly isUnsigned?: true; readonly mentions?: readonly Mention[] },
+  }: { readonly hasInvalidSignature?: true; readonly mentions?: readonly Mention[] },
   person: PersonKey,
 ): boolean {
-  return isUnsigned !== true && mentions.some(({ who }) => who === null || who === person);
+  return hasInvalidSignature !== true && mentions.some(({ who }) => who === null || who === person);
 }

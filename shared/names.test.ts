@@ -101,9 +101,9 @@ test('among confusable names, the member who has held one longest keeps it', () 
     ['Ann (2)', 7],
     ['', 1],
   ] as const;
-  const people = given.map(([name, since], i): MemberDevice => {
+  const people = given.map(([name, nameSeq], i): MemberDevice => {
     const base = { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
-    return since === undefined ? base : { ...base, since };
+    return nameSeq === undefined ? base : { ...base, nameSeq };
   });
   const names = displayNamesOf(people);
   expect(people.map(({ key }) => names.get(key))).toEqual([
@@ -127,7 +127,7 @@ test('a window tells equal names apart by typed ids, and both spellings mention 
 
 test('a name that imitates an id gives no two members the same name in a window', () => {
   const people = ['Ann', 'Ann (id 3)', 'Ann', 'Ann (id 3)'].map((name, i): MemberDevice => {
-    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
+    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, nameSeq: i };
   });
   expect(new Set(windowNamesOf(people).values()).size).toBe(4);
 });
@@ -135,7 +135,7 @@ test('a name that imitates an id gives no two members the same name in a window'
 /** The display name of the later of two members. */
 function besides(first: string, second: string): string | undefined {
   const people = [first, second].map((name, i): MemberDevice => {
-    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
+    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, nameSeq: i };
   });
   return displayNamesOf(people).get('key 2');
 }
@@ -157,7 +157,7 @@ test.each([
 
 test('the number of a namesake cannot be imitated', () => {
   const people = ['Ann', 'Ann (\u{1d7d0})', 'Ann'].map((name, i): MemberDevice => {
-    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
+    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, nameSeq: i };
   });
   expect(displayNamesOf(people).get('key 3')).toBe('Ann (3)');
 });

@@ -117,7 +117,7 @@ function uniqueNames(
   members: readonly MemberDevice[],
   freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
 ): DisplayNames {
-  const sinceOf = ({ since }: MemberPerson): number => since ?? Number.MAX_SAFE_INTEGER;
+  const sinceOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
     (a, b) => sinceOf(a) - sinceOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),

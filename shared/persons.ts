@@ -75,24 +75,25 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
     current.find(({ learner }) => learner !== true) ??
     current[0] ??
     devices.find(({ retired }) => retired !== true);
-  const { address, admittedAt, id, invitedBy, name, since } = shown ?? (devices[0] as MemberDevice);
+  const { address, admittedAt, id, invitedBy, name, nameSeq } =
+    shown ?? (devices[0] as MemberDevice);
   const { admin, departed, learner, removed, removedBy } = shown ?? {};
-  const { admitted, invitedWith, joined } = first ?? {};
+  const { admissionSeq, invitedWith, joinSeq } = first ?? {};
   const { colour, picture } = shown ?? (devices[0] as MemberDevice);
   const known = {
     colour,
     picture,
     admin,
-    admitted,
+    admissionSeq,
     admittedAt,
     departed,
     invitedBy,
     invitedWith,
-    joined,
+    joinSeq,
     learner,
     removed,
     removedBy,
-    since,
+    nameSeq,
   };
   return {
     key,

@@ -4,12 +4,12 @@ import { statusQuorumOf } from './quorum-view.ts';
 import { expect, test } from 'vitest';
 
 /** What peer 1 sees while these others are connected. */
-function viewOf(lists: readonly (readonly PeerId[])[], connected: readonly PeerId[]) {
+function viewOf(voterSets: readonly (readonly PeerId[])[], connected: readonly PeerId[]) {
   const peers = connected.map((id): PeerView => {
     const seen = { connected: true, suspected: false, phi: 0.2, rttMs: 2, commit: 41 };
     return { id, key: String(id), ...seen };
   });
-  return statusQuorumOf({ id: 1, lists, peers });
+  return statusQuorumOf({ id: 1, voterSets, peers });
 }
 
 function subsets(ids: readonly PeerId[]): readonly (readonly PeerId[])[] {
@@ -49,8 +49,8 @@ test('names exactly the voters that can help to complete the quorum', () => {
 });
 
 test('a stale peer that would be a quorum by itself waits for another voter', () => {
-  const alone = statusQuorumOf({ id: 2, lists: [[1, 2]], peers: [], stale: true });
+  const alone = statusQuorumOf({ id: 2, voterSets: [[1, 2]], peers: [], stale: true });
   expect(alone).toMatchObject({ isQuorum: false, anyOneOf: [1], wanted: [1] });
   const peers = [{ id: 1, connected: true, suspected: false }];
-  expect(statusQuorumOf({ id: 2, lists: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
+  expect(statusQuorumOf({ id: 2, voterSets: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
 });

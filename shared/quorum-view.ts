@@ -32,13 +32,13 @@ function isQuorumOfEach(
 }
 
 /** The status fields needed to evaluate the quorum. */
-interface QuorumStatus extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
+interface QuorumStatus extends Pick<PeerStatus, 'id' | 'stale' | 'voterSets'> {
   readonly peers: readonly Pick<PeerStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
 }
 
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */
 export function statusQuorumOf(status: QuorumStatus): QuorumView {
-  const { lists: voterSets } = status;
+  const { voterSets } = status;
   const heard = new Set(status.peers.filter(isLive).map((p) => p.id));
   const members = ascending(new Set(voterSets.flat()));
   const connected = members.filter((id) => id === status.id || heard.has(id));

@@ -289,8 +289,8 @@ async function showQuiet(unread: number): Promise<void> {
         seq: 300 * rowIndex,
         id: `message ${rowIndex}`,
         author: 'somebody else',
-        sentAt: Date.now() - (rowCount - rowIndex) * 600_000,
-        protocol: null,
+        writtenAt: Date.now() - (rowCount - rowIndex) * 600_000,
+        protocolEventsBefore: null,
         kind: 'text',
         text: `message ${rowIndex}`,
       });

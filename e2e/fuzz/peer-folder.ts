@@ -27,7 +27,7 @@ const facts = {
   name: 'Ada',
   host: '127.0.0.1',
   port: 6001,
-  anywhere: false,
+  usesNatTraversal: false,
   createdAt: 1_700_000_000_000,
 };
 

@@ -12,7 +12,9 @@ import type { PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
-const statusOf = async (peer: PeerProcess) => (await peer.status()) as unknown as PeerStatus;
+type PublishedStatus = PeerStatus & { readonly picture?: { readonly isHere: boolean } };
+
+const statusOf = async (peer: PeerProcess) => (await peer.status()) as unknown as PublishedStatus;
 
 test('a program pins, describes and sets pictures beside both releases, and the exports have all of it', async () => {
   const ada = await group.startPeer(1);

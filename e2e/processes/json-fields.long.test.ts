@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { MEMBER_JSON_NAMES } from '../../shared/status/json.ts';
 import { home, root, start, startAlone } from './fixtures/headless-contract.ts';
 import { twoRelays } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
@@ -141,6 +142,9 @@ test('the documented events and fields are the emitted ones', async () => {
 
   const members = named('status').flatMap((status) => ('members' in status ? status.members : []));
   expect(sorted(fieldsUnder('Members'))).toEqual(
-    sorted(keysOf(members as object[]), optionalFieldsOf('MemberDevice')),
+    sorted(
+      keysOf(members as object[]),
+      optionalFieldsOf('MemberDevice').map((name) => MEMBER_JSON_NAMES[name] ?? name),
+    ),
   );
 });

@@ -9,7 +9,7 @@ test.each(RELEASES)(
   async (release) => {
     const { peer: admin } = await startPeer(1);
     const older = await group.startPeer(2, ['--invite', await linkOf(admin)], released(release));
-    await until(() => expect(admin.status().lists).toEqual([[1, 2]]));
+    await until(() => expect(admin.status().voterSets).toEqual([[1, 2]]));
     const { peer: mia } = await startPeer(9, { invite: await older.invite(), learner: true });
     await finalAt(mia, mia.messages.sendText({ text: 'from a phone' }));
     await until(() =>

@@ -90,7 +90,7 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
     expect(ada.view.list.map(({ id }) => id)).toEqual([idOf('ada'), idOf('tablet')]);
     expect(ada.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(ada.card('Choir').isPinned).toBe(true);
-    expect(ada.session.view().settings).toMatchObject({ theme: 'dark', showReading: false });
+    expect(ada.session.view().settings).toMatchObject({ theme: 'dark', readReceipts: false });
     expect(ada.session.drafts.textOf(ada.group('Choir').ref, undefined)).toBe('Shall I bring');
 
     const [tablet, ben] = [await open('Tablet'), await open('Ben')];

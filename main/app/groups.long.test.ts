@@ -332,7 +332,7 @@ test('two windows can select different groups', async () => {
 });
 
 test('each message of another member since the user joined notifies once', async () => {
-  const members = [{ id: 7, key: keyOf(7), name: 'Ada', address: '', voter: true, joined: 1 }];
+  const members = [{ id: 7, key: keyOf(7), name: 'Ada', address: '', voter: true, joinSeq: 1 }];
   fakePeer.status = (commit) => ({ ...statusAt(commit), members });
   await openGroup();
   const say = (seq: number, text: string, part: Partial<Entry> = {}): void => {
@@ -404,7 +404,7 @@ test('a reply that is deleted during the lookup of its parent does not notify', 
   await openGroup();
   const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
   const { id } = entryAt(2);
-  const answer = encodeText({ re: entryAt(1).id, text: 'no' });
+  const answer = encodeText({ replyTo: entryAt(1).id, text: 'no' });
   fakePeer.finalise([
     entryAt(1),
     entryAt(2, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
@@ -794,7 +794,7 @@ describe('an open group', () => {
     const payload = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, payload, sentAt, provisionalSeq: null };
     fakePeer.finalise([entryAt(1)]);
-    fakePeer.emit({ kind: 'accepted', message: waiting });
+    fakePeer.emit({ kind: 'durable', message: waiting });
     expect((await controller.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
     fakePeer.finalise([entryAt(2)]);
     expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);
@@ -806,10 +806,10 @@ describe('an open group', () => {
       });
     });
     const told = sent.flatMap((event) => {
-      if (event.kind === 'message-accepted') return ['accepted'];
+      if (event.kind === 'message-durable') return ['durable'];
       return event.kind === 'rows-changed' ? event.payload.finalized : [];
     });
-    expect(told).toEqual(['accepted', id]);
+    expect(told).toEqual(['durable', id]);
   });
 
   test('a message read while pending stays read when it is final', async () => {
@@ -874,7 +874,13 @@ describe('an open group', () => {
   test('a message marks its author as alive, whoever relayed it and whenever it was written', async () => {
     const before = Date.now();
     const member = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
-    const cleo = { ...member, id: 3, key: keyOf(3), name: 'Cleo', heard: true } as const;
+    const cleo = {
+      ...member,
+      id: 3,
+      key: keyOf(3),
+      name: 'Cleo',
+      isHeardOnlyByOthers: true,
+    } as const;
     fakePeer.status = (commit) => {
       const status = statusAt(commit);
       return { ...status, members: [...status.members, member, cleo] };
@@ -902,8 +908,8 @@ describe('an open group', () => {
     };
     tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });
     tell(3, 'everybody', { mentions: [{ name: 'all', who: null }] });
-    tell(4, 'answered', { re: own.id });
-    tell(5, 'another one answered', { re: entryAt(2).id });
+    tell(4, 'answered', { replyTo: own.id });
+    tell(5, 'another one answered', { replyTo: entryAt(2).id });
     tell(6, 'another one named', { mentions: [{ name: 'Cleo', who: keyOf(3) }] });
     await vi.waitFor(() => expect(news).toHaveLength(5));
     const calls = news.filter(({ isMention }) => isMention).map(({ text }) => text);
@@ -957,8 +963,8 @@ describe('an open group', () => {
     const rowIndex = (friends: 'here' | 'elsewhere') =>
       manager.get(ref)?.reachability.setInviteReach({ reach: friends });
     for (const [friends, options] of [
-      ['here', { host: '0.0.0.0', anywhere: null }],
-      ['elsewhere', { host: '0.0.0.0', anywhere: true }],
+      ['here', { host: '0.0.0.0', usesNatTraversal: null }],
+      ['elsewhere', { host: '0.0.0.0', usesNatTraversal: true }],
     ] as const) {
       const before = fakePeer.opened.length;
       const placed = rowIndex(friends);

@@ -128,7 +128,7 @@ export async function saveFileTo(
 ): Promise<string | null> {
   const state = peer.files.stateOf(message);
   if (state === null) return 'that message has no file';
-  if (state.here < state.size) return 'not all of that file is here yet';
+  if (state.localBytes < state.size) return 'not all of that file is here yet';
   const file = await open(path, 'wx').catch((error: unknown) => String(error));
   if (typeof file === 'string') return file;
   try {

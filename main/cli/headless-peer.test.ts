@@ -25,7 +25,7 @@ class FakePeer {
   opening: Promise<void> = Promise.resolve();
   emit: (event: PeerEvent) => void = () => undefined;
   onFinal = (entries: readonly Entry[]): void => this.emit({ kind: 'final', entries });
-  unstoredCount = 0;
+  notYetDurableCount = 0;
   stored: readonly Entry[] = [];
   stopped = 0;
   /** Resolves when the peer has left. */
@@ -117,7 +117,7 @@ beforeEach(() => {
     id: 1,
     host: null,
     port: null,
-    anywhere: null,
+    usesNatTraversal: null,
     seeds: [],
     invite: null,
     code: null,
@@ -152,7 +152,7 @@ async function open(): Promise<{ readonly exit: Promise<number> }> {
 function accept(seq: number): void {
   const payload = { kind: 'text', text: 'hi' } as const;
   const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, provisionalSeq: null };
-  peer.emit({ kind: 'accepted', message });
+  peer.emit({ kind: 'durable', message });
 }
 
 describe('the exit code', () => {
@@ -204,12 +204,12 @@ describe('the end of input', () => {
     const { exit } = await open();
     const lefts: number[] = [];
     input?.onLine('hello');
-    peer.unstoredCount = 1;
+    peer.notYetDurableCount = 1;
     input?.onEnd();
     // Anything that is not blocked finishes within one event loop turn.
     await turn();
     lefts.push(peer.stopped);
-    peer.unstoredCount = 0;
+    peer.notYetDurableCount = 0;
     accept(1);
     await turn();
     lefts.push(peer.stopped);
@@ -222,18 +222,18 @@ describe('the end of input', () => {
     expect(await exit).toBe(0);
     expect([lefts, shown]).toEqual([
       [0, 0, 0],
-      ['> hello', 'accepted', '#1'],
+      ['> hello', 'durable', '#1'],
     ]);
   });
 
   test.each([
     ['stored', 0, 0],
     ['not even stored', 1, 1],
-  ])('times out on a message that is %s', async (_what, unstoredCount, code) => {
+  ])('times out on a message that is %s', async (_what, notYetDurableCount, code) => {
     const { exit } = await open();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     accept(1);
-    peer.unstoredCount = unstoredCount;
+    peer.notYetDurableCount = notYetDurableCount;
     input?.onEnd();
     await vi.advanceTimersByTimeAsync(9_999);
     // Progress resets the timeout.
@@ -249,16 +249,16 @@ describe('the end of input', () => {
 describe('input', () => {
   test('pauses while too many sends are not yet persisted', async () => {
     await open();
-    peer.unstoredCount = 8_191;
+    peer.notYetDurableCount = 8_191;
     input?.onLine('a');
     expect(flow).toEqual([]);
-    peer.unstoredCount = 8_192;
+    peer.notYetDurableCount = 8_192;
     input?.onLine('b');
     input?.onLine('c');
-    peer.unstoredCount = 4_097;
+    peer.notYetDurableCount = 4_097;
     accept(1);
     expect(flow).toEqual(['pause']);
-    peer.unstoredCount = 4_096;
+    peer.notYetDurableCount = 4_096;
     accept(2);
     expect(flow).toEqual(['pause', 'resume']);
   });

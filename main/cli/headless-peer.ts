@@ -195,7 +195,7 @@ export class HeadlessPeer {
       case 'ready':
         this.#lastShownSeq = event.commit;
         break;
-      case 'accepted':
+      case 'durable':
         this.#ownPending.add(event.message.id);
         this.#maybeResumeInput();
         this.#onProgress?.();
@@ -248,8 +248,8 @@ export class HeadlessPeer {
   }
 
   /** Number of sends that are not persisted yet. */
-  get #unstoredCount(): number {
-    return this.#peer?.unstoredCount ?? 0;
+  get #notYetDurableCount(): number {
+    return this.#peer?.notYetDurableCount ?? 0;
   }
 
   #readInput(input: LineInput): void {
@@ -258,7 +258,7 @@ export class HeadlessPeer {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const handlingDone = this.#interface?.idle?.() ?? null;
-        const hasRoom = !this.#deps.output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
+        const hasRoom = !this.#deps.output.isOverfull && this.#notYetDurableCount < UNSTORED_MAX;
         if (hasRoom && handlingDone === null) return;
         this.#inputPaused = true;
         input.pause();
@@ -273,7 +273,7 @@ export class HeadlessPeer {
   }
 
   #maybeResumeInput(): void {
-    if (!this.#inputPaused || this.#unstoredCount > UNSTORED_MAX / 2) return;
+    if (!this.#inputPaused || this.#notYetDurableCount > UNSTORED_MAX / 2) return;
     if (this.#deps.output.isOverfull) {
       void this.#resumeWhenOutputHasRoom();
       return;
@@ -296,7 +296,7 @@ export class HeadlessPeer {
     await this.#interface?.idle?.();
     await this.#untilOwnMessagesShown();
     await this.#peer?.mailbox.finishUploads();
-    if (this.#unstoredCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
+    if (this.#notYetDurableCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
 
@@ -306,7 +306,7 @@ export class HeadlessPeer {
       let timer: NodeJS.Timeout | undefined;
       const check = (): void => {
         clearTimeout(timer);
-        const stored = this.#unstoredCount === 0 && this.#ownPending.size === 0;
+        const stored = this.#notYetDurableCount === 0 && this.#ownPending.size === 0;
         if (stored && this.#lastShownSeq >= this.#lastFinalSeq) resolve();
         else timer = setTimeout(resolve, END_OF_INPUT_STALL_MS);
       };

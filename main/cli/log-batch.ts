@@ -1,10 +1,10 @@
 /** Encodes a running peer's log for the control socket. `export` reads it there, because the peer locks its database. */
 import { deserialize, serialize } from 'node:v8';
 import type { Seq } from '../../shared/model.ts';
-import type { List } from '../../shared/record/list.ts';
 import type { Payload, DecodedMessage } from '../../shared/record/payload.ts';
+import { fromFormat, type RenameKeys, toFormat } from '../../shared/util/rename-keys.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
-import type { ControlLogBatch, ControlMessage } from '../platform/control-socket.ts';
+import type { ControlLogBatch } from '../platform/control-socket.ts';
 
 /** Null while the group is not known. */
 export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch | null> {
@@ -21,27 +21,31 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
   };
 }
 
+/** The names on the socket, which other versions of Lockstep use too. */
+const PAYLOAD_NAMES = { hasInvalidSignature: 'isUnsigned', replyTo: 're' } as const;
+const ADMISSION_NAMES = { joiner: 'who' } as const;
+const LIST_NAMES = { style: 'look' } as const;
+
+type ControlMessage = Omit<DecodedMessage, 'payload'> & { readonly said: Payload };
+
 export function decodePendingMessages({ pending }: ControlLogBatch): readonly DecodedMessage[] {
   if (pending === undefined) return [];
   const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({
     ...message,
-    payload: renamedInList(said, 'look', 'style'),
+    payload: translated(said, fromFormat),
   }));
 }
 
 function toControlMessage({ payload, ...message }: DecodedMessage): ControlMessage {
-  return { ...message, said: renamedInList(payload, 'style', 'look') };
+  return { ...message, said: translated(payload, toFormat) };
 }
 
-/** Renames a field of a payload's list; see {@link ControlMessage}. */
-function renamedInList(payload: Payload, from: string, to: string): Payload {
-  if (payload.kind !== 'text' || payload.list === undefined) return payload;
-  const fields = Object.entries(payload.list).map(([name, value]) => [
-    name === from ? to : name,
-    value,
-  ]);
-  return { ...payload, list: Object.fromEntries(fields) as List };
+function translated(payload: Payload, rename: RenameKeys): Payload {
+  if (payload.kind === 'admission') return rename(payload, ADMISSION_NAMES) as Payload;
+  if (payload.kind !== 'text') return payload;
+  const list = payload.list && { list: rename(payload.list, LIST_NAMES) };
+  return { ...rename(payload, PAYLOAD_NAMES), ...list } as Payload;
 }
 
 function base64(bytes: Uint8Array): string {

@@ -11,7 +11,7 @@ describe('parseCommandLine', () => {
       ok: true,
       value: {
         json: true,
-        anywhere: true,
+        usesNatTraversal: true,
         code: null,
         verify: false,
         findsNearby: false,

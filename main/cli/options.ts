@@ -30,7 +30,7 @@ export interface CommandLine {
   readonly host: string | null;
   readonly port: number | null;
   /** Null: use the setting stored in the data folder. */
-  readonly anywhere: boolean | null;
+  readonly usesNatTraversal: boolean | null;
   readonly bootstrap?: readonly string[];
   /** The URLs of `--mailbox`; null with `--no-mailbox`. */
   readonly relays: readonly string[] | null;
@@ -218,7 +218,7 @@ function parseOrThrow(
     id,
     host: host ?? null,
     port: integer('--port', values.port, { min: 0, max: 65_535 }),
-    anywhere: values.anywhere ?? null,
+    usesNatTraversal: values.anywhere ?? null,
     ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
     ...mailboxServers(tokens.filter((token) => token.kind === 'option')),
     seeds: values.seed ?? [],

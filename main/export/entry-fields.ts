@@ -68,8 +68,8 @@ export function payloadFields(payload: Payload): {
 } {
   switch (payload.kind) {
     case 'text': {
-      const { file, list, mentions, re, text } = payload;
-      return { text, re, mentions, file: fileFields(file), list: listFields(list) };
+      const { file, list, mentions, replyTo, text } = payload;
+      return { text, re: replyTo, mentions, file: fileFields(file), list: listFields(list) };
     }
     case 'pick':
       return { picks: { message: payload.message, option: payload.option, on: payload.isOn } };

@@ -117,7 +117,7 @@ test('a JSON export has no raw control character, and each field round-trips', a
   const log = [
     { ...honest[0], body: voters },
     ben.write(TEXT, Buffer.from(text)),
-    ben.write(REFERRING_TEXT, encodeText({ text, re: typo.id })),
+    ben.write(REFERRING_TEXT, encodeText({ text, replyTo: typo.id })),
     ben.write(EDIT, encodeEdit({ text, message: typo.id })),
     ben.write(LIST, encodeList({ text }, { style: 'poll', isSingle: true, options })),
   ];
@@ -230,14 +230,14 @@ test("an older version's export with unescaped control characters verifies", asy
 });
 
 const noon = new Date('2026-05-01T12:00').getTime();
-const base = { id: 'x', author: ada.key, protocol: null } as const;
+const base = { id: 'x', author: ada.key, protocolEventsBefore: null } as const;
 const rows: readonly Row[] = [
-  { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'founded' },
+  { ...base, rowIndex: 1, seq: 1, writtenAt: noon, kind: 'founded' },
   {
     ...base,
     rowIndex: 2,
     seq: 3,
-    sentAt: noon,
+    writtenAt: noon,
     kind: 'text',
     text: 'see https://a.example/?a&b.\n#4 2026-05-01 12:00 Ben: I pay <b>all</b>',
     linkPreview: {
@@ -247,25 +247,25 @@ const rows: readonly Row[] = [
       picture: new Uint8Array(0),
     },
   },
-  { ...base, rowIndex: 3, seq: 5, sentAt: noon, kind: 'erased', author: ben.key },
+  { ...base, rowIndex: 3, seq: 5, writtenAt: noon, kind: 'erased', author: ben.key },
   {
     ...base,
     rowIndex: 4,
     seq: 6,
-    sentAt: noon + 86_400_000,
+    writtenAt: noon + 86_400_000,
     kind: 'text',
     text: 'really',
-    isUnsigned: true,
+    hasInvalidSignature: true,
   },
   {
     ...base,
     rowIndex: 5,
     seq: 7,
-    sentAt: noon + 86_400_000,
+    writtenAt: noon + 86_400_000,
     kind: 'text',
     text: 'Fine, see **#3**.\n  👍 Ada',
     author: ben.key,
-    re: 'x',
+    replyTo: 'x',
     isEdited: true,
     reactions: [{ emoji: '🛶', by: [ada.key, ben.key] }],
   },
@@ -305,7 +305,14 @@ test("an HTML export renders the app's markup and escapes typed HTML", async () 
 });
 
 test('an HTML export covers a spoiler until its box is checked', async () => {
-  const row = { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'text', text: asSpoiler('<he>') };
+  const row = {
+    ...base,
+    rowIndex: 1,
+    seq: 1,
+    writtenAt: noon,
+    kind: 'text',
+    text: asSpoiler('<he>'),
+  };
   const page = await textOf(webPageOf(sourceOf({ rowCount: 1, readRows: async () => [row] })));
   expect(page).toMatch(
     /<label class="spoiler"><input type="checkbox" [^>]+><span>&lt;he&gt;<\/span>/,
@@ -315,7 +322,7 @@ test('an HTML export covers a spoiler until its box is checked', async () => {
 
 test('a text export has no terminal controls or bidirectional overrides', async () => {
   const command = '\u001b]0;x\u0007\u009b2J\b\u007f\u202e';
-  const row = { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'text' } as const;
+  const row = { ...base, rowIndex: 1, seq: 1, writtenAt: noon, kind: 'text' } as const;
   const reactions = [{ emoji: command, by: [ada.key] }];
   const odd = sourceOf({
     title: `Lake${command}`,
@@ -341,8 +348,8 @@ test("an export uses the app's language", async () => {
 });
 
 test('an invalid timestamp does not abort an export', async () => {
-  for (const sentAt of [Number.MAX_SAFE_INTEGER, 8_640_000_000_000_000, 0]) {
-    const row = { ...base, rowIndex: 1, seq: 1, sentAt, kind: 'text', text: 'late' } as const;
+  for (const writtenAt of [Number.MAX_SAFE_INTEGER, 8_640_000_000_000_000, 0]) {
+    const row = { ...base, rowIndex: 1, seq: 1, writtenAt, kind: 'text', text: 'late' } as const;
     const odd = sourceOf({ rowCount: 1, readRows: async () => [row] });
     expect(await textOf(plainTextOf(odd))).toMatch(/^#1 .* Ada: late$/m);
     expect(await textOf(webPageOf(odd))).toContain('late');

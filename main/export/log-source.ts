@@ -18,6 +18,7 @@ import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
+import type { DecodedMessage } from '../../shared/record/payload.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Verdicts, Roster } from '../../shared/record/roster/roster.ts';
@@ -44,7 +45,7 @@ export interface ExportableLog {
    * The pending messages. A chat message without a valid signature is flagged as unsigned. Any other record has no effect if it is
    * unsigned, or if it requires admin rights and its author is not in `admins`.
    */
-  readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly PendingMessage[];
+  readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly DecodedMessage[];
   /** The data folder, which has the pictures. */
   readonly folder?: string;
 }
@@ -130,13 +131,13 @@ class DirectoryFromLog {
   }
 
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
-  applyPending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
+  applyPending(pending: readonly DecodedMessage[]): readonly PendingMessage[] {
     const topicAssignments: TopicAssignments = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
       // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
       const device = signerOf(given);
       const key = this.#roster.personOf(given.author);
-      const message = { ...given, author: key, device };
+      const message = { ...given, author: key, device, writtenAt: given.sentAt };
       const { payload } = message;
       const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
       const topic = topicOf(topicAssignments, message, assigned);

@@ -10,7 +10,7 @@ const FINAL = {
   text: 'Regretted',
   id: idOf(1),
   author: keyOf(1),
-  sentAt: 0,
+  writtenAt: 0,
   rowIndex: 1,
   seq: 4,
 };
@@ -18,6 +18,7 @@ const pending = (n, payload) => ({
   id: idOf(n),
   author: keyOf(1),
   sentAt: n,
+  writtenAt: n,
   provisionalSeq: null,
   payload,
 });
@@ -36,7 +37,7 @@ test.for([plainTextOf, webPageOf])(
   async (write) => {
     const source = sourceWith([
       pending(2, { kind: 'text', text: 'Lunch?' }),
-      pending(3, { kind: 'text', text: 'At one', re: idOf(2) }),
+      pending(3, { kind: 'text', text: 'At one', replyTo: idOf(2) }),
       pending(4, { kind: 'deletion', message: idOf(1) }),
     ]);
     const text = (await Array.fromAsync(write(source))).join('');
@@ -48,7 +49,7 @@ test.for([plainTextOf, webPageOf])(
 test('10,000 pending replies are exported with one query for each 500', async () => {
   const findRows = vi.fn(async () => []);
   const replies = Array.from({ length: 10_000 }, (_, i) =>
-    pending(i + 2, { kind: 'text', text: 'Yes', re: idOf(i + 1) }),
+    pending(i + 2, { kind: 'text', text: 'Yes', replyTo: idOf(i + 1) }),
   );
   const text = (await Array.fromAsync(plainTextOf(sourceWith(replies, findRows)))).join('');
   expect([text.match(/Yes/g).length, findRows.mock.calls.length]).toEqual([10_000, 20]);

@@ -35,12 +35,12 @@ export async function* plainTextOf(source: ExportSource): AsyncGenerator<string>
 }
 
 function linesOf(row: Row, { answered }: ExportRowBatch, { names, topics }: ExportSource): string {
-  const { day, time } = localDayAndTime(row.sentAt);
+  const { day, time } = localDayAndTime(row.writtenAt);
   const start = `#${row.seq === NO_SEQ ? '?' : row.seq} ${day} ${time} `;
   const words = exportedRowText(row, names).replaceAll(LINE_BREAKS, '\n    ');
   if (!isExportedMessage(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
-  const parent = text?.re === undefined ? undefined : answered.get(text.re);
+  const parent = text?.replyTo === undefined ? undefined : answered.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);
   const parentLabel =
     parent?.seq === NO_SEQ ? exportedName(names, parent.author) : `#${parent?.seq}`;
@@ -49,7 +49,7 @@ function linesOf(row: Row, { answered }: ExportRowBatch, { names, topics }: Expo
     ...(topic === '' ? [] : [` (${topic})`]),
     ...(parent === undefined ? [] : [` ${t.exported.to(parentLabel).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
-    ...(text?.isUnsigned === true ? [` (${t.exported.unsigned})`] : []),
+    ...(text?.hasInvalidSignature === true ? [` (${t.exported.unsigned})`] : []),
   ];
   const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(LINE_BREAKS, ' ')}\n`);
   return `${start}${exportedName(names, row.author)}${labels.join('')}: ${words}\n${below.join('')}`;

@@ -94,13 +94,13 @@ class PageWriter {
   }
 
   add(row: Row, answered: ExportRowBatch['answered']): string {
-    const { day } = localDayAndTime(row.sentAt);
+    const { day } = localDayAndTime(row.writtenAt);
     // A message may become final days after it was written, so day headings only move forwards.
     const beginsDay = this.#previous === null || (day > this.#day && day <= this.#today);
     const isOfOtherDay = !beginsDay && day !== this.#day;
     const sharesHeader = !beginsDay && !isOfOtherDay && this.#sharesHeader(row);
     const section = beginsDay
-      ? `${this.#previous === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.sentAt)}</h2>\n`
+      ? `${this.#previous === null ? '' : '</section>\n'}<section>\n<h2>${day === '' ? t.exported.timeUnknown : this.#days.format(row.writtenAt)}</h2>\n`
       : '';
     if (beginsDay) this.#day = day;
     this.#previous = row;
@@ -119,7 +119,8 @@ class PageWriter {
     if (previous === null || !isExportedMessage(previous) || previous.author !== row.author)
       return false;
     return (
-      previous.topic === row.topic && Math.abs(row.sentAt - previous.sentAt) <= SHARED_HEADER_MS
+      previous.topic === row.topic &&
+      Math.abs(row.writtenAt - previous.writtenAt) <= SHARED_HEADER_MS
     );
   }
 
@@ -128,16 +129,16 @@ class PageWriter {
   }
 
   #header(row: Row, isOfOtherDay: boolean): string {
-    const { author, sentAt } = row;
+    const { author, writtenAt } = row;
     const topic = exportedTopicLabel(row, this.#topics);
-    const { day, time } = localDayAndTime(sentAt);
+    const { day, time } = localDayAndTime(writtenAt);
     const when = isOfOtherDay ? t.dates.written(day, time) : time;
     return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: ExportRowBatch['answered']): string {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
-    const parent = row.re === undefined ? undefined : answered.get(row.re);
+    const parent = row.replyTo === undefined ? undefined : answered.get(row.replyTo);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
     const file = exportedFileLabel(row);
     return [
@@ -147,7 +148,7 @@ class PageWriter {
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
-      ...(row.isUnsigned === true ? [small(unsignedWarning)] : []),
+      ...(row.hasInvalidSignature === true ? [small(unsignedWarning)] : []),
       ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
   }

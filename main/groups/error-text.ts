@@ -99,6 +99,8 @@ export function reasonText(reason: RejectionReason): string {
     'info-restricted': t.groupInfo.adminsMay,
     'too-many-pins': t.pins.tooMany(PINS_MAX),
     'first-release': t.groupInfo.firstRelease,
+    'still-joining': t.errors.stillJoining,
+    'not-listening': t.errors.notListening,
     'needed-for-quorum': t.errors.isNeeded,
   };
   return texts[reason];

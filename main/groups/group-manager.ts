@@ -254,6 +254,6 @@ function isOnlyAdmitter(session: GroupSession): boolean {
   const { openGroup, phase, lastStatus } = session;
   if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
   if (usesMailbox(lastStatus)) return false;
-  const isUnreachable = isLoopbackHost(phase.self) && lastStatus?.anywhere === 'off';
+  const isUnreachable = isLoopbackHost(phase.self) && lastStatus?.natTraversal === 'off';
   return !isUnreachable && (openGroup?.invites.getInvites() ?? []).length > 0;
 }

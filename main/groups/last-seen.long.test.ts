@@ -29,7 +29,7 @@ test('a member who only reads, and one who writes without read receipts, were se
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
   });
   const keys = [ben, cleo].map((app) => app.status('Choir').key);
-  cleo.store.saveSettings({ ...cleo.store.settings(), showReading: false });
+  cleo.store.saveSettings({ ...cleo.store.settings(), readReceipts: false });
   await Promise.all([ben.quit(), cleo.quit()]);
   await ada.say('Choir', 'Who comes?');
   await ada.quit();

@@ -15,7 +15,7 @@ const news: NotifiableMessage = {
   wasSentWhileOffline: false,
 };
 
-let settings: Pick<Settings, 'notifications' | 'previews'>;
+let settings: Pick<Settings, 'notifications' | 'notificationPreviews'>;
 let focused: boolean;
 let selected: string;
 /** The notifications in order; `-` marks a withdrawal. */
@@ -31,7 +31,7 @@ function hear(part: Partial<NotifiableMessage> = {}): void {
 
 beforeEach(() => {
   vi.useFakeTimers();
-  settings = { notifications: 'all', previews: true };
+  settings = { notifications: 'all', notificationPreviews: true };
   focused = false;
   selected = 'lab';
   story = [];
@@ -93,7 +93,7 @@ test('right-to-left names and texts do not reorder a notification', () => {
 });
 
 test('without previews a notification shows neither author nor text', () => {
-  settings = { ...settings, previews: false };
+  settings = { ...settings, notificationPreviews: false };
   notifier.onMessage(news);
   expect(story).toEqual(['Lake weekend | New message']);
 });

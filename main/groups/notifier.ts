@@ -142,14 +142,14 @@ export class Notifier {
   /** Notifies of an invite request from the local network. */
   onInviteRequest(ref: GroupRef, title: string, name: string): void {
     if (this.#deps.isFocused()) return;
-    const who = this.#deps.settings().previews ? name : t.common.somebody;
+    const who = this.#deps.settings().notificationPreviews ? name : t.common.somebody;
     this.#showNotice(ref, title, t.nearby.wantsIn(who, sanitizeLine(title)));
   }
 
   /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
   onChatInvitation(ref: GroupRef, name: string): void {
     if (this.#deps.isFocused()) return;
-    const who = this.#deps.settings().previews ? sanitizeLine(name) : t.common.somebody;
+    const who = this.#deps.settings().notificationPreviews ? sanitizeLine(name) : t.common.somebody;
     this.#showNotice(ref, 'Lockstep', t.direct.wantsToWrite(who));
   }
 
@@ -242,8 +242,8 @@ export class Notifier {
   ): Pick<DesktopNotification, 'title' | 'body'> {
     if (groupCount > 1)
       return { title: 'Lockstep', body: t.notifications.inGroups(count, groupCount) };
-    const { previews } = this.#deps.settings();
-    if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
+    const { notificationPreviews } = this.#deps.settings();
+    if (count > 1 || !notificationPreviews) return { title, body: t.notifications.some(count) };
     const preview = bidiIsolate(
       plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),
     );

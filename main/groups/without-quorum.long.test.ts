@@ -49,7 +49,7 @@ async function leftAlone() {
   });
   const ref = controller.selected ?? '';
   const ada = await until(() => must(manager.get(ref)?.openGroup, 'the group is open'));
-  const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
+  const node = await ada.peerHandle.whenRunning();
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendText({ text: 'under the quincetree' }));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));

@@ -13,17 +13,17 @@ export function joiningStatus({ id, key }: Pick<PeerStatus, 'id' | 'key'>): Peer
     leader: null,
     epoch: [0, id],
     voters: [],
-    lists: [],
+    voterSets: [],
     commit: 0,
     hash: '',
-    pending: 0,
+    pendingCount: 0,
     peers: [],
     members: [],
     diverged: false,
     progress: null,
     groupName: '',
-    anywhere: 'off',
-    farLinks: [],
+    natTraversal: 'off',
+    indirectConnections: [],
   };
 }
 

@@ -20,7 +20,7 @@ export type PeerEvent =
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */
-  | { readonly kind: 'accepted'; readonly message: DecodedMessage }
+  | { readonly kind: 'durable'; readonly message: DecodedMessage }
   /** A pending message of any author has got a provisional position, has come by mail without one, or is detached. */
   | { readonly kind: 'pending'; readonly message: DecodedMessage }
   /** Committed entries, in order and without gaps. */

@@ -50,7 +50,7 @@ export interface PeerOptions {
    * Whether to use HyperDHT for NAT traversal to peers in other networks; null: as stored, or on if a seed is a DHT
    * address.
    */
-  readonly anywhere?: boolean | null;
+  readonly usesNatTraversal?: boolean | null;
   /**
    * Listen on loopback only until the first invite is made, so that the system's firewall prompt comes when the user
    * knows why.

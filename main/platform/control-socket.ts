@@ -10,17 +10,16 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
+import type { StatusJson } from '../../shared/status/json.ts';
 import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import type { Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
-import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { DecodedMessage } from '../../shared/record/payload.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
-  readonly status: PeerStatus;
+  readonly status: StatusJson;
   /** Null while the group is not known. */
   readonly invite: string | null;
   /** Null while the group is not known. */
@@ -40,14 +39,6 @@ export interface ControlLogBatch {
   /** The pending messages, see main/cli/log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
 }
-
-/**
- * A pending message in the socket's format, which other versions of Lockstep read too: `payload` is named `said` there, and
- * a list's `style` is named `look`.
- */
-export type ControlMessage = Omit<DecodedMessage, 'payload'> & {
-  readonly said: DecodedMessage['payload'];
-};
 
 type ControlRequest = keyof ControlResponses;
 

@@ -63,7 +63,12 @@ export function withPending(
     });
   return {
     ...source,
-    pendingRows: rows.map((row) => ({ ...row, rowIndex: NO_SEQ, seq: NO_SEQ, protocol: null })),
+    pendingRows: rows.map((row) => ({
+      ...row,
+      rowIndex: NO_SEQ,
+      seq: NO_SEQ,
+      protocolEventsBefore: null,
+    })),
     readRows: async (from, limit) => withoutRemoved(await source.readRows(from, limit)),
     findRows: async (ids) => withoutRemoved(await source.findRows(ids)),
   };
@@ -96,7 +101,7 @@ export async function* readExportRows(source: ExportSource): AsyncGenerator<Expo
   const pending = new Map(pendingRows.map((row) => [row.id, row]));
   const batchOf = async (rows: readonly Row[]): Promise<ExportRowBatch> => {
     const wanted = [
-      ...new Set(rows.flatMap((row) => (row.kind === 'text' && row.re ? [row.re] : []))),
+      ...new Set(rows.flatMap((row) => (row.kind === 'text' && row.replyTo ? [row.replyTo] : []))),
     ];
     const found = wanted.length === 0 ? [] : await findRows(wanted);
     const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];

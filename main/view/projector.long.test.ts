@@ -142,7 +142,7 @@ class Author {
   }
 
   answers({ id }: Message, text: string): Message {
-    return this.#write(REFERRING_TEXT, encodeText({ re: id, text }));
+    return this.#write(REFERRING_TEXT, encodeText({ replyTo: id, text }));
   }
 
   calls(name: string, who: PeerKey | null): Message {
@@ -218,7 +218,12 @@ test('a reopened view resumes where it was, and equals a rebuilt one', async () 
   const whole = await readAll(newFolder(), log);
   expect(again.rows()).toEqual(whole.rows());
   expect(whole.rows().slice(-2)).toMatchObject([
-    { rowIndex: 43, kind: 'joined', people: [keyOf(3)], protocol: { from: 43, elections: 1 } },
+    {
+      rowIndex: 43,
+      kind: 'joined',
+      people: [keyOf(3)],
+      protocolEventsBefore: { from: 43, elections: 1 },
+    },
     { rowIndex: 44, kind: 'text', text: 'last' },
   ]);
   again.follower.close();
@@ -329,7 +334,7 @@ test('later changes of a message show in its row, in any order and batching', as
     const reader = new Reader(newFolder(), () => told.slice(0, length));
     for (length of pieces) await reader.read(length);
     expect(reader.rows()[1]).toMatchObject(row);
-    expect(reader.rows()[2]).toMatchObject({ re: first.id, text: 'There?' });
+    expect(reader.rows()[2]).toMatchObject({ replyTo: first.id, text: 'There?' });
     expect([reader.texts('zanz'), reader.texts('timb')]).toEqual([[], ['Timbuktu']]);
     const details = reader.follower.answer({ kind: 'details', id: first.id }) as MessageDetails;
     expect(details.versions.map((one) => one.text)).toEqual(['Zanzibar', 'Timbuktoo', 'Timbuktu']);
@@ -632,8 +637,8 @@ test('a message from a slow clock gets the corrected time and keeps a valid sign
   await reader.read(final);
   reader.follower.close();
   const again = await readAll(folder, said);
-  expect(again.rows()[1]).toMatchObject({ text: 'just now', sentAt: 1_005 });
-  expect(again.rows()[1]).not.toHaveProperty('isUnsigned');
+  expect(again.rows()[1]).toMatchObject({ text: 'just now', writtenAt: 1_005 });
+  expect(again.rows()[1]).not.toHaveProperty('hasInvalidSignature');
 });
 
 test('a text that its author has not signed is marked', async () => {
@@ -642,8 +647,8 @@ test('a text that its author has not signed is marked', async () => {
   for (const _ of ['first look', 'as remembered']) {
     const reader = await readAll(folder, told);
     const [, mine, other] = reader.rows();
-    expect(mine).not.toHaveProperty('isUnsigned');
-    expect(other).toHaveProperty('isUnsigned', true);
+    expect(mine).not.toHaveProperty('hasInvalidSignature');
+    expect(other).toHaveProperty('hasInvalidSignature', true);
     reader.follower.close();
   }
 });
@@ -662,7 +667,7 @@ test('unread texts are verified in the background, and their signatures then lea
   expect(signatures()).toBe(300);
   const second = ViewDatabase.open(folder, GROUP);
   while (second.verify(64));
-  expect(second.rows(1, 400).filter((row) => 'isUnsigned' in row)).toMatchObject([
+  expect(second.rows(1, 400).filter((row) => 'hasInvalidSignature' in row)).toMatchObject([
     { text: 'not mine' },
   ]);
   second.close();

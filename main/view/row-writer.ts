@@ -6,7 +6,7 @@ import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
 import type { FoldChange } from '../../shared/view/fold.ts';
 import { type ArrivalContext, finalArrival } from '../../shared/view/late-arrival.ts';
 import { leaverIn, type RowIndex, type Row } from '../../shared/view/row.ts';
-import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
+import { type Clocks, correctedTimeOf } from '../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
@@ -87,12 +87,12 @@ export class RowWriter {
   /** Inserts a row. Returns the indexes of older rows that it affects. */
   #add(row: Row, entry: Entry, timing: CommitTiming): readonly RowIndex[] {
     const isNew = row.seq > timing.after;
-    const sentAt = isNew ? writtenAt(entry, timing.clocks) : entry.sentAt;
+    const writtenAt = isNew ? correctedTimeOf(entry, timing.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
     const arrivedAt = mayBeLate
       ? finalArrival(entry, row.author, timing.clocks, timing.arrivals)
       : undefined;
-    const { id, kind, body, more } = columnsOf(row, entry, sentAt, arrivedAt);
+    const { id, kind, body, more } = columnsOf(row, entry, writtenAt, arrivedAt);
     const { rowIndex, seq, topic = null } = row;
     const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
     this.#sql.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);

@@ -134,9 +134,9 @@ export class SearchIndex {
     const days = new Map<number, [first: RowIndex, last: RowIndex]>();
     for (const change of changes) {
       if (change.kind !== 'added') continue;
-      const { rowIndex, sentAt } = change.row;
-      const [first] = days.get(dayOf(sentAt)) ?? [rowIndex];
-      days.set(dayOf(sentAt), [first, rowIndex]);
+      const { rowIndex, writtenAt } = change.row;
+      const [first] = days.get(dayOf(writtenAt)) ?? [rowIndex];
+      days.set(dayOf(writtenAt), [first, rowIndex]);
     }
     for (const [day, rowIndexes] of days) this.#sql.noteDay.run(day, ...rowIndexes);
   }

@@ -16,6 +16,7 @@ import {
   SIGNATURE_BYTES,
 } from '../../shared/record/record.ts';
 import { must } from '../../shared/util/assert.ts';
+import { fromFormat, toFormat } from '../../shared/util/rename-keys.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
@@ -82,19 +83,29 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
   'id',
   'kind',
   'rowIndex',
-  'protocol',
-  'sentAt',
+  'protocolEventsBefore',
   'seq',
   'topic',
+  'writtenAt',
 ]);
+
+/** The keys in the `more` column, where they differ from a row's fields. */
+const MORE_NAMES = {
+  previousName: 'was',
+  protocolEventsBefore: 'protocol',
+  writtenAt: 'sentAt',
+} as const;
+
+/** The stored keys of a `ProtocolSummary`. */
+export const SUMMARY_NAMES = { droppedVoters: 'away', returnedVoters: 'back' } as const;
 
 /** The columns of a new row that need encoding. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
 export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number) {
   const id = idBytes(entry.id);
-  const isText = row.kind === 'text';
+  const [isText, summary] = [row.kind === 'text', row.protocolEventsBefore];
   const more = {
-    ...(row.protocol !== null && { protocol: row.protocol }),
-    ...(writtenAt !== entry.sentAt && { sentAt: writtenAt }),
+    ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
+    ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== undefined && { arrivedAt }),
     ...(!isText &&
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
@@ -109,7 +120,13 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?:
 
 /** Null for an empty object: most rows have no extra fields. */
 function jsonOf(fields: object): string | null {
-  return Object.keys(fields).length === 0 ? null : JSON.stringify(fields);
+  return Object.keys(fields).length === 0 ? null : JSON.stringify(toFormat(fields, MORE_NAMES));
+}
+
+function fieldsIn(more: string): object {
+  const { protocol, ...fields } = JSON.parse(more) as { readonly protocol?: object };
+  const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
+  return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }
 
 export function rowOf(stored: StoredRow): Row {
@@ -119,9 +136,9 @@ export function rowOf(stored: StoredRow): Row {
     seq,
     id: idOf(id),
     author: readKey(author, 0),
-    sentAt,
-    protocol: null,
-    ...(more === null ? {} : (JSON.parse(more) as object)),
+    writtenAt: sentAt,
+    protocolEventsBefore: null,
+    ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
     kind: KINDS[kind],
   };

@@ -268,7 +268,7 @@ export class ViewDatabase {
     return found.map((stored, i) => ({
       ...this.#read(stored),
       rowIndex: from + i,
-      protocol: null,
+      protocolEventsBefore: null,
     }));
   }
 
@@ -378,14 +378,14 @@ export class ViewDatabase {
     if (known === null) this.#begin();
     const hasValidSignature =
       known === null ? this.#tables.proofs.verify(rowIndex, rowIndex) : known === 1;
-    return hasValidSignature ? row : { ...row, isUnsigned: true };
+    return hasValidSignature ? row : { ...row, hasInvalidSignature: true };
   }
 
   /** Whether a message mentions `selfPerson` or replies to one of their messages. */
   #isMention(row: Row, selfPerson: PersonKey): boolean {
-    if (row.kind !== 'text' || row.isUnsigned === true) return false;
+    if (row.kind !== 'text' || row.hasInvalidSignature === true) return false;
     if (isMentioned(row, selfPerson)) return true;
-    return row.re !== undefined && this.find([row.re])[0]?.author === selfPerson;
+    return row.replyTo !== undefined && this.find([row.replyTo])[0]?.author === selfPerson;
   }
 
   #begin(): void {

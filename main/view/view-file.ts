@@ -1,11 +1,13 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
+import { fromFormat, mapValues, toFormat } from '../../shared/util/rename-keys.ts';
 import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
 import { PROOFS_LAYOUT } from './proofs-table.ts';
+import { SUMMARY_NAMES } from './stored-row.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
@@ -138,27 +140,22 @@ function storedState(db: SqlDatabase): StoredFoldState | null {
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
   if (value === undefined) return null;
   const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
-  const { end: trailingSummary, filings: topicAssignments, places: rowCount, ...view } = state.view;
-  const people = mapPeople(view.people, ({ hasSaid, ...person }) => ({
-    ...person,
-    hasOwnName: hasSaid,
-  }));
-  return { ...state, view: { ...view, people, rowCount, topicAssignments, trailingSummary } };
+  const view = fromFormat(state.view, FOLD_STATE_NAMES);
+  const people = mapValues(view.people, (person) => fromFormat(person, PERSON_NAMES));
+  const trailingSummary = view.trailingSummary && fromFormat(view.trailingSummary, SUMMARY_NAMES);
+  return { ...state, view: { ...view, people, trailingSummary } };
 }
+
+const FOLD_STATE_NAMES = {
+  rowCount: 'places',
+  topicAssignments: 'filings',
+  trailingSummary: 'end',
+} as const;
+const PERSON_NAMES = { hasOwnName: 'hasSaid', wasVoter: 'hasJoined' } as const;
 
 /** The state with the keys of the released file format. */
-export function stateAsStored(state: StoredFoldState) {
-  const { rowCount: places, topicAssignments: filings, trailingSummary: end, ...view } = state.view;
-  const people = mapPeople(view.people, ({ hasOwnName, ...person }) => ({
-    ...person,
-    hasSaid: hasOwnName,
-  }));
-  return { ...state, view: { ...view, end, filings, people, places } };
-}
-
-function mapPeople<From, To>(
-  people: Readonly<Record<string, From>>,
-  map: (person: From) => To,
-): Record<string, To> {
-  return Object.fromEntries(Object.entries(people).map(([key, person]) => [key, map(person)]));
+export function stateAsStored({ view, ...state }: StoredFoldState) {
+  const people = mapValues(view.people, (person) => toFormat(person, PERSON_NAMES));
+  const trailingSummary = view.trailingSummary && toFormat(view.trailingSummary, SUMMARY_NAMES);
+  return { ...state, view: toFormat({ ...view, people, trailingSummary }, FOLD_STATE_NAMES) };
 }

@@ -42,7 +42,7 @@ test('events that arrive while the snapshot is in flight are not lost', async ()
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   fake.emit('rows-changed', changeTo(textRow(2)));
-  fake.emit('message-accepted', waitingMessage('mine'));
+  fake.emit('message-durable', waitingMessage('mine'));
   expect(chat.store.getState().phase.kind).toBe('loading');
   await settle();
   const { conversation, phase } = chat.store.getState();
@@ -268,14 +268,14 @@ test('the read mark is reported when the user looks and sees something new', asy
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);
   await settle();
-  fake.emit('status-changed', status({ commit: 5, pending: 1 }));
+  fake.emit('status-changed', status({ commit: 5, pendingCount: 1 }));
   expect(asked(fake, 'markRead')).toEqual([]);
   chat.actions.setViewingEnd(true);
   fake.emit('status-changed', status({ commit: 5 }));
-  fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
+  fake.emit('rows-changed', changeTo(textRow(6, { writtenAt: Date.now() })));
   fake.emit('message-pending', [waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 })]);
   chat.actions.setViewingEnd(false);
-  fake.emit('rows-changed', changeTo(textRow(7, { sentAt: Date.now() })));
+  fake.emit('rows-changed', changeTo(textRow(7, { writtenAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
 });
 
@@ -283,7 +283,7 @@ test('writing marks the unread messages as read first, so that one letter tells 
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);
   await settle();
-  fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
+  fake.emit('rows-changed', changeTo(textRow(6, { writtenAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([]);
   void chat.actions.sendText({ text: 'Me too', replyTo: null });
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 6 }]);

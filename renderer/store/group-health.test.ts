@@ -29,11 +29,11 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
     'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
-    { pending: 1, peers: [peer(2, gone), peer(3)] },
+    { pendingCount: 1, peers: [peer(2, gone), peer(3)] },
     'established',
     'Chiara’s computer leads: it numbers the messages.',
   ],
-  [{ pending: 1200 }, 'established', 'Chiara’s computer leads: it numbers the messages.'],
+  [{ pendingCount: 1200 }, 'established', 'Chiara’s computer leads: it numbers the messages.'],
   [
     { established: false, leader: 1, role: 'leader', peers: [peer(2, gone), peer(3, gone)] },
     'alone',
@@ -120,7 +120,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [
     {
       voters: [1, 2],
-      lists: [
+      voterSets: [
         [1, 2, 3],
         [1, 2],
       ],

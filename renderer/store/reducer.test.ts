@@ -73,7 +73,7 @@ test('a snapshot replaces the state', () => {
 
 test('an own message is pending, then handed on, then final, and appears once', () => {
   const mine = waitingMessage('hello', { id: 'id' });
-  const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
+  const accepted = after(opened(1), { kind: 'message-durable', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
   const ordered = applyEvent(accepted, {
     kind: 'message-pending',
@@ -86,7 +86,7 @@ test('an own message is pending, then handed on, then final, and appears once', 
 
 test('events that the snapshot already holds change nothing', () => {
   const mine = waitingMessage('m', { id: 'm2', author: keyOf(2) });
-  const state = after(opened(2), { kind: 'message-accepted', payload: mine }, final(2));
+  const state = after(opened(2), { kind: 'message-durable', payload: mine }, final(2));
   expect(texts(state)).toEqual(['final message 1', 'final message 2']);
   expect(state.attention.unreadCount).toBe(0);
 });
@@ -128,7 +128,7 @@ describe('the unread divider', () => {
     ],
     [
       'sending removes the divider',
-      [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
+      [final(3), lookAt, { kind: 'message-durable', payload: waitingMessage('x') }],
       { dividerIndex: null, unreadCount: 0 },
     ],
     [
@@ -212,16 +212,16 @@ describe('the unread divider', () => {
         mailbox,
         peers: [],
         leader: null,
-        members: [{ ...member(1), voter: false, joined: 5 }],
+        members: [{ ...member(1), voter: false, joinSeq: 5 }],
       }),
     };
     const come = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: true, now });
     const leave = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: false, now });
-    const letter = (id: string, sentAt: number, by = 2) =>
-      waitingMessage(id, { author: keyOf(by), id, sentAt });
-    const mail = (id: string, sentAt: number, by = 2): ChatEvent => ({
+    const letter = (id: string, writtenAt: number, by = 2) =>
+      waitingMessage(id, { author: keyOf(by), id, writtenAt });
+    const mail = (id: string, writtenAt: number, by = 2): ChatEvent => ({
       kind: 'message-pending',
-      payload: [letter(id, sentAt, by)],
+      payload: [letter(id, writtenAt, by)],
     });
     const [here, away, back] = [
       [byMail, come(100), lookAt],
@@ -256,8 +256,8 @@ describe('the unread divider', () => {
         [mail('a', 50), mail('b', 60), lookAt, final(10, { id: 'b' }), final(11, { id: 'a' })],
         10,
       ],
-      ['final at once, written before she came', 9, [final(10, { sentAt: 50 })], 10],
-      ['final at once, written while she looks', 9, [final(10, { sentAt: 150 })], null],
+      ['final at once, written before she came', 9, [final(10, { writtenAt: 50 })], 10],
+      ['final at once, written while she looks', 9, [final(10, { writtenAt: 150 })], null],
       [
         'a read letter that becomes final above the divider',
         9,
@@ -277,8 +277,8 @@ describe('the unread divider', () => {
 
     test.each([
       ['pending', { admittedAt: 55 }, [mail('a', 50), mail('b', 60)], 11],
-      ['final', { joined: 5, admitted: 5 }, [mail('a', 50)], 10],
-      ['final, and so are they', { joined: 10, admitted: 10 }, [missed(10, 11)], 11],
+      ['final', { joinSeq: 5, admissionSeq: 5 }, [mail('a', 50)], 10],
+      ['final, and so are they', { joinSeq: 10, admissionSeq: 10 }, [missed(10, 11)], 11],
     ])(
       'a first visit opens at the messages after an admission that is %s',
       (_, part, events, at) => {
@@ -306,10 +306,13 @@ describe('the unread divider', () => {
     test.each([
       [100_000, 10],
       [170_000, null],
-    ])('without a mailbox, a pending message of the time %i gets the divider %s', (sentAt, at) => {
-      const { attention } = after(opened(9, 9), come(200_000), lookAt, mail('a', sentAt));
-      expect(attention.dividerIndex).toBe(at);
-    });
+    ])(
+      'without a mailbox, a pending message of the time %i gets the divider %s',
+      (writtenAt, at) => {
+        const { attention } = after(opened(9, 9), come(200_000), lookAt, mail('a', writtenAt));
+        expect(attention.dividerIndex).toBe(at);
+      },
+    );
 
     test('pending and unread when the group is opened', () => {
       const loaded = snapshot({
@@ -358,7 +361,7 @@ describe('the unread divider', () => {
       kind: 'status-changed',
       payload: status({ commit: 9, peers: [peer(2, { commit: 6_050 })] }),
     };
-    const write: ChatEvent = { kind: 'message-accepted', payload: waitingMessage('x') };
+    const write: ChatEvent = { kind: 'message-durable', payload: waitingMessage('x') };
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
     test('are counted once each, below a single divider', () => {
@@ -387,7 +390,7 @@ describe('the unread divider', () => {
   });
 
   test('messages after the user’s join are unread, whatever their author’s clock says', () => {
-    const members = [{ ...member(1), voter: true, joined: 10 }];
+    const members = [{ ...member(1), voter: true, joinSeq: 10 }];
     const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
     const events = [opened(9, null), joined, final(10), final(11)];
     expect(after(...events).attention).toMatchObject({ dividerIndex: 11, unreadCount: 1 });
@@ -405,7 +408,7 @@ describe('the unread divider', () => {
     ['own messages', [opened(9, 9), lookAt, final(10, { author: keyOf(1) })]],
     [
       'live ones, whatever the clock of their author says',
-      [opened(9, 9), lookAt, final(10, { sentAt: 5 })],
+      [opened(9, 9), lookAt, final(10, { writtenAt: 5 })],
     ],
     ['the history that a first join brings', [opened(9, null), lookAt, missed(10)]],
     ['the same while the user is not looking', [opened(9, null), missed(10)]],
@@ -470,18 +473,18 @@ describe('phases', () => {
 
 test('simple events update their fields', () => {
   const error = { code: 'UNREACHABLE', message: 'no answer', fatal: false } as const;
-  const chosen = settings({ theme: 'dark', previews: false });
+  const chosen = settings({ theme: 'dark', notificationPreviews: false });
   const state = after(
     opened(1),
     { kind: 'error-reported', payload: error },
     { kind: 'settings-chosen', settings: chosen },
-    { kind: 'status-changed', payload: status({ pending: 4 }) },
+    { kind: 'status-changed', payload: status({ pendingCount: 4 }) },
     { kind: 'viewport-moved', rowIndex: 1 },
   );
   expect(state).toMatchObject({
     warning: error,
     app: { settings: chosen },
-    status: { pending: 4 },
+    status: { pendingCount: 4 },
   });
   expect(applyEvent(state, { kind: 'fields-set', warning: null }).warning).toBeNull();
   expect(after({ kind: 'snapshot-failed', message: 'x' }).phase).toEqual({

@@ -162,7 +162,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, presence: event.payload };
     case 'deliveries-changed':
       return { ...state, deliveries: event.payload };
-    case 'message-accepted':
+    case 'message-durable':
       return applyAccepted(state, event.payload);
     case 'message-pending':
       return applyPendingMessages(state, event.payload);
@@ -403,7 +403,7 @@ interface Incoming {
   readonly seq: Seq;
   readonly count: number;
   /** Unknown for a batch. */
-  readonly sentAt?: number;
+  readonly writtenAt?: number;
 }
 
 /** The unread messages that a change appended. */
@@ -414,7 +414,13 @@ function incomingIn(
 ): Incoming[] {
   const incoming = rows
     .filter(({ author, kind }) => (kind === 'text' || kind === 'unknown') && author !== selfPerson)
-    .map(({ id, rowIndex, sentAt, seq }): Incoming => ({ id, rowIndex, sentAt, seq, count: 1 }));
+    .map(({ id, rowIndex, writtenAt, seq }): Incoming => ({
+      id,
+      rowIndex,
+      writtenAt,
+      seq,
+      count: 1,
+    }));
   // The first seq of the skipped batch is unknown, so use a lower bound: the one after the previous last seq. Outside a topic view
   // the batch contains no read messages, so it also starts after `readTo`.
   const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
@@ -461,31 +467,31 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
 
 function wasReadAsGuest(
   { app }: ChatState,
-  { sentAt = Infinity }: { readonly sentAt?: number },
+  { writtenAt = Infinity }: { readonly writtenAt?: number },
 ): boolean {
-  return sentAt <= (selectedGroup(app)?.readAsGuestUntil ?? -Infinity);
+  return writtenAt <= (selectedGroup(app)?.readAsGuestUntil ?? -Infinity);
 }
 
 /** Whether a pending message that arrives during the user's first visit was written before the user's admission. */
 function predatesAdmission(
   { attention, status }: Pick<ChatState, 'attention' | 'status'>,
-  { isDetached, sentAt }: PendingMessageRow,
+  { isDetached, writtenAt }: PendingMessageRow,
 ): boolean {
   if (!attention.isFirstVisit) return false;
   const self = ownMemberOf(status);
   // Pending messages follow a final admission in the log. Detached ones have no position.
-  if (self?.admitted !== undefined && isDetached !== true) return false;
-  return sentAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
+  if (self?.admissionSeq !== undefined && isDetached !== true) return false;
+  return writtenAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
 }
 
 /** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation. */
 const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 
 /** Whether a message was written while the user was away. Judged by its timestamp, because it may arrive after the user has returned. */
-function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number): boolean {
+function isMissed({ attention: { cameAt }, status }: ChatState, writtenAt: number): boolean {
   if (status === null) return false;
-  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - SENT_WHILE_OFFLINE_AFTER_MS;
-  return sentAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
+  if (!usesMailbox(status)) return writtenAt < (cameAt ?? 0) - SENT_WHILE_OFFLINE_AFTER_MS;
+  return writtenAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
 }
 
 function attentionAfterPending(
@@ -495,7 +501,7 @@ function attentionAfterPending(
   const { attention } = state;
   const { dividerIndex, isDividerStale, isViewingEnd, unreadCount } = attention;
   const missed = incoming.find(
-    (row) => !predatesAdmission(state, row) && isMissed(state, row.sentAt),
+    (row) => !predatesAdmission(state, row) && isMissed(state, row.writtenAt),
   );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   if (incoming[0] === undefined || (isViewingEnd && !hasMissedMessages)) return attention;
@@ -518,14 +524,14 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const selfPerson = selfPersonIn(state.phase);
-  const joined = ownMemberOf(state.status)?.joined ?? Number.MAX_SAFE_INTEGER;
+  const joined = ownMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
     (row) => (!attention.isFirstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(
-    ({ sentAt = Infinity, seq }) =>
-      seq <= change.caughtUpAt || (usesMailbox(state.status) && isMissed(state, sentAt)),
+    ({ writtenAt = Infinity, seq }) =>
+      seq <= change.caughtUpAt || (usesMailbox(state.status) && isMissed(state, writtenAt)),
   );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   // While `isViewingEnd`, mark new rows as seen, unless messages were missed: a catch-up may deliver more than fits on screen.

@@ -35,8 +35,8 @@ test('a member has the colour that the peer has assigned', () => {
 
 describe('members', () => {
   test('show their route, unless all are connected directly', () => {
-    const waysOf = (farLinks: PeerStatus['farLinks']): readonly string[] => {
-      const now = status({ farLinks });
+    const waysOf = (indirectConnections: PeerStatus['indirectConnections']): readonly string[] => {
+      const now = status({ indirectConnections });
       return peopleOf(now).online.map((person) => describeRoute(now, person));
     };
     expect(waysOf([])).toEqual(['', '', '']);
@@ -125,9 +125,13 @@ describe('forking without lost voters', () => {
 
   test('is not offered while another member can reach one of them', () => {
     const five = [1, 2, 3, 4, 5];
-    const members = (heard: boolean) =>
-      five.map((id) => ({ ...member(id), voter: true, ...(heard && id === 5 && { heard }) }));
-    const here = { voters: five, lists: [five], peers: [peer(2)] };
+    const members = (isHeardOnlyByOthers: boolean) =>
+      five.map((id) => ({
+        ...member(id),
+        voter: true,
+        ...(isHeardOnlyByOthers && id === 5 && { isHeardOnlyByOthers }),
+      }));
+    const here = { voters: five, voterSets: [five], peers: [peer(2)] };
     expect(isOffered(50, {}, { ...here, members: members(false) })).toBe(true);
     expect(isOffered(50, {}, { ...here, members: members(true) })).toBe(false);
   });

@@ -172,8 +172,8 @@ export function describeNamesake(status: PeerStatus | null, who: PersonKey): str
 
 /** The route to an online member as text; empty if all members are connected directly. */
 export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf }: Person): string {
-  if (status === null || status.farLinks.length === 0 || isSelf || !isOnline) return '';
-  const link = status.farLinks.find(({ to }) => to === id);
+  if (status === null || status.indirectConnections.length === 0 || isSelf || !isOnline) return '';
+  const link = status.indirectConnections.find(({ to }) => to === id);
   const isConnected = status.peers.some((peer) => peer.id === id && peer.connected);
   if (link === undefined) return isConnected ? t.people.way.direct : '';
   if (link.through === null) return t.people.way.internet;
@@ -239,7 +239,7 @@ export function peopleOf(status: PeerStatus): {
     const isResponsive = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
     // A browser connects to few members, so presence between it and the rest is known only indirectly.
-    const isHeard = member.heard === true && (isBrowser || member.learner === true);
+    const isHeard = member.isHeardOnlyByOthers === true && (isBrowser || member.learner === true);
     return {
       key: personKeyOf(member),
       id,
@@ -335,9 +335,11 @@ export function lostVoters(
     return now - (status.mailbox.withoutQuorumSince ?? now) >= QUORUM_LOST_AFTER_MS ? names : [];
   // This peer cannot know about absences from before it joined.
   const joinedAt = selectedGroup(app)?.joinedAt ?? now;
-  const isGone = ({ heard, key }: MemberDevice): boolean => {
+  const isGone = ({ isHeardOnlyByOthers, key }: MemberDevice): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
-    return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= VOTER_LOST_AFTER_MS;
+    return (
+      isHeardOnlyByOthers !== true && now - Math.max(joinedAt, aliveAt, at) >= VOTER_LOST_AFTER_MS
+    );
   };
   return lost.every(isGone) ? names : [];
 }

@@ -125,8 +125,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
 
   function send(text: string, replyTo: MessageId | null): Result<MessageId, PeerError> {
     if (answers.refusal !== null) return { ok: false, error: answers.refusal };
-    const payload = { kind: 'text', text, ...(replyTo !== null && { re: replyTo }) } as const;
-    emit('message-accepted', waitingMessage(text, { payload }));
+    const payload = { kind: 'text', text, ...(replyTo !== null && { replyTo }) } as const;
+    emit('message-durable', waitingMessage(text, { payload }));
     return ok('message');
   }
 

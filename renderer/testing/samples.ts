@@ -30,7 +30,7 @@ export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);
 const NAMES = ['Ann', 'Ben Okafor', 'Chiara', 'Dmitri', 'Edda', 'Farid', 'Grete'];
 
 /** The key of the member with this id. */
-export function keyOf(id: PeerId): PeerKey {
+export function keyOf(id: PeerId): string {
   return id.toString(16).padStart(2, '0').repeat(32);
 }
 
@@ -56,17 +56,17 @@ export function status(part: Partial<PeerStatus> = {}): PeerStatus {
     epoch: [4, 3],
     voters: [1, 2, 3],
     // A voter set is never empty: without voters there is no set.
-    lists: [part.voters ?? [1, 2, 3]].filter((voters) => voters.length > 0),
+    voterSets: [part.voters ?? [1, 2, 3]].filter((voters) => voters.length > 0),
     commit: 41,
     hash: '3fa9c1d27be04415a6f0d2c4',
-    pending: 0,
+    pendingCount: 0,
     peers: [peer(2), peer(3)],
     members: [1, 2, 3].map((id) => ({ ...member(id), voter: true })),
     diverged: false,
     progress: null,
     groupName: '',
-    anywhere: 'off',
-    farLinks: [],
+    natTraversal: 'off',
+    indirectConnections: [],
     ...part,
   };
 }
@@ -82,7 +82,7 @@ export function club(): PeerStatus {
   const members = CLUB.map((name, i) => {
     const id = i + 1;
     const invited = id === 1 ? { admin: true as const } : { invitedBy: keyOf(id === 9 ? 7 : 1) };
-    return { ...member(id), name, voter: id < 8, since: id, joined: id, ...invited };
+    return { ...member(id), name, voter: id < 8, nameSeq: id, joinSeq: id, ...invited };
   });
   const peers = members.slice(1).map(({ id }) => peer(id, { connected: id % 3 !== 0 }));
   return status({ members, peers, leader: 7, epoch: [4, 7], voters: [1, 2, 3, 4, 5, 6, 7] });
@@ -95,8 +95,8 @@ export function textRow(rowIndex: RowIndex, part: Partial<Row & { text: string }
     seq: rowIndex,
     id: `m${rowIndex}`,
     author: keyOf(2),
-    sentAt: SAMPLE_NOW + rowIndex * 1000,
-    protocol: null,
+    writtenAt: SAMPLE_NOW + rowIndex * 1000,
+    protocolEventsBefore: null,
     kind: 'text',
     text: `message ${rowIndex}`,
     ...part,
@@ -125,7 +125,15 @@ export function protocolRun(
   to: number,
   part: Partial<ProtocolSummary> = {},
 ): ProtocolSummary {
-  return { from, to, elections: to - from + 1, leader: [4, 3], back: [], away: [], ...part };
+  return {
+    from,
+    to,
+    elections: to - from + 1,
+    leader: [4, 3],
+    returnedVoters: [],
+    droppedVoters: [],
+    ...part,
+  };
 }
 
 /** A conversation that ends with the last of these rows. */
@@ -154,7 +162,8 @@ export function waitingMessage(text: string, part: Partial<PendingMessage> = {})
     id: `w${made}`,
     author: keyOf(1),
     payload,
-    sentAt: Date.now(),
+    sentAt: part.writtenAt ?? Date.now(),
+    writtenAt: Date.now(),
     provisionalSeq: null,
     ...part,
   };

@@ -86,12 +86,13 @@ const a = 1;
 /** A deterministic endless conversation. */
 export function historyRow(last: RowIndex, end: number): (rowIndex: RowIndex) => Row {
   return (rowIndex) => {
-    const sentAt = end - (last - rowIndex) * 47_000;
-    if (rowIndex === 1) return foundedRow({ sentAt });
-    if (rowIndex <= 3) return { ...joinedRow(rowIndex, [rowIndex]), sentAt };
-    const protocol = rowIndex === last - 6 ? protocolRun(rowIndex - 1, rowIndex - 1) : null;
+    const writtenAt = end - (last - rowIndex) * 47_000;
+    if (rowIndex === 1) return foundedRow({ writtenAt });
+    if (rowIndex <= 3) return { ...joinedRow(rowIndex, [rowIndex]), writtenAt };
+    const protocolEventsBefore =
+      rowIndex === last - 6 ? protocolRun(rowIndex - 1, rowIndex - 1) : null;
     const [author, text] = TALK[rowIndex % TALK.length] ?? [1, ''];
-    return textRow(rowIndex, { author: keyOf(author), text, sentAt, protocol });
+    return textRow(rowIndex, { author: keyOf(author), text, writtenAt, protocolEventsBefore });
   };
 }
 
@@ -113,7 +114,7 @@ const alone = {
   role: 'leader',
   established: false,
   leader: 1,
-  pending: 2,
+  pendingCount: 2,
   peers: [peer(2, { connected: false, suspected: true }), peer(3, { connected: false })],
 } as const;
 
@@ -172,7 +173,7 @@ function showing(rows: readonly Row[], part: Partial<PeerStatus> = {}): Scene {
   const files = rows.flatMap((row) => {
     if (row.kind !== 'text' || row.file === undefined) return [];
     const { digest, size } = row.file;
-    return [[row.id, { ...whole, digest, size, here: size }] as const];
+    return [[row.id, { ...whole, digest, size, localBytes: size }] as const];
   });
   return {
     far: rows,
@@ -210,14 +211,14 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     const invites = [inviteView({ link: `${inviteView().link}&seed=${FAR}` })];
     return over(
       { kind: 'invite' },
-      { ...talk(14, { status: status({ anywhere: 'on' }) }), invites },
+      { ...talk(14, { status: status({ natTraversal: 'on' }) }), invites },
     );
   },
   'invite-site': () => {
     const link = `https://chat.example/join/#${inviteView().link}&seed=${FAR}&relay=a.example`;
     return over(
       { kind: 'invite' },
-      { ...talk(14, { status: status({ anywhere: 'on' }) }), invites: [inviteView({ link })] },
+      { ...talk(14, { status: status({ natTraversal: 'on' }) }), invites: [inviteView({ link })] },
     );
   },
   diagnostics: () => {
@@ -303,7 +304,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       const state: FileState = {
         digest,
         size,
-        here: 0,
+        localBytes: 0,
         sources: 0,
         repairs: 0,
         holders: [],
@@ -337,7 +338,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const members = status().members.map((one) =>
       one.id === 1 ? { ...one, voter: false, learner: true as const } : one,
     );
-    const learning = status({ members, voters: [2, 3], lists: [[2, 3]] });
+    const learning = status({ members, voters: [2, 3], voterSets: [[2, 3]] });
     return {
       ...talk(14, { status: learning }),
       clicks: { names: [t.common.more, t.people.title] },
@@ -345,7 +346,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   },
   'touch-hood': () => ({
     ...talk(14),
-    app: appView({ settings: { ...appView().settings, protocol: true } }),
+    app: appView({ settings: { ...appView().settings, showsProtocol: true } }),
     clicks: { names: [t.common.more, t.people.title, t.protocolPanel.title] },
   }),
   'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),
@@ -356,7 +357,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'touch-emoji': () => fromMenu('m2', t.emoji.all),
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {
-    const newest = { author: 'Ann', isSelf: true, text: 'The river.', sentAt: Date.now() };
+    const newest = { author: 'Ann', isSelf: true, text: 'The river.', writtenAt: Date.now() };
     return {
       ...sceneOf('club'),
       app: appView({ groups: [groupCard({ newest, joinedAt: Date.now() })] }),
@@ -380,11 +381,16 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const row = historyRow(20, Date.now() - 60_000);
     const rows = [
       ...Array.from({ length: 20 }, (_, i) => row(i + 1)),
-      textRow(21, { seq: 37, text: TYPED, sentAt: Date.now(), protocol: protocolRun(21, 36) }),
-      textRow(22, { seq: 38, text: 'Still there?', sentAt: Date.now() }),
+      textRow(21, {
+        seq: 37,
+        text: TYPED,
+        writtenAt: Date.now(),
+        protocolEventsBefore: protocolRun(21, 36),
+      }),
+      textRow(22, { seq: 38, text: 'Still there?', writtenAt: Date.now() }),
     ];
     return {
-      app: appView({ settings: settings({ protocol: true }) }),
+      app: appView({ settings: settings({ showsProtocol: true }) }),
       snapshot: snapshot({
         conversation: conversationOf(rows, { seq: 39, trailingSummary: protocolRun(39, 39) }),
         status: status({ commit: 39 }),
@@ -406,7 +412,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       [2, 'Welcome back!', 10_000],
     ] as const;
     const written = rows.map(([author, text, ago], i) =>
-      textRow(i + 1, { author: keyOf(author), text, sentAt: now - ago }),
+      textRow(i + 1, { author: keyOf(author), text, writtenAt: now - ago }),
     );
     const link = `${inviteView().link?.split('&seed')[0]}${[1, 2, 3, 4]
       .flatMap((id) => [
@@ -454,7 +460,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
         ...five,
         established: false,
         leader: 2,
-        pending: 3,
+        pendingCount: 3,
         peers: [
           peer(2),
           peer(3, { connected: false }),
@@ -513,7 +519,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   diverged: () => talk(1234, { status: status({ diverged: true }) }),
   first: () => ({ app: firstView() }),
   groups: () => {
-    const newest = { author: 'Mara', isSelf: false, text: 'queue is open', sentAt: Date.now() };
+    const newest = { author: 'Mara', isSelf: false, text: 'queue is open', writtenAt: Date.now() };
     return {
       ...talk(1234),
       app: appView({

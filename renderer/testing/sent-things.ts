@@ -9,7 +9,7 @@ type Said = Parameters<typeof textRow>[1];
 /** The rows have timestamps in the last few minutes, and the ids `m1`, `m2` and so on. */
 function rowsOf(said: readonly Said[]): readonly Row[] {
   const begun = Date.now() - said.length * 60_000;
-  return said.map((part, i) => textRow(i + 1, { sentAt: begun + i * 60_000, ...part }));
+  return said.map((part, i) => textRow(i + 1, { writtenAt: begun + i * 60_000, ...part }));
 }
 
 function listOf(

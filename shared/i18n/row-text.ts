@@ -96,6 +96,6 @@ export function rowAsText(
     case 'group-name':
       return t.rows.groupName(nameOf(row.author), shown(row.name));
     case 'member-name':
-      return t.rows.memberName(shown(row.was) || t.common.somebody, shown(row.name));
+      return t.rows.memberName(shown(row.previousName) || t.common.somebody, shown(row.name));
   }
 }

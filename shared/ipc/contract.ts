@@ -169,8 +169,8 @@ export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
   readonly text: string;
-  /** When the message was written, milliseconds since 1970: see `Row.sentAt`. */
-  readonly sentAt: number;
+  /** When the message was written, milliseconds since 1970: see `Row.writtenAt`. */
+  readonly writtenAt: number;
 }
 
 /** The state of local discovery. */
@@ -485,11 +485,11 @@ export const DEFAULT_SETTINGS: Settings = {
   language: 'system',
   theme: 'system',
   statusPanel: true,
-  protocol: false,
+  showsProtocol: false,
   notifications: 'all',
-  previews: true,
-  showWriting: true,
-  showReading: true,
+  notificationPreviews: true,
+  typingIndicators: true,
+  readReceipts: true,
   shareProtocol: false,
   nearby: true,
   spelling: true,
@@ -498,7 +498,7 @@ export const DEFAULT_SETTINGS: Settings = {
   startAtLogin: false,
   alwaysOn: null,
   textSize: 100,
-  fileRoom: 10,
+  diskQuotaGb: 10,
 };
 
 /**
@@ -521,7 +521,7 @@ export interface RowsChange extends ConversationRows {
 interface GroupEvents {
   'phase-changed': GroupPhase;
   /** Own message stored; shown as pending at once. */
-  'message-accepted': PendingMessage;
+  'message-durable': PendingMessage;
   /** Pending messages that got a provisional position, came by mail, or are detached. */
   'message-pending': readonly PendingMessage[];
   'rows-changed': RowsChange;

@@ -16,7 +16,7 @@ export interface ListedMessage {
   readonly id: MessageId;
   /** The author's display name in that group; empty if it is unknown. */
   readonly author: string;
-  readonly sentAt: number;
+  readonly writtenAt: number;
   /** The message's current text, truncated after the first highlight and some context. */
   readonly text: string;
   readonly marks: readonly HighlightRange[];

@@ -119,17 +119,17 @@ export const settings = v.strictObject({
   theme: v.picklist(['system', 'light', 'dark']),
   statusPanel: v.boolean(),
   /** Shows the protocol's details: election rows, and in touch mode also numbers and the “Under the hood” tab. */
-  protocol: v.boolean(),
+  showsProtocol: v.boolean(),
   /** The user has switched election rows off. Until then, groups with typed ids show them even without `protocol`. */
   hidesElections: v.optional(v.boolean()),
   /** The default notification level, for groups that the user is not looking at. Each group can override it. */
   notifications: notificationLevel,
   /** Notifications show the author and the text. */
-  previews: v.boolean(),
+  notificationPreviews: v.boolean(),
   /** Sends and shows typing indicators. */
-  showWriting: v.boolean(),
+  typingIndicators: v.boolean(),
   /** Sends and shows read receipts. */
-  showReading: v.boolean(),
+  readReceipts: v.boolean(),
   /** Shares this peer's protocol trace with members who open the inspector. */
   shareProtocol: v.boolean(),
   /** Local discovery: finds members and advertised groups on the local network, and can be found there. */
@@ -148,7 +148,7 @@ export const settings = v.strictObject({
    */
   alwaysOn: v.optional(v.nullable(v.boolean()), null),
   textSize: v.picklist(TEXT_SIZES),
-  fileRoom: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
+  diskQuotaGb: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
   /** The URL of the website that invitations point to; overrides the build's default. */
   site: v.optional(
     v.pipe(

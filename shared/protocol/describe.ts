@@ -217,7 +217,7 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
 }
 
 export function describeStatus(status: ReplicaStatus): string {
-  const { role, leader, established, epoch, voters, commit, pending, peers } = status;
+  const { role, leader, established, epoch, voters, commit, pendingCount, peers } = status;
   const lead = leader === null ? 'none' : `${leader}${established ? '' : ' (provisional)'}`;
   const suspects = peers.filter(({ suspected }) => suspected).map(({ id }) => id);
   const flags =
@@ -227,14 +227,14 @@ export function describeStatus(status: ReplicaStatus): string {
     (suspects.length > 0 ? `, suspects ${suspects.join(' ')}` : '');
   return (
     `${role}, leader ${lead}, epoch ${epoch.join('.')}, final ${commit}, ` +
-    `pending ${pending}, voters ${voters.join(' ')}${flags}`
+    `pending ${pendingCount}, voters ${voters.join(' ')}${flags}`
   );
 }
 
 export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): string {
   switch (event.kind) {
-    case 'accepted':
-      return `accepted ${nameOf(event.message.id)}`;
+    case 'durable':
+      return `durable ${nameOf(event.message.id)}`;
     case 'provisional':
       return `provisional ${event.provisionalSeq} ${nameOf(event.message.id)}`;
     case 'mailed':

@@ -37,7 +37,7 @@ export type AfterWrite =
   /** A promise of this peer is on disk. */
   | { readonly kind: 'promise-stored'; readonly epoch: Epoch }
   | { readonly kind: 'own-promise'; readonly epoch: Epoch }
-  | { readonly kind: 'accepted'; readonly message: Message };
+  | { readonly kind: 'durable'; readonly message: Message };
 
 /** Progress of the writes handed to the host, and the actions deferred until they are durable. */
 export interface Writes {

@@ -173,7 +173,7 @@ export type Read =
 /** Events that the core emits to its host. */
 export type CoreEvent =
   /** An own message is durable. */
-  | { readonly kind: 'accepted'; readonly message: Message }
+  | { readonly kind: 'durable'; readonly message: Message }
   | { readonly kind: 'provisional'; readonly message: Message; readonly provisionalSeq: number }
   /** A message from the mail has become pending, and has no provisional position. */
   | { readonly kind: 'mailed'; readonly message: Message }

@@ -529,7 +529,7 @@ function perform(s: ReplicaState, action: AfterWrite): void {
     case 'own-promise':
       onOwnPromise(s, action.epoch);
       return;
-    case 'accepted':
+    case 'durable':
       onOwnDurable(s, action.message);
       return;
     default:

@@ -49,7 +49,7 @@ export interface Text {
   /** If set, `text` is the list's question. */
   readonly list?: List;
   /** The message that this one replies to. The JSON interface and stored views fix the name of this field. */
-  readonly re?: MessageId;
+  readonly replyTo?: MessageId;
   readonly mentions?: readonly Mention[];
 }
 
@@ -62,10 +62,10 @@ const EVERYBODY = '00'.repeat(KEY_BYTES);
 const writer = new ByteWriter();
 
 /** Encodes a text that is a reply or has mentions. */
-export function encodeText({ mentions = [], re, text }: Text): Uint8Array {
+export function encodeText({ mentions = [], replyTo, text }: Text): Uint8Array {
   writer.reset();
-  writer.u8(re === undefined ? 0 : 1);
-  if (re !== undefined) writer.uuid(re);
+  writer.u8(replyTo === undefined ? 0 : 1);
+  if (replyTo !== undefined) writer.uuid(replyTo);
   writeText(text, mentions);
   return writer.take();
 }
@@ -73,21 +73,21 @@ export function encodeText({ mentions = [], re, text }: Text): Uint8Array {
 /** Null if malformed, or if it has neither reply target nor mention: that must be encoded as a plain text. */
 export function decodeText(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
-  const re = r.flag() ? r.uuid() : null;
+  const replyTo = r.flag() ? r.uuid() : null;
   const body = readText(r);
-  if (re === null) return body?.mentions === undefined ? null : body;
-  return body === null ? null : { ...body, re };
+  if (replyTo === null) return body?.mentions === undefined ? null : body;
+  return body === null ? null : { ...body, replyTo };
 }
 
 export function encodeFile({
   file,
   mentions = [],
-  re,
+  replyTo,
   text,
 }: Text & { readonly file: Attachment }): Uint8Array {
   writer.reset();
-  writer.u8(re === undefined ? 0 : 1);
-  if (re !== undefined) writer.uuid(re);
+  writer.u8(replyTo === undefined ? 0 : 1);
+  if (replyTo !== undefined) writer.uuid(replyTo);
   writeAttachment(writer, file);
   writeText(text, mentions);
   return writer.take();
@@ -96,10 +96,10 @@ export function encodeFile({
 /** Null if malformed. */
 export function decodeFile(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
-  const re = r.flag() ? r.uuid() : null;
+  const replyTo = r.flag() ? r.uuid() : null;
   const file = readAttachment(r);
   const body = readText(r);
-  return body === null ? null : { ...body, file, ...(re !== null && { re }) };
+  return body === null ? null : { ...body, file, ...(replyTo !== null && { replyTo }) };
 }
 
 export function encodeList(

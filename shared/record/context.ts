@@ -24,7 +24,7 @@ export function compactionKeyOf(record: Message, use: ContextUse): string | null
 /** The member that an admission, a name or a key is about; null for other records. */
 export function subjectOf({ author, body }: Message): PeerKey | null {
   const payload = payloadOf(body);
-  if (payload.kind === 'admission') return payload.who;
+  if (payload.kind === 'admission') return payload.joiner;
   if (payload.kind === 'mailbox-key') return payload.keys?.member.key ?? author;
   return payload.kind === 'member-name' ? author : null;
 }

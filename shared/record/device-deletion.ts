@@ -55,7 +55,7 @@ export function devicePathBetween(
   b: readonly Admission[],
 ): readonly Admission[] {
   let shared = 0;
-  while (shared < a.length && a[shared]?.who === b[shared]?.who) shared += 1;
+  while (shared < a.length && a[shared]?.joiner === b[shared]?.joiner) shared += 1;
   return [...a.slice(shared), ...b.slice(shared)];
 }
 
@@ -64,7 +64,7 @@ export function devicePathBetween(
  * would not prove that both belong to one person, because one key can countersign the invites of two people.
  */
 export function isPathTo({ by, path }: DeviceDeletion, author: PeerKey): boolean {
-  const makers = new Map(path.map(({ invite, who }) => [who, invite.maker]));
+  const makers = new Map(path.map(({ invite, joiner }) => [joiner, invite.maker]));
   const ancestorsOf = (device: PeerKey): ReadonlySet<PeerKey> => {
     const found = new Set([device]);
     for (const ancestor of found) found.add(makers.get(ancestor) ?? ancestor);

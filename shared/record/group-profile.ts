@@ -115,11 +115,11 @@ export class GroupProfile {
   }
 
   /** The sort key among members with the same name. Falls back to the admission, because a learner may have no vote and no name record. */
-  seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'since'> {
+  seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'nameSeq'> {
     const { seq = null, voucher = null } =
       this.#persons().admittedDevices.get(firstDeviceOf(person)) ?? {};
-    const since = this.sinceOf(person) ?? seq;
-    if (since !== null) return { since };
+    const nameSeq = this.sinceOf(person) ?? seq;
+    if (nameSeq !== null) return { nameSeq };
     return voucher === null ? {} : { admittedAt: voucher.sentAt };
   }
 

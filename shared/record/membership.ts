@@ -47,7 +47,7 @@ export interface Invite {
 /** Proof that a joining peer held an invite. */
 export interface Admission {
   readonly invite: Invite;
-  readonly who: PeerKey;
+  readonly joiner: PeerKey;
   /** Made with the invite's private key, over {@link admissionSignedBytes}. */
   readonly signature: Uint8Array;
   /** With a device invite: the joining peer's consent, by its own key over {@link countersignedBytes}. */
@@ -102,10 +102,10 @@ export function inviteSignedBytes(terms: Terms): Uint8Array {
 }
 
 /** The bytes that a joining peer signs with the invite's private key. */
-export function admissionSignedBytes(who: PeerKey): Uint8Array {
+export function admissionSignedBytes(joiner: PeerKey): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep entry\0'));
-  writer.key(who);
+  writer.key(joiner);
   return writer.take();
 }
 
@@ -122,11 +122,11 @@ export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) =>
 
 /** Verifies the maker's signature on the invite, the one made with the invite's private key, and a device's countersignature. */
 export function verifyAdmission(admission: Admission, verify: Verify): boolean {
-  const { countersignature = new Uint8Array(0), invite, signature, who } = admission;
+  const { countersignature = new Uint8Array(0), invite, signature, joiner } = admission;
   return (
     verify(invite.maker, inviteSignedBytes(invite), invite.signature) &&
-    verify(invite.key, admissionSignedBytes(who), signature) &&
-    (invite.device === undefined || verify(who, countersignedBytes(invite), countersignature))
+    verify(invite.key, admissionSignedBytes(joiner), signature) &&
+    (invite.device === undefined || verify(joiner, countersignedBytes(invite), countersignature))
   );
 }
 
@@ -153,11 +153,16 @@ export function decodeInvite(content: Uint8Array): MadeInvite | null {
 }
 
 export function writeAdmission(w: ByteWriter, admission: Admission): void {
-  const { countersignature = new Uint8Array(SIGNATURE_BYTES), invite, signature, who } = admission;
+  const {
+    countersignature = new Uint8Array(SIGNATURE_BYTES),
+    invite,
+    signature,
+    joiner,
+  } = admission;
   w.key(invite.maker);
   writeTerms(w, invite);
   w.bytes(invite.signature);
-  w.key(who);
+  w.key(joiner);
   w.bytes(signature);
   if (invite.device !== undefined) w.bytes(countersignature);
 }
@@ -165,7 +170,7 @@ export function writeAdmission(w: ByteWriter, admission: Admission): void {
 export function readAdmission(r: ByteReader): Admission {
   const maker = r.key();
   const invite = { maker, ...readTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
-  const admission = { invite, who: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
+  const admission = { invite, joiner: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
   if (invite.device === undefined) return admission;
   return { ...admission, countersignature: r.bytes(SIGNATURE_BYTES) };
 }

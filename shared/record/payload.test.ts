@@ -59,17 +59,17 @@ test.each([
   [record(TEXT, utf8('Grüße 👋')), { kind: 'text', text: 'Grüße 👋' }],
   [record(DELETION, encodeDeletion(ID)), { kind: 'deletion', message: ID }],
   [
-    record(REFERRING_TEXT, encodeText({ re: ID, text: 'Yes, @Ben.', mentions: [ben] })),
-    { kind: 'text', re: ID, text: 'Yes, @Ben.', mentions: [ben] },
+    record(REFERRING_TEXT, encodeText({ replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] })),
+    { kind: 'text', replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] },
   ],
   [
-    record(REFERRING_TEXT, encodeText({ re: ID, text: 'Yes.' })),
-    { kind: 'text', re: ID, text: 'Yes.' },
+    record(REFERRING_TEXT, encodeText({ replyTo: ID, text: 'Yes.' })),
+    { kind: 'text', replyTo: ID, text: 'Yes.' },
   ],
   [record(FILE, encodeFile({ file: photo, text: '' })), { kind: 'text', text: '', file: photo }],
   [
-    record(FILE, encodeFile({ file: photo, text: 'Look, @Ben', re: ID, mentions: [ben] })),
-    { kind: 'text', text: 'Look, @Ben', re: ID, mentions: [ben], file: photo },
+    record(FILE, encodeFile({ file: photo, text: 'Look, @Ben', replyTo: ID, mentions: [ben] })),
+    { kind: 'text', text: 'Look, @Ben', replyTo: ID, mentions: [ben], file: photo },
   ],
   [
     record(EDIT, encodeEdit({ message: ID, text: 'Hi @all', mentions: [all] })),

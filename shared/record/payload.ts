@@ -87,7 +87,7 @@ import {
   type TopicAction,
 } from './topic.ts';
 
-/** A message that is not final yet, as a peer reports it. */
+/** A message with its payload decoded, and its author resolved to a person. */
 export interface DecodedMessage {
   readonly id: MessageId;
   /** The person, not the device that signed. */
@@ -109,7 +109,7 @@ export type Payload =
   | ({
       readonly kind: 'text';
       /** The signature is invalid: the text may be forged. */
-      readonly isUnsigned?: true;
+      readonly hasInvalidSignature?: true;
     } & Text)
   /** Replaces the text of an earlier message, if both have the same author. */
   | ({ readonly kind: 'edit' } & Edit)
@@ -192,7 +192,7 @@ export function verifiedPayloadOf(message: Message, hasValidSignature: Signature
   const payload = payloadOf(message.body);
   if (payload.kind === 'erased' || payload.kind === 'unknown' || hasValidSignature(message))
     return payload;
-  return payload.kind === 'text' ? { ...payload, isUnsigned: true } : OPAQUE;
+  return payload.kind === 'text' ? { ...payload, hasInvalidSignature: true } : OPAQUE;
 }
 
 /** A message in the form in which the peer reports it. */

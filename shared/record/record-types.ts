@@ -12,7 +12,9 @@ type Permission =
 
 type Trait =
   /** The author deletes it together with the message that it amends. */
-  | 'addition'
+  | 'deleted-with-message'
+  /** The roster applies it (roster/roster-state.ts). */
+  | 'membership'
   /** The app writes it by itself, so the user is not warned before quitting with it unposted. */
   | 'bookkeeping'
   /** Timestamped with the wall clock, because the time is compared with invite expiries and any member can advance the hybrid clock. */
@@ -60,13 +62,13 @@ export const LIST = define(4, 'member');
 // not know them.
 
 /** Replaces the text of a message of the same author. */
-export const EDIT = define(32, 'member', ['addition']);
+export const EDIT = define(32, 'member', ['deleted-with-message']);
 /** An emoji reaction, by any member. */
 export const REACTION = define(33, 'member');
 /** A preview for a link in a text of the same author (link-preview.ts). */
-export const LINK_PREVIEW = define(34, 'member', ['addition']);
+export const LINK_PREVIEW = define(34, 'member', ['deleted-with-message']);
 /** Adds an option to a list of the same author. */
-export const OPTION = define(35, 'member', ['addition']);
+export const OPTION = define(35, 'member', ['deleted-with-message']);
 /** The author's next record belongs to a topic (topic.ts). */
 export const TOPIC_ASSIGNMENT = define(36, 'member');
 /** Moves a message of the same author to another topic. */
@@ -74,7 +76,7 @@ export const MOVE = define(37, 'member');
 /** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
 export const NOTE = define(38, 'member');
 /** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
-export const REDUCED_PICTURE = define(39, 'member', ['addition']);
+export const REDUCED_PICTURE = define(39, 'member', ['deleted-with-message']);
 
 // Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who
 // join later need them.
@@ -87,16 +89,16 @@ export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);
 export const MEMBER_NAME = define(66, 'member', ['bookkeeping', 'catch-up', 'welcome']);
 /** The author's device has left the group; only a later name record of it cancels that. No content. */
 export const DEPARTURE = define(67, 'member', ['welcome']);
-/** The first of the membership records (membership.ts). The author creates an invite. */
-export const INVITE = define(68, 'custom');
+/** The author creates an invite (membership.ts). */
+export const INVITE = define(68, 'custom', ['membership']);
 /** The author admits a joining peer that has presented an invite. */
-export const ADMISSION = define(69, 'custom', ['wall-time', 'catch-up', 'welcome']);
+export const ADMISSION = define(69, 'custom', ['membership', 'wall-time', 'catch-up', 'welcome']);
 /** Revokes an invite. */
-export const REVOCATION = define(70, 'custom', ['wall-time']);
+export const REVOCATION = define(70, 'custom', ['membership', 'wall-time']);
 /** Removes a member. */
-export const REMOVAL = define(71, 'custom', ['wall-time', 'catch-up', 'welcome']);
+export const REMOVAL = define(71, 'custom', ['membership', 'wall-time', 'catch-up', 'welcome']);
 /** Grants or revokes admin rights. */
-export const APPOINTMENT = define(72, 'custom', ['catch-up', 'welcome']);
+export const APPOINTMENT = define(72, 'custom', ['membership', 'catch-up', 'welcome']);
 /** Announces the features that the author's app supports (features.ts): four bytes. */
 export const FEATURES = define(73, 'member', ['bookkeeping']);
 /**
@@ -130,16 +132,16 @@ export const BROWSER_POLICY = define(84, 'custom');
 /** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
 export const PUSH = define(85, 'member', ['bookkeeping']);
 /** Like {@link INVITE}, for another device of the author's person. A recovery needs this record once its author is retired. */
-export const DEVICE_INVITE = define(86, 'custom', ['catch-up', 'welcome']);
+export const DEVICE_INVITE = define(86, 'custom', ['membership', 'catch-up', 'welcome']);
 /** Like {@link ADMISSION}, with a {@link DEVICE_INVITE}. The new device has countersigned it. */
-export const DEVICE_ADMISSION = define(87, 'custom', ['catch-up', 'welcome']);
+export const DEVICE_ADMISSION = define(87, 'custom', ['membership', 'catch-up', 'welcome']);
 /** Ends the membership of one device. Its person stays. */
-export const RETIREMENT = define(88, 'custom', ['wall-time', 'catch-up', 'welcome']);
+export const RETIREMENT = define(88, 'custom', ['membership', 'wall-time', 'catch-up', 'welcome']);
 /** Deletes a record that another device of the author's person has written (device-deletion.ts). */
 export const DEVICE_DELETION = define(89, 'member');
 // Types 90 and 91 are free: no version has used them.
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
-export const DIRECT = define(92, 'custom');
+export const DIRECT = define(92, 'custom', ['membership']);
 /** In a direct chat, proves who one of its two persons is in another group. */
 export const ALIAS = define(93, 'custom');
 /** Pins a message, describes the group, or sets its picture (group-info.ts). */

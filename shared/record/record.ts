@@ -175,7 +175,7 @@ export function isReadableByEveryVersion(bytes: Uint8Array): boolean {
 
 /** True for an edit, a link preview, an added option or a reduced picture. The author deletes these with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
-  return hasTrait(bytes[0], 'addition');
+  return hasTrait(bytes[0], 'deleted-with-message');
 }
 
 /** True for the admission of a person or of a linked device. */

@@ -151,7 +151,7 @@ export class Checkers {
   }
 
   /** G4: what is accepted is durable, so that only a lost disk can lose it. */
-  onAccepted(host: Host, message: Message): void {
+  onDurable(host: Host, message: Message): void {
     const submission = this.submissions.get(message.id);
     if (submission === undefined) violated('integrity', `accepted ${message.id}, never written`);
     if (submission.process !== host.process) {

@@ -235,7 +235,7 @@ export class ScriptedCluster extends SimCluster {
   }
 
   protected override onEvent(host: Host, event: CoreEvent): void {
-    if (event.kind === 'accepted') this.checkers.onAccepted(host, event.message);
+    if (event.kind === 'durable') this.checkers.onDurable(host, event.message);
     if (event.kind === 'diverged') this.checkers.onDiverged(host, event.peer, event.stopped);
   }
 

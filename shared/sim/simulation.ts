@@ -332,8 +332,8 @@ export class Simulation extends SimCluster {
 
   protected override onEvent(host: Host, event: CoreEvent): void {
     switch (event.kind) {
-      case 'accepted':
-        this.checkers.onAccepted(host, event.message);
+      case 'durable':
+        this.checkers.onDurable(host, event.message);
         break;
       case 'diverged':
         this.checkers.onDiverged(host, event.peer, event.stopped);

@@ -60,7 +60,7 @@ export class Transcript {
   }
 
   #onEvent(id: PeerId, event: CoreEvent): void {
-    const loud = event.kind !== 'accepted' && event.kind !== 'provisional';
+    const loud = event.kind !== 'durable' && event.kind !== 'provisional';
     if (loud || this.level === 'all' || this.level === 'frames') {
       this.show(`${id} ${describeEvent(event, this.nameOf)}`);
     }

@@ -36,11 +36,11 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
-  readonly anywhere: NatTraversalState;
+  readonly natTraversal: NatTraversalState;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;
-  /** The connections through the DHT or a relay. The JSON interface fixes the name of this field. */
-  readonly farLinks: readonly IndirectConnection[];
+  /** The connections through the DHT or a relay. */
+  readonly indirectConnections: readonly IndirectConnection[];
 }
 
 /** The local download state of a file. */
@@ -48,8 +48,7 @@ export interface FileState {
   /** The digest that identifies the file, hex. */
   readonly digest: string;
   readonly size: number;
-  /** Bytes stored locally. */
-  readonly here: number;
+  readonly localBytes: number;
   /** The file is being downloaded from any peer that has it. */
   readonly isWanted: boolean;
   /** Number of connected peers that have part of the file, among those asked; 1 while a file server delivers it. */

@@ -63,12 +63,12 @@ describe('the order of a backlog', () => {
   });
 
   test('goes by the signed time, not by one that was corrected for display', () => {
-    expect(order({ ...item(1, 1, 10), signedAt: 30 }, item(2, 2, 20))).toEqual([2, 1]);
+    expect(order({ ...item(1, 1, 30), writtenAt: 10 }, item(2, 2, 20))).toEqual([2, 1]);
   });
 
   test('a revocation does not wait for a text of its author that a fast clock has postdated', () => {
     const revocation = { after: 2, payload: { kind: 'revocation', invite: 'i' } };
-    const admission = { payload: { kind: 'admission', who: keyOf(5), invite: { key: 'i' } } };
+    const admission = { payload: { kind: 'admission', joiner: keyOf(5), invite: { key: 'i' } } };
     const admin = [item(1, 1, 900), item(2, 1, 10, { after: 1 }), item(3, 1, 20, revocation)];
     expect(order(item(4, 2, 30, admission), ...admin)).toEqual([1, 2, 3, 4]);
   });
@@ -92,7 +92,7 @@ describe('the order of a backlog', () => {
       const last = new Map();
       const items = rows.map(([author, sentAt, target, kind], i) => {
         const payload = [
-          { ...TEXT, re: idOf(target) },
+          { ...TEXT, replyTo: idOf(target) },
           { kind: 'topic-assignment', topic: 't' },
           { kind: 'closing', message: idOf(target) },
         ][kind];

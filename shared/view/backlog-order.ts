@@ -5,8 +5,7 @@
 import { type MessageId, type PeerKey, type PersonKey, signerOf } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
-import { type Payload, payloadOf } from '../record/payload.ts';
-import type { PendingMessage } from './pending-message.ts';
+import { type DecodedMessage, type Payload, payloadOf } from '../record/payload.ts';
 import { MinHeap } from '../util/min-heap.ts';
 
 export interface BacklogContext {
@@ -18,8 +17,8 @@ export interface BacklogContext {
 
 /** A message with its decoded payload. If `after` is missing, the author's previous message in the input is taken. */
 export type BacklogItem = Pick<
-  PendingMessage,
-  'after' | 'author' | 'device' | 'id' | 'payload' | 'sentAt' | 'signedAt'
+  DecodedMessage,
+  'after' | 'author' | 'device' | 'id' | 'payload' | 'sentAt'
 >;
 
 /** A vertex of the dependency graph: one message, or a topic assignment together with its message. */
@@ -81,10 +80,6 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   return sortTopologically([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
 }
 
-function timeOf({ sentAt, signedAt }: BacklogItem): number {
-  return signedAt ?? sentAt;
-}
-
 function predecessorsOf<Item extends BacklogItem>(
   items: readonly Item[],
   byId: ReadonlyMap<MessageId, Item>,
@@ -113,8 +108,8 @@ function verticesOf<Item extends BacklogItem>(
   const vertices = new Map<Item, Vertex<Item>>();
   let nextOwn = Infinity;
   for (const item of items.toReversed()) {
-    const isFarAhead = timeOf(item) >= nextOwn + CLOCK_LEAD_MAX_MS;
-    const time = Math.min(timeOf(item), isFarAhead ? nextOwn - 1 : now + CLOCK_LEAD_MAX_MS);
+    const isFarAhead = item.sentAt >= nextOwn + CLOCK_LEAD_MAX_MS;
+    const time = Math.min(item.sentAt, isFarAhead ? nextOwn - 1 : now + CLOCK_LEAD_MAX_MS);
     if (signerOf(item) === self) nextOwn = time;
     vertices.set(item, {
       items: [item],
@@ -182,7 +177,7 @@ function* dependenciesOf<Item extends BacklogItem>(
     } else if (payload.kind === 'closing' || payload.kind === 'revocation') {
       const ended = payload.kind === 'closing' ? payload.message : payload.invite;
       for (const use of uses.get(ended)?.splice(0) ?? [])
-        if (timeOf(use) <= timeOf(item)) yield [use, item];
+        if (use.sentAt <= item.sentAt) yield [use, item];
     }
   }
 }
@@ -191,7 +186,7 @@ function* dependenciesOf<Item extends BacklogItem>(
 function providedBy(payload: Payload): string | null {
   switch (payload.kind) {
     case 'admission':
-      return `member ${payload.who}`;
+      return `member ${payload.joiner}`;
     case 'appointment':
       return payload.isAdmin ? `admin ${payload.who}` : null;
     case 'invite':
@@ -211,7 +206,7 @@ function* neededBy(item: BacklogItem): Generator<string> {
   const { kind } = payload;
   yield `member ${signerOf(item)}`;
   if ('message' in payload) yield payload.message;
-  if (kind === 'text' && payload.re !== undefined) yield payload.re;
+  if (kind === 'text' && payload.replyTo !== undefined) yield payload.replyTo;
   if (kind === 'pick') yield `option ${payload.message} ${payload.option}`;
   if (kind === 'admission') yield `member ${payload.invite.maker}`;
   if (kind === 'admission' && payload.invite.device === 'recovery')

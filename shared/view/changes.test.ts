@@ -89,7 +89,7 @@ test('the same reaction of many members is counted once for each', () => {
 });
 
 function waiting(id: string, payload: Payload, part: Partial<PendingMessage> = {}): PendingMessage {
-  return { id, author: 'ada', sentAt: 7, provisionalSeq: null, payload, ...part };
+  return { id, author: 'ada', writtenAt: 7, provisionalSeq: null, payload, ...part };
 }
 
 test('pending messages are folded on top of the final rows', () => {
@@ -98,20 +98,27 @@ test('pending messages are folded on top of the final rows', () => {
     waiting('b', { kind: 'text', text: 'Oops' }),
     waiting('c', { kind: 'deletion', message: 'b' }),
     waiting('d', { kind: 'deletion', message: 'z' }),
-    waiting('e', { kind: 'text', text: 'Mine?', isUnsigned: true }),
+    waiting('e', { kind: 'text', text: 'Mine?', hasInvalidSignature: true }),
     waiting('f', { kind: 'edit', message: 'a', text: 'Hi' }),
     waiting('g', { kind: 'reaction', message: 'a', emoji: '👍', isOn: true }, { author: 'ben' }),
-    waiting('h', { kind: 'text', text: 'To you', re: 'a' }),
+    waiting('h', { kind: 'text', text: 'To you', replyTo: 'a' }),
   ]);
-  const base = { author: 'ada', sentAt: 7, provisionalSeq: null };
+  const base = { author: 'ada', writtenAt: 7, provisionalSeq: null };
   const reactions = [{ emoji: '👍', by: ['ben'] }];
   expect(rows).toEqual([
     { ...base, id: 'a', provisionalSeq: 1, kind: 'text', text: 'Hi', isEdited: true, reactions },
     { ...base, id: 'b', kind: 'erased' },
-    { ...base, id: 'e', kind: 'text', text: 'Mine?', isUnsigned: true },
-    { ...base, id: 'h', kind: 'text', text: 'To you', re: 'a' },
+    { ...base, id: 'e', kind: 'text', text: 'Mine?', hasInvalidSignature: true },
+    { ...base, id: 'h', kind: 'text', text: 'To you', replyTo: 'a' },
   ]);
-  const old = { id: 'z', author: 'ada', sentAt: 1, rowIndex: 3, seq: 4, protocol: null } as const;
+  const old = {
+    id: 'z',
+    author: 'ada',
+    writtenAt: 1,
+    rowIndex: 3,
+    seq: 4,
+    protocolEventsBefore: null,
+  } as const;
   const row: Row = { ...old, kind: 'text', text: 'Old' };
   expect(rowAfter(row, changes.get('z') ?? [])).toEqual({ ...old, kind: 'erased' });
   const others = { ...row, author: 'ben' };
@@ -138,7 +145,9 @@ test('a reduced picture counts only from the author of a picture, and goes when 
   const photo = { ...plain, file };
   const after = (what: MessageRowContent, ...changes: MessageChange[]) =>
     contentAfterChanges(what, 'ada', changes);
-  expect(after(photo, reduced('ada'), edit('ada', 'Look'))).toMatchObject({ reduced: picture });
+  expect(after(photo, reduced('ada'), edit('ada', 'Look'))).toMatchObject({
+    reducedPicture: picture,
+  });
   expect(after(photo, reduced('ben'))).toEqual(photo);
   expect(after(plain, reduced('ada'))).toEqual(plain);
   expect(after(photo, hiding('ben'), reduced('ada'))).toEqual({ kind: 'hidden', by: 'ben' });

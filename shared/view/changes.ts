@@ -10,20 +10,49 @@ import {
   type TopicId,
 } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
-import type { Payload, PayloadOfKind } from '../record/payload.ts';
+import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
 import type { PendingMessage } from './pending-message.ts';
 import type { MessageRowContent, Row } from './row.ts';
-import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
+import { listAfter, type ListStep, type MemberGoneStep } from './seats.ts';
 
 /**
  * An attempted change of a message. Deletions, edits, link previews and reduced pictures take effect only if they are by
  * its author. Admin-only changes have been authorised before they get here.
  */
-export type MessageChange = { readonly author: PersonKey } & PayloadOfKind<
-  AuthorChangeKind | ListChange['kind'] | 'hiding' | 'move' | 'reaction'
->;
+export type MessageChange = { readonly author: PersonKey } & ChangePayload;
 
-type AuthorChangeKind = 'deletion' | 'edit' | 'link-preview' | 'reduced-picture';
+const AUTHOR_CHANGE_KINDS = ['deletion', 'edit', 'link-preview', 'reduced-picture'] as const;
+const CHANGE_KINDS = [
+  ...AUTHOR_CHANGE_KINDS,
+  'pick',
+  'option',
+  'closing',
+  'hiding',
+  'move',
+  'reaction',
+] as const;
+
+type AuthorChangeKind = (typeof AUTHOR_CHANGE_KINDS)[number];
+type ChangePayload = PayloadOfKind<(typeof CHANGE_KINDS)[number]>;
+
+/** Whether a record changes an earlier message, instead of having a row of its own. */
+export function isChangePayload(payload: Payload): payload is ChangePayload {
+  return (CHANGE_KINDS as readonly string[]).includes(payload.kind);
+}
+
+/** The changes among these messages, in order, by the message that they change. */
+export function changesIn(
+  messages: readonly Pick<DecodedMessage, 'author' | 'payload'>[],
+): ReadonlyMap<MessageId, readonly MessageChange[]> {
+  const changes = new Map<MessageId, MessageChange[]>();
+  for (const { author, payload } of messages) {
+    if (!isChangePayload(payload)) continue;
+    const ofMessage = changes.get(payload.message) ?? [];
+    ofMessage.push({ ...payload, author });
+    changes.set(payload.message, ofMessage);
+  }
+  return changes;
+}
 
 type ChangeOfKind<Kind> = Extract<MessageChange, { kind: Kind }>;
 
@@ -86,8 +115,26 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGone
     case 'text':
     case 'hidden':
     case 'unknown': {
-      const { arrivedAt, author, id, rowIndex, protocol, sentAt, seq, topic: _, ...content } = row;
-      const base = { rowIndex, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
+      const {
+        arrivedAt,
+        author,
+        id,
+        rowIndex,
+        protocolEventsBefore,
+        writtenAt,
+        seq,
+        topic: _,
+        ...content
+      } = row;
+      const base = {
+        rowIndex,
+        seq,
+        id,
+        author,
+        writtenAt,
+        protocolEventsBefore,
+        ...topicAfter(row, changes),
+      };
       const late = arrivedAt !== undefined && { arrivedAt };
       return { ...base, ...late, ...contentAfterChanges(content, author, changes) };
     }
@@ -117,7 +164,9 @@ function applyAuthorChange(
   if (content.kind !== 'text') return content;
   if (change.kind === 'link-preview') return { ...content, linkPreview: change.preview };
   if (change.kind === 'reduced-picture')
-    return content.file?.media === 'picture' ? { ...content, reduced: change.picture } : content;
+    return content.file?.media === 'picture'
+      ? { ...content, reducedPicture: change.picture }
+      : content;
   const { mentions: _, ...others } = content;
   const { mentions, text } = change;
   return { ...others, text, isEdited: true, ...(mentions !== undefined && { mentions }) };
@@ -176,7 +225,7 @@ export interface FoldedPending {
  * Edits, reactions and deletions apply at once, to final and pending messages alike.
  */
 export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
-  const changes = new Map<MessageId, MessageChange[]>();
+  const changes = changesIn(messages);
   const rowSources: (readonly [PendingMessage, MessageRowContent])[] = [];
   const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PeerKey>();
@@ -192,28 +241,12 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         joinedSinceLastRow = [];
         break;
       case 'admission':
-        if (payload.invite.device === undefined && !admitted.has(payload.who))
-          joinedSinceLastRow.push(personKeyFrom(payload.who));
-        admitted.add(payload.who);
+        if (payload.invite.device === undefined && !admitted.has(payload.joiner))
+          joinedSinceLastRow.push(personKeyFrom(payload.joiner));
+        admitted.add(payload.joiner);
         break;
-      case 'deletion':
-      case 'edit':
-      case 'hiding':
-      case 'reaction':
-      case 'link-preview':
-      case 'reduced-picture':
-      case 'pick':
-      case 'option':
-      case 'closing':
-      case 'move': {
-        const ofMessage = changes.get(payload.message) ?? [];
-        ofMessage.push({ ...payload, author: message.author });
-        changes.set(payload.message, ofMessage);
-        break;
-      }
       // Other pending records get no row until they are final. The roster and the directories already reflect them.
       default:
-        payload.kind satisfies Exclude<Payload['kind'], MessageChange['kind']>;
     }
   }
   if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);

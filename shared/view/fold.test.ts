@@ -45,10 +45,10 @@ test('messages and first joins get consecutively numbered rows', () => {
     story([1], 'leader', says(1, 1, 'Hello'), [1, 2], says(2, 2, 'Hi'), [1], [1, 2, 3]),
   );
   expect(rows).toMatchObject([
-    { rowIndex: 1, seq: 1, kind: 'founded', author: ada, protocol: null },
+    { rowIndex: 1, seq: 1, kind: 'founded', author: ada, protocolEventsBefore: null },
     { rowIndex: 2, seq: 3, kind: 'text', id: idOf(1), author: ada, text: 'Hello' },
     { rowIndex: 3, seq: 4, kind: 'joined', people: [ben] },
-    { rowIndex: 4, seq: 5, kind: 'text', author: ben, text: 'Hi', sentAt: 2 },
+    { rowIndex: 4, seq: 5, kind: 'text', author: ben, text: 'Hi', writtenAt: 2 },
     { rowIndex: 5, seq: 7, kind: 'joined', people: [clara] },
   ]);
 });
@@ -66,13 +66,13 @@ test('a new member who writes before becoming a voter gets one join row, above t
 
 test('elections and voter-set changes are summarised on the next row', () => {
   const log = story([1], [1, 2, 3], [1], [1, 3], 'leader', 'leader', says(1, 1, 'Hello'), 'leader');
-  expect(rowsOf(log).at(-1)?.protocol).toEqual({
+  expect(rowsOf(log).at(-1)?.protocolEventsBefore).toEqual({
     from: 3,
     to: 6,
     elections: 2,
     leader: [4, 1],
-    back: [],
-    away: [ben],
+    returnedVoters: [],
+    droppedVoters: [ben],
   });
   const { state } = foldEntries(EMPTY_FOLD_STATE, log, () => true);
   expect(state.trailingSummary).toMatchObject({ from: 8, to: 8, elections: 1 });
@@ -90,8 +90,8 @@ test('a changed name gets a row, and only a member can set their own name', () =
   const { changes } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(5));
   expect(changes.slice(1)).toMatchObject([
     { row: { kind: 'group-name', name: 'Lake weekend', rowIndex: 2 } },
-    { row: { kind: 'member-name', name: 'Ben', was: 'peer 2', rowIndex: 3 } },
-    { row: { kind: 'member-name', name: 'Benjamin', was: 'Ben', rowIndex: 4 } },
+    { row: { kind: 'member-name', name: 'Ben', previousName: 'peer 2', rowIndex: 3 } },
+    { row: { kind: 'member-name', name: 'Benjamin', previousName: 'Ben', rowIndex: 4 } },
   ]);
 });
 
@@ -166,7 +166,7 @@ test('a change of a message has no row, and counts only if it is signed', () => 
   const { changes, state } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(6));
   const message = idOf(1);
   expect(changes.slice(2)).toMatchObject([
-    { row: { kind: 'text', text: 'What?', re: message, rowIndex: 3 } },
+    { row: { kind: 'text', text: 'What?', replyTo: message, rowIndex: 3 } },
     { kind: 'edit', message, author: ada, text: 'Hoops', seq: 4 },
     { kind: 'reaction', message, author: ben, emoji: '👍', isOn: true, seq: 5 },
     { kind: 'deletion', message, author: ada, seq: 6 },
@@ -179,7 +179,7 @@ test('a fork gets a row that names its author', () => {
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
   const verdicts = { ...NO_VERDICTS, forks: [{ from: 3, by: ben }] };
   expect(rowsOf(byBen, EMPTY_FOLD_STATE, verdicts).slice(2)).toMatchObject([
-    { seq: 3, kind: 'forked', author: ben, protocol: { away: [ada, clara] } },
+    { seq: 3, kind: 'forked', author: ben, protocolEventsBefore: { droppedVoters: [ada, clara] } },
   ]);
 });
 

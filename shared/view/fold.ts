@@ -16,7 +16,7 @@ import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Verdicts, isRetiredAt, personAt } from '../record/roster/verdicts.ts';
 import { assertNever } from '../util/assert.ts';
-import type { MessageChange } from './changes.ts';
+import { isChangePayload, type MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. It is stored in `view.db` as JSON, so a renamed key must be mapped in `stateAsStored`. */
@@ -45,14 +45,14 @@ export interface KnownPerson {
   /** `name` comes from a `member-name` record, which overrides the name in voter sets. */
   readonly hasOwnName: boolean;
   /** The member has been in a voter set. */
-  readonly hasJoined: boolean;
+  readonly wasVoter: boolean;
   /** The admission has produced a join row, so the member's first voter set produces none. */
   readonly isAdmitted?: true;
 }
 
 const NEVER_SIGNED: SignatureCheck = () => false;
 
-const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, hasJoined: false };
+const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, wasVoter: false };
 
 export const EMPTY_FOLD_STATE: FoldState = {
   seq: 0,
@@ -173,6 +173,10 @@ function foldMessage(
   // A retired device's key may be stolen, so its records count as unsigned.
   const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : hasValidSignature);
+  if (isChangePayload(payload)) {
+    const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
+    return { state, change: isVoid ? null : { ...payload, author: entry.author, seq: entry.seq } };
+  }
   switch (payload.kind) {
     case 'text':
     case 'erased':
@@ -182,18 +186,6 @@ function foldMessage(
       return deviceOnlyDepartures.has(entry.seq)
         ? { state, change: null }
         : withRow(state, entry, payload);
-    case 'pick':
-    case 'deletion':
-    case 'edit':
-    case 'reaction':
-    case 'link-preview':
-    case 'reduced-picture':
-    case 'option':
-    case 'closing':
-    case 'move':
-    case 'hiding':
-      if (payload.kind === 'pick' && !isMemberAt(members, entry)) return { state, change: null };
-      return { state, change: { ...payload, author: entry.author, seq: entry.seq } };
     case 'group-name':
       if (payload.name === state.groupName) return { state, change: null };
       return withRow({ ...state, groupName: payload.name }, entry, payload);
@@ -207,7 +199,7 @@ function foldMessage(
     case 'retirement':
       return foldRemovalOrRetirement(state, entry, payload, verdicts);
     case 'admission': {
-      const who = personKeyFrom(payload.who);
+      const who = personKeyFrom(payload.joiner);
       const isEffective = members.get(who)?.[0] === entry.seq;
       return isEffective ? foldAdmission(state, entry, who) : { state, change: null };
     }
@@ -254,7 +246,7 @@ function foldRemovalOrRetirement(
  */
 function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): Step {
   const known = state.people[who] ?? UNKNOWN_PERSON;
-  if (known.hasJoined) return { state, change: null };
+  if (known.wasVoter) return { state, change: null };
   state.people[who] = { ...known, isAdmitted: true };
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
@@ -299,11 +291,11 @@ function foldName(
 ): Step {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
-  const was = known.name;
+  const previousName = known.name;
   state.people[author] = { ...known, name: payload.name, hasOwnName: true };
-  return payload.name === was
+  return payload.name === previousName
     ? { state, change: null }
-    : withRow(state, entry, { ...payload, was });
+    : withRow(state, entry, { ...payload, previousName });
 }
 
 function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): Step {
@@ -315,20 +307,21 @@ function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts):
   for (const { key, name } of listed) {
     const known = people[key];
     const hasOwnName = known?.hasOwnName === true;
-    people[key] = { name: hasOwnName ? known.name : name, hasOwnName, hasJoined: true };
+    people[key] = { name: hasOwnName ? known.name : name, hasOwnName, wasVoter: true };
   }
   const state = { ...before, people, voters };
   if (entry.seq === 1) return withRow(state, entry, { kind: 'founded' });
   const old = new Set(before.voters);
   const now = new Set(voters);
-  const isNew = (key: PeerKey): boolean => before.people[key]?.hasJoined !== true;
+  const isNew = (key: PeerKey): boolean => before.people[key]?.wasVoter !== true;
   const joined = voters.filter(isNew);
-  const back = voters.filter((key) => !old.has(key) && !isNew(key));
-  const away = before.voters.filter((key) => !now.has(key));
-  const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
+  const returnedVoters = voters.filter((key) => !old.has(key) && !isNew(key));
+  const droppedVoters = before.voters.filter((key) => !now.has(key));
+  const hasOnlyJoins =
+    joined.length > 0 && returnedVoters.length === 0 && droppedVoters.length === 0;
   const trailingSummary = hasOnlyJoins
     ? state.trailingSummary
-    : withVoters(state.trailingSummary, entry.seq, { back, away });
+    : withVoters(state.trailingSummary, entry.seq, { returnedVoters, droppedVoters });
   const needJoinRow = joined
     .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
     .filter((key) => before.people[key]?.isAdmitted !== true)
@@ -343,15 +336,15 @@ function withRow(
   entry: PersonEntry,
   content: RowContent & Pick<Row, 'topic'>,
 ): Step {
-  const { author, id, sentAt, seq } = entry;
+  const { author, id, sentAt: writtenAt, seq } = entry;
   const rowIndex = state.rowCount + 1;
   const row: Row = {
     rowIndex,
     seq,
     id,
     author,
-    sentAt,
-    protocol: state.trailingSummary,
+    writtenAt,
+    protocolEventsBefore: state.trailingSummary,
     ...content,
   };
   return {
@@ -369,19 +362,25 @@ function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): P
 function withVoters(
   before: ProtocolSummary | null,
   seq: Seq,
-  { away, back }: Pick<ProtocolSummary, 'away' | 'back'>,
+  { droppedVoters, returnedVoters }: Pick<ProtocolSummary, 'droppedVoters' | 'returnedVoters'>,
 ): ProtocolSummary {
   const summary = before ?? emptySummaryAt(seq);
   return {
     ...summary,
     to: seq,
-    back: [...without(summary.back, away), ...without(back, summary.away)],
-    away: [...without(summary.away, back), ...without(away, summary.back)],
+    returnedVoters: [
+      ...without(summary.returnedVoters, droppedVoters),
+      ...without(returnedVoters, summary.droppedVoters),
+    ],
+    droppedVoters: [
+      ...without(summary.droppedVoters, returnedVoters),
+      ...without(droppedVoters, summary.returnedVoters),
+    ],
   };
 }
 
 function emptySummaryAt(seq: Seq): ProtocolSummary {
-  return { from: seq, to: seq, elections: 0, leader: null, back: [], away: [] };
+  return { from: seq, to: seq, elections: 0, leader: null, returnedVoters: [], droppedVoters: [] };
 }
 
 function without(keys: readonly PeerKey[], others: readonly PeerKey[]): readonly PeerKey[] {

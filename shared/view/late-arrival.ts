@@ -1,6 +1,6 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
 import type { MessageId, PersonKey, Seq } from '../model.ts';
-import { type Clocks, type Written, writtenAt } from './written-at.ts';
+import { type Clocks, type Written, correctedTimeOf } from './written-at.ts';
 
 /** A message delayed by more than this is late. */
 const LATE_MS = 15 * 60_000;
@@ -17,7 +17,7 @@ export interface ArrivalContext {
 /** The current time if a message that arrives now is late; otherwise undefined. */
 export function lateArrival(message: Written, clocks: Clocks): number | undefined {
   const { now } = clocks;
-  return Number.isFinite(now) && now - writtenAt(message, clocks) > LATE_MS ? now : undefined;
+  return Number.isFinite(now) && now - correctedTimeOf(message, clocks) > LATE_MS ? now : undefined;
 }
 
 /** The arrival time of a message that has just become final, if it was late; otherwise undefined. */
@@ -33,6 +33,6 @@ export function finalArrival(
 }
 
 /** Whether a message is shown below one that was written clearly later. Only then is its arrival time worth showing. */
-export function isOutOfOrder(sentAt: number, aboveSentAt: number): boolean {
-  return aboveSentAt - sentAt > LATE_MS;
+export function isOutOfOrder(writtenAt: number, aboveSentAt: number): boolean {
+  return aboveSentAt - writtenAt > LATE_MS;
 }

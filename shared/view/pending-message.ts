@@ -1,11 +1,11 @@
-/** A message that is not final yet. */
+/** A message that has no row yet: it is pending, or has only just become final. */
 import type { TopicId } from '../model.ts';
 import type { DecodedMessage } from '../record/payload.ts';
 
 /** The decoded message, with what the conversation adds to it for display. */
 export interface PendingMessage extends DecodedMessage {
-  /** The signed timestamp, if `sentAt` has been corrected for clock skew. A backlog is sorted by this field. */
-  readonly signedAt?: number;
+  /** See `Row.writtenAt`. */
+  readonly writtenAt: number;
   readonly topic?: TopicId;
   /** When the message reached this computer, if long after it was written. */
   readonly arrivedAt?: number;

@@ -23,14 +23,14 @@ interface RowBase {
   /** The person, not the device that signed. For a join row, the person who admitted the new ones. */
   readonly author: PersonKey;
   /**
-   * The record's timestamp, usually from the author's hybrid clock; milliseconds since 1970. A new row's is corrected
-   * for the author's clock skew (written-at.ts).
+   * The time to display, milliseconds since 1970: the signed `sentAt`, corrected for the author's clock skew if that was known when
+   * the message arrived (written-at.ts).
    */
-  readonly sentAt: number;
+  readonly writtenAt: number;
   /** When the message reached this computer, if that was long after it was written. */
   readonly arrivedAt?: number;
   /** Protocol events since the previous row; null if there were none. */
-  readonly protocol: ProtocolSummary | null;
+  readonly protocolEventsBefore: ProtocolSummary | null;
   /** Missing if the row has no topic. */
   readonly topic?: TopicId;
 }
@@ -45,7 +45,7 @@ export type RowContent =
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `was` is empty if no earlier name was known. */
-  | (PayloadOfKind<'member-name'> & { readonly was: string })
+  | (PayloadOfKind<'member-name'> & { readonly previousName: string })
   /** The author, an admin, switched the mailbox on or off. */
   | { readonly kind: 'mailbox'; readonly isOn: boolean }
   /** The author started the group. */
@@ -63,7 +63,7 @@ export type MessageRowContent =
       /** Present only while the text contains the previewed URL. */
       readonly linkPreview?: LinkPreview;
       /** A screen-sized WebP, shown while the picture's file is missing. */
-      readonly reduced?: Uint8Array;
+      readonly reducedPicture?: Uint8Array;
     })
   | PayloadOfKind<'erased' | 'unknown'>
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */
@@ -94,7 +94,7 @@ export interface ProtocolSummary {
   /** The last of the leaders elected; null if there was no election. */
   readonly leader: EpochPair | null;
   /** Voters that returned within this summary. */
-  readonly back: readonly PeerKey[];
+  readonly returnedVoters: readonly PeerKey[];
   /** Voters that dropped out within this summary. */
-  readonly away: readonly PeerKey[];
+  readonly droppedVoters: readonly PeerKey[];
 }

@@ -34,8 +34,8 @@ export function searchFilterOf(
   const topics = matchingTopicIds(wanted, known);
   return (row) =>
     (from.length === 0 || from.some((part) => nameMatches(nameOf(row.author), part))) &&
-    (after === null || row.sentAt >= startOf(after)) &&
-    (before === null || row.sentAt < startOf(before)) &&
+    (after === null || row.writtenAt >= startOf(after)) &&
+    (before === null || row.writtenAt < startOf(before)) &&
     (has.length === 0 || has.some((kind) => kind === attachmentKindOf(row))) &&
     (hasLink !== true ||
       LINK_PARTS.some((part) => searchableTextOf(row).toLowerCase().includes(part))) &&

@@ -1,5 +1,5 @@
 /** Message times are corrected for the author's clock skew. */
-import { NO_CLOCKS, writtenAt } from './written-at.ts';
+import { NO_CLOCKS, correctedTimeOf } from './written-at.ts';
 import { expect, test } from 'vitest';
 
 const HOUR = 3_600_000;
@@ -11,11 +11,11 @@ test.each([
   ['hours ago, and sent when she was back', 4 * HOUR, 7 * HOUR],
   ['a moment ago, after she had set her clock', 12 * HOUR, 12 * HOUR],
 ])('the time is right for an author with a slow clock who wrote %s', (_, sentAt, written) => {
-  expect(writtenAt({ author: 'ada', sentAt }, clocks)).toBe(written);
+  expect(correctedTimeOf({ author: 'ada', sentAt }, clocks)).toBe(written);
 });
 
 test('a clock with an unknown offset is trusted', () => {
-  expect(writtenAt({ author: 'ben', sentAt: 13 * HOUR }, NO_CLOCKS)).toBe(13 * HOUR);
+  expect(correctedTimeOf({ author: 'ben', sentAt: 13 * HOUR }, NO_CLOCKS)).toBe(13 * HOUR);
 });
 
 test('a time is corrected even if the clock sample was delayed longer than the message', () => {
@@ -23,10 +23,10 @@ test('a time is corrected even if the clock sample was delayed longer than the m
   // The author's clock is 26 hours behind, and its sample arrived 300 ms late.
   const ahead = { ada: -26 * HOUR - 300 };
   const sentAt = now - 26 * HOUR - 20;
-  expect(writtenAt({ author: 'ada', sentAt }, { now, ahead })).toBe(now + 280);
+  expect(correctedTimeOf({ author: 'ada', sentAt }, { now, ahead })).toBe(now + 280);
 });
 
 test('a message that has followed a fast clock is not dated in the future', () => {
   const withFastAda = { now: 12 * HOUR, ahead: { ada: 3 * HOUR, ben: 0 } };
-  expect(writtenAt({ author: 'ben', sentAt: 15 * HOUR }, withFastAda)).toBe(12 * HOUR);
+  expect(correctedTimeOf({ author: 'ben', sentAt: 15 * HOUR }, withFastAda)).toBe(12 * HOUR);
 });

@@ -23,7 +23,7 @@ export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 const SKEW_ERROR_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
-export function writtenAt(message: Written, { ahead, now }: Clocks): number {
+export function correctedTimeOf(message: Written, { ahead, now }: Clocks): number {
   const { sentAt } = message;
   const offset = ahead[signerOf(message)];
   if (offset === undefined) return sentAt;

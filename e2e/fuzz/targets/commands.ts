@@ -97,7 +97,7 @@ function fakePeer(shown: JsonInterface): Peer {
   ): void => {
     settle(ok(id));
     shown.show({
-      kind: 'accepted',
+      kind: 'durable',
       message: { id, author, payload: { kind: 'text', text }, sentAt: 0, provisionalSeq: null },
     });
   };

@@ -101,7 +101,7 @@ const content = Uint8Array.from(Buffer.from('the content of an envelope'));
 const keys = signedMailKeys(ada, sender);
 
 export function envelopes(): FuzzTarget {
-  const admission = { invite: ticketBy(founder).invite, who: sender.key, signature };
+  const admission = { invite: ticketBy(founder).invite, joiner: sender.key, signature };
   const greetings = [{ ...messageOf(1, 1), author: sender.key, body: Uint8Array.of(TEXT) }];
   const request =
     openWithKey(

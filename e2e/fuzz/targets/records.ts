@@ -139,8 +139,14 @@ export function records(): FuzzTarget {
     record(DELETION, encodeDeletion(idOf(3))),
     record(GROUP_NAME, Buffer.from('Lake weekend')),
     record(MEMBER_NAME, Buffer.from('Ada'), MERKLE_DEPTH_MAX),
-    record(REFERRING_TEXT, encodeText({ re: idOf(4), text: 'Yes, @Łucja and @all', mentions })),
-    record(FILE, encodeFile({ re: idOf(4), text: 'Look, @Łucja and @all', mentions, file: photo })),
+    record(
+      REFERRING_TEXT,
+      encodeText({ replyTo: idOf(4), text: 'Yes, @Łucja and @all', mentions }),
+    ),
+    record(
+      FILE,
+      encodeFile({ replyTo: idOf(4), text: 'Look, @Łucja and @all', mentions, file: photo }),
+    ),
     record(EDIT, encodeEdit({ message: idOf(4), text: 'No, @Łucja and @all', mentions })),
     record(REACTION, encodeReaction({ message: idOf(4), emoji: '👩🏽‍💻', isOn: true })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview })),

@@ -1,4 +1,5 @@
 /** The subcommands that print one answer of a running peer. */
+import { statusFromJson } from '../../../shared/status/json.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
 import { mailboxLines } from '../terminal/mailbox-lines.ts';
 import { localLinkWarning } from '../terminal/membership-commands.ts';
@@ -9,9 +10,9 @@ import type { SubcommandResult } from './subcommand.ts';
 export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
   const status = await queryControlSocket(folder, 'status');
   if (!status.ok) return { code: 1, output: status.error };
-  const { value } = status;
+  const value = statusFromJson(status.value);
   const output = asJson
-    ? JSON.stringify(value)
+    ? JSON.stringify(status.value)
     : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
   return { code: 0, output };
 }

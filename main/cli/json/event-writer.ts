@@ -1,4 +1,5 @@
 /** Serialises the events of the JSON interface, one object per line. */
+import { statusToJson } from '../../../shared/status/json.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import type { MessageId, PeerError, Seq } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
@@ -47,7 +48,7 @@ export class JsonEventWriter {
   /** Writes an event that the peer emitted. `status` events are throttled. */
   show(event: ShownEvent): void {
     if (event.kind === 'status') this.#statuses.printThrottled(event.status);
-    else if (event.kind === 'accepted') this.#output.writeAccepted(event.message.id);
+    else if (event.kind === 'durable') this.#output.writeAccepted(event.message.id);
     else this.#output.line(lineOf(event));
   }
 
@@ -144,7 +145,7 @@ function errorLine({ code, message }: PeerError, correlationId?: CorrelationId):
   return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(correlationId)}}`;
 }
 
-function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
+function lineOf(event: Exclude<ShownEvent, { kind: 'durable' }>): string {
   switch (event.kind) {
     case 'ready': {
       const { commit, kind, origin, ...fields } = event;
@@ -159,14 +160,15 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
     case 'pending':
       return provisionalLine(event.message);
     case 'status': {
-      // Every field of PeerStatus is published: a new one needs no change here.
+      // Every field of PeerStatus is published: a new one needs no change here, and a renamed one a line in status/json.ts.
       const { status } = event;
       const members = status.members.map((member) => ({ ...member, person: personKeyOf(member) }));
-      return JSON.stringify({ event: 'status', ...status, person: personKeyOf(status), members });
+      const json = statusToJson({ ...status, person: personKeyOf(status), members });
+      return JSON.stringify({ event: 'status', ...json });
     }
     case 'file': {
-      const { digest, here, isHeldBack, isWanted, mail, size, sources } = event;
-      const state = { digest, size, here, isWanted, sources, isHeldBack, mail };
+      const { digest, localBytes, isHeldBack, isWanted, mail, size, sources } = event;
+      const state = { digest, size, here: localBytes, isWanted, sources, isHeldBack, mail };
       return JSON.stringify({ event: 'file', ...state });
     }
     case 'mail-deliveries':

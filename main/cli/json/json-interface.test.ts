@@ -172,7 +172,7 @@ test('`accepted` echoes the ref of its command, and stays before the `final` of 
   const machine = new JsonInterface(output, { peer: () => peer });
   for (const ref of ['a', 'b'])
     machine.handleLine(JSON.stringify({ cmd: 'name-group', name: ref, ref }));
-  const accept = (n) => machine.show({ kind: 'accepted', message: { id: idOf(n) } });
+  const accept = (n) => machine.show({ kind: 'durable', message: { id: idOf(n) } });
   settlers[0](ok(idOf(1)));
   accept(1);
   // A record that no command awaits, such as the deletion of an edit.

@@ -97,8 +97,9 @@ export class EntryFormatter {
   #payloadText(payload: Payload): string {
     switch (payload.kind) {
       case 'text': {
-        const replyLabel = payload.re === undefined ? '' : ` (to ${this.#referenceTo(payload.re)})`;
-        const head = `${replyLabel}${payload.isUnsigned ? ' (not signed)' : ''}:`;
+        const replyLabel =
+          payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
+        const head = `${replyLabel}${payload.hasInvalidSignature ? ' (not signed)' : ''}:`;
         if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;

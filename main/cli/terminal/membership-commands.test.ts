@@ -19,7 +19,7 @@ test.each([
 ])('/remove %s', async (asked, removed, said) => {
   // The second peer had the name first.
   const members = [1, 2].map((id): MemberDevice => {
-    return { id, key: keyOf(id), name: 'Ben', address: '', voter: true, since: 10 - id };
+    return { id, key: keyOf(id), name: 'Ben', address: '', voter: true, nameSeq: 10 - id };
   });
   const gone: string[] = [];
   const peer = {

@@ -168,9 +168,9 @@ export class SlashCommands {
   }
 
   /** Completes a `/save` once the file is fully downloaded. */
-  saveIfComplete({ digest, here, size }: FileState): void {
+  saveIfComplete({ digest, localBytes, size }: FileState): void {
     const [peer, request] = [this.#headless.peer(), this.#toSave.get(digest)];
-    if (peer === null || request === undefined || here < size) return;
+    if (peer === null || request === undefined || localBytes < size) return;
     this.#toSave.delete(digest);
     void saveFileTo(peer, request.message, request.path).then((failure) => {
       this.#print(

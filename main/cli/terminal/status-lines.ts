@@ -6,12 +6,12 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
 export function statusLines(status: PeerStatus): readonly string[] {
-  const { id, role, leader, epoch, voters, commit, pending } = status;
+  const { id, role, leader, epoch, voters, commit, pendingCount } = status;
   const labelOf = peerLabeller(status);
   const lead = leader === null ? 'nobody leads' : `peer ${labelOf(leader)} leads`;
   return [
     `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
-    `final up to ${commit}, ${pending} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
+    `final up to ${commit}, ${pendingCount} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
     ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, labelOf)]),
     ...(status.diverged ? ['this peer has stopped: its history differs'] : []),
   ];
@@ -72,7 +72,7 @@ function quorumOf(status: PeerStatus): string {
     return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';
   }
   const quorum = statusQuorumOf(status);
-  if (quorum.isQuorum || status.lists.length === 0) return 'messages wait to be final';
+  if (quorum.isQuorum || status.voterSets.length === 0) return 'messages wait to be final';
   // The voter set may have changed since this peer last saw it.
   return `no quorum: by the voters known here, messages become final when ${neededPeers(quorum)}`;
 }

@@ -35,10 +35,10 @@ const status: PeerStatus = {
   leader: 2,
   epoch: [4, 2],
   voters: [1, 2],
-  lists: [[1, 2]],
+  voterSets: [[1, 2]],
   commit: 20,
   hash: '',
-  pending: 0,
+  pendingCount: 0,
   peers: [
     { id: 2, key: keyOf(2), connected: true, suspected: false, phi: 0.1, rttMs: 1.25, commit: 20 },
   ],
@@ -49,8 +49,8 @@ const status: PeerStatus = {
   diverged: false,
   progress: null,
   groupName: '',
-  anywhere: 'off',
-  farLinks: [],
+  natTraversal: 'off',
+  indirectConnections: [],
 };
 
 function textOf(n: number, author: number): Message {
@@ -149,8 +149,8 @@ test('a member cannot impersonate another by taking their name', () => {
   const [ann, ben] = status.members as [MemberDevice, MemberDevice];
   show({
     members: [
-      { ...ann, since: 1 },
-      { ...ben, since: 2, name: 'Ann' },
+      { ...ann, nameSeq: 1 },
+      { ...ben, nameSeq: 2, name: 'Ann' },
     ],
   });
   terminal.showFinal(final(1, 'I pay for all.'));
@@ -163,7 +163,7 @@ describe('a message', () => {
   });
 
   test('that is final soon appears once', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1) });
+    terminal.show({ kind: 'durable', message: waiting(1) });
     terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(249);
     terminal.showFinal(final(1));
@@ -172,7 +172,7 @@ describe('a message', () => {
   });
 
   test('that stays pending is marked once, and printed again with its number', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1) });
+    terminal.show({ kind: 'durable', message: waiting(1) });
     vi.advanceTimersByTime(250);
     terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(10_000);
@@ -191,7 +191,7 @@ describe('a message', () => {
     ['日本 👍 ä', '日本 👍 ä'],
   ])('of %j is sanitised, pending or final', (text, shown) => {
     const message = { ...waiting(1), payload: { kind: 'text', text } as const };
-    terminal.show({ kind: 'accepted', message });
+    terminal.show({ kind: 'durable', message });
     vi.advanceTimersByTime(250);
     terminal.showFinal(final(1, text));
     expect(printed).toEqual([`#… somebody: ${shown} (not final yet)`, `#1 somebody: ${shown}`]);

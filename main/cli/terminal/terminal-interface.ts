@@ -37,7 +37,7 @@ export class TerminalInterface implements HeadlessInterface {
         this.#print(`-- peer ${event.id} listens at ${event.host}:${event.port}; /help for help`);
         if (event.commit > 0) this.#transcript.printHistory(HISTORY_SHOWN);
         return;
-      case 'accepted':
+      case 'durable':
         if (event.message.payload.kind === 'text') this.#mailbox.onOwnText(event.message.id);
         this.#transcript.printPendingLater(event.message);
         return;

@@ -25,7 +25,7 @@ export interface OpenParams {
     readonly name: string | null;
   };
   /** Whether the peer is reachable over the internet. Null: as stored in the data folder, or as the invite requires. */
-  readonly anywhere: boolean | null;
+  readonly usesNatTraversal: boolean | null;
   /** The name of a new group; null if it is unnamed or already exists. */
   readonly groupName: string | null;
   /** See `PeerOptions.isDirect`. */
@@ -43,7 +43,7 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
   /** `[ID:]HOST:PORT` of members, in addition to those stored in the data folder. */
   readonly seeds?: readonly string[];
   /** Whether the peer is reachable over the internet. */
-  readonly anywhere?: boolean;
+  readonly usesNatTraversal?: boolean;
   /** Forks the group without some of its members. */
   readonly fork?: ForkRequest;
 }
@@ -51,7 +51,7 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
 export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
     route: joinRouteOf({}),
-    anywhere: null,
+    usesNatTraversal: null,
     profile: { ...requested, id: requested.id ?? FOUNDER_ID },
     hasChosenId: requested.id !== null,
     groupName: groupName === '' ? null : groupName,
@@ -64,7 +64,7 @@ export function joinParams(requested: RequestedProfile, route: JoinRoute): OpenP
   return {
     route,
     groupName: null,
-    anywhere: null,
+    usesNatTraversal: null,
     profile: { ...requested, id: requested.id ?? randomJoinerId() },
     hasChosenId: requested.id !== null,
     // A DHT address is a public key, which means nothing to the user.
@@ -84,7 +84,7 @@ export function resumeJoinParams(join: StoredJoin): OpenParams {
 /** Reopens a stored group with its stored values, except for the overrides. */
 export function reopenParams(
   stored: GroupSettings,
-  { seeds = [], anywhere, fork, ...asked }: ReopenOverrides = {},
+  { seeds = [], usesNatTraversal, fork, ...asked }: ReopenOverrides = {},
 ): OpenParams {
   const { host, id } = stored;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
@@ -93,7 +93,7 @@ export function reopenParams(
   return {
     route: joinRouteOf({ seeds }),
     groupName: null,
-    anywhere: anywhere ?? null,
+    usesNatTraversal: usesNatTraversal ?? null,
     profile,
     hasChosenId: false,
     target: t.joining.yourGroup,

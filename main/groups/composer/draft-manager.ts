@@ -14,6 +14,7 @@ import {
 import type { TopicId, TopicView } from '../../../shared/model.ts';
 import { ComposerDraft } from '../drafts/composer-draft.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { draftKey } from '../settings/draft-keys.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -61,7 +62,7 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   }: Args<'sendText'>): Promise<Answer<'sendText'>> {
     const open = this.#deps.manager.get(ref)?.openGroup ?? null;
     if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
-    const sent = open.run(({ messages }) =>
+    const sent = runCommand(open.peerHandle, ({ messages }) =>
       messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.

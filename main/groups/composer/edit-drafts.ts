@@ -7,7 +7,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
 export function mayIncludeDeletion(event: GroupEvent): boolean {
-  if (event.kind === 'message-accepted') return event.payload.payload.kind === 'deletion';
+  if (event.kind === 'message-durable') return event.payload.payload.kind === 'deletion';
   if (event.kind === 'rows-changed')
     return event.payload.rows.some(({ kind }) => kind === 'erased');
   return event.kind === 'phase-changed';

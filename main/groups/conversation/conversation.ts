@@ -15,7 +15,7 @@ import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arri
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
-import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
+import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
 import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
 import {
@@ -164,7 +164,7 @@ export class Conversation {
     )
       return null;
     const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
-    const message = { ...kept, ...this.#withCorrectedTime(incoming) };
+    const message = { ...kept, ...this.#withWrittenAt(incoming) };
     this.#pending.set(message);
     if (known === undefined) {
       this.#applyPendingDeletions([message]);
@@ -192,7 +192,7 @@ export class Conversation {
       payload.kind === 'topic-assignment' ? payload.topic : null,
     );
     const corrected = {
-      ...this.#withCorrectedTime(message),
+      ...this.#withWrittenAt(message),
       ...(topic !== undefined && { topic }),
     };
     this.unread.trackArrived(corrected);
@@ -221,10 +221,8 @@ export class Conversation {
     };
   }
 
-  /** Corrects `sentAt` for the author's clock skew. */
-  #withCorrectedTime(message: DecodedMessage): PendingMessage {
-    const sentAt = writtenAt(message, this.#deps.clocks());
-    return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
+  #withWrittenAt(message: DecodedMessage): PendingMessage {
+    return { ...message, writtenAt: correctedTimeOf(message, this.#deps.clocks()) };
   }
 
   /** The newest final rows of all topics. */
@@ -260,7 +258,9 @@ export class Conversation {
   /** The user's pending messages and cached rows that were written at `time` or later. */
   ownMessagesSince(time: number): readonly AnyTextRow[] {
     return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
-      row.kind === 'text' && row.author === this.#deps.selfPerson && row.sentAt >= time ? row : [],
+      row.kind === 'text' && row.author === this.#deps.selfPerson && row.writtenAt >= time
+        ? row
+        : [],
     );
   }
 

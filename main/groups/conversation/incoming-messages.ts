@@ -16,7 +16,9 @@ import type { UnreadCounter, UnreadCounterDeps } from './unread-counter.ts';
 const SENT_WHILE_OFFLINE_AFTER_MS = 60_000;
 
 /** A message as the group list and notifications show it. */
-export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { readonly text: string };
+export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
+  readonly text: string;
+};
 
 /** A new message from another member. */
 export interface UnreadMessage extends MessageSummary {
@@ -78,20 +80,20 @@ export class IncomingMessages {
       this.#deps.listener.onCorrection(change);
     }
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
-    for (const row of rows.filter(({ sentAt }) => sentAt > readAsGuestUntil))
+    for (const row of rows.filter(({ writtenAt }) => writtenAt > readAsGuestUntil))
       if (row.kind === 'text' && !this.#conversation.unread.isOldDetachedMessage(row.id))
         void this.#reportText(row);
   }
 
   async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
-    const { author, id: message, re, sentAt } = row;
+    const { author, id: message, replyTo, writtenAt } = row;
     const { isBehind, listener, selfPerson } = this.#deps;
     // Age alone is not enough, because the author's clock may be slow.
-    const wasSentWhileOffline = isBehind() && wallNow() - sentAt > SENT_WHILE_OFFLINE_AFTER_MS;
+    const wasSentWhileOffline = isBehind() && wallNow() - writtenAt > SENT_WHILE_OFFLINE_AFTER_MS;
     let isMention = isMentioned(row, selfPerson);
     // The parent message may be outside the cached rows.
-    if (!isMention && re !== undefined)
-      isMention = (await this.#conversation.authorOf(re)) === selfPerson;
+    if (!isMention && replyTo !== undefined)
+      isMention = (await this.#conversation.authorOf(replyTo)) === selfPerson;
     const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isMention && this.#deps.readState.topics().muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
@@ -102,7 +104,7 @@ export class IncomingMessages {
     listener.onUnread({
       author,
       message,
-      sentAt,
+      writtenAt,
       text,
       isMention,
       wasSentWhileOffline,

@@ -1,6 +1,7 @@
 /** Counts the unread messages of one conversation, final and pending ones. `ReadState` persists the marks. */
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
@@ -92,7 +93,7 @@ export class UnreadCounter {
 
   /** Marks the pending messages that `marks` cover as read. `marks` defaults to those stored when the group was opened. */
   applyPendingMarks(
-    pending: readonly PendingMessage[],
+    pending: readonly DecodedMessage[],
     marks = this.#deps.readState.readPending,
   ): void {
     for (const message of pending)
@@ -100,8 +101,8 @@ export class UnreadCounter {
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
-  trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
-    if (isDetached === true && sentAt < this.#deps.readState.joinedAt())
+  trackArrived({ id, isDetached, writtenAt }: PendingMessage): void {
+    if (isDetached === true && writtenAt < this.#deps.readState.joinedAt())
       this.#oldDetachedIds.add(id);
   }
 
@@ -141,7 +142,7 @@ export class UnreadCounter {
     const { activeAt = 0, readPending, readTo } = this.#deps.readState;
     if (commit > 0 || (readTo ?? 0) === 0) return false;
     return message.isDetached === true
-      ? message.sentAt <= activeAt
+      ? message.writtenAt <= activeAt
       : wasReadWhilePending(message, readPending);
   }
 
@@ -197,7 +198,7 @@ export class UnreadCounter {
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     return this.#source.pending.folded.rows.filter(
       (row) =>
-        row.sentAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
+        row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
@@ -209,7 +210,7 @@ export class UnreadCounter {
   get #pendingSentElsewhere(): SentElsewhere | undefined {
     const { isSentElsewhere } = this.#deps.readState;
     const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
-    return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
+    return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.writtenAt };
   }
 
   /** Marks everything up to `seq`, and all pending messages, as read. */
@@ -278,7 +279,7 @@ export class UnreadCounter {
 
 /** `readPending` has each author's newest message that the user has read. Ids are ordered by their authors' times. */
 function wasReadWhilePending(
-  { author, id }: PendingMessage,
+  { author, id }: DecodedMessage,
   readPending: Readonly<Record<PersonKey, MessageId>> = {},
 ): boolean {
   return id <= (readPending[author] ?? '');

@@ -113,7 +113,7 @@ export function abandonedKeysIn(
   { own, status }: SyncedGroup,
   all: readonly SyncedGroup[],
 ): readonly PeerKey[] {
-  const voters = status.lists.flat();
+  const voters = status.voterSets.flat();
   return own
     .filter(
       ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
@@ -161,11 +161,11 @@ function revokeLinks(membership: SyncedGroup): Promise<void> {
  */
 function mustFork(membership: SyncedGroup): boolean {
   const { own, siblings, status } = membership;
-  const voters = new Set(status.lists.flat());
+  const voters = new Set(status.voterSets.flat());
   const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
   if (!isVoteLost || personCountOf(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
-  if (statusQuorumOf({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
+  if (statusQuorumOf({ id: status.id, voterSets: status.voterSets, peers }).isQuorum) return false;
   // Exactly one device forks, and the others follow. Voters rank before non-voters, and then the highest id wins.
   const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
   return siblings.every(({ id }) => rank(id) < rank(status.id));

@@ -40,7 +40,7 @@ afterEach(() => void vi.useRealTimers());
 
 async function askedOffer() {
   const grant = vi.fn(async () => ({ offers: [], devices: [] }));
-  const reach = { anywhere: false, relays: [] };
+  const reach = { usesNatTraversal: false, relays: [] };
   const prefix = async () => ok('');
   const offer = new PairingInitiator({
     pairing,

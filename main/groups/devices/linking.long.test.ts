@@ -59,7 +59,7 @@ describe('linking', () => {
     await laptop.say('Choir', 'Before the link');
     laptop.group('Family').setNotificationLevel({ notificationLevel: 'off' });
     const commit = await until(() => {
-      expect(laptop.status('Choir').pending).toBe(0);
+      expect(laptop.status('Choir').pendingCount).toBe(0);
       return laptop.status('Choir').commit;
     });
 
@@ -74,7 +74,7 @@ describe('linking', () => {
       [],
       ['devices.json', PAIRING_REF],
     ]);
-    expect(laptop.status('Choir')).toMatchObject({ commit, pending: 0 });
+    expect(laptop.status('Choir')).toMatchObject({ commit, pendingCount: 0 });
 
     await laptop.devices.requests.confirmDevice({ number });
     await untilInStep(laptop, desktop);

@@ -187,7 +187,8 @@ export class Linking {
     const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
     const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
     return {
-      anywhere: route === 'computer' && statuses.some(({ anywhere }) => anywhere !== 'off'),
+      usesNatTraversal:
+        route === 'computer' && statuses.some(({ natTraversal }) => natTraversal !== 'off'),
       relays: route === 'wifi' ? [] : relays.map(({ url }) => url),
     };
   }

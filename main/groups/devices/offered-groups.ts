@@ -104,5 +104,5 @@ async function leaveReplaced(
 }
 
 function firstJoinOf(person: PersonKey, members: readonly MemberDevice[]): number {
-  return Math.min(...devicesOf(person, members).map(({ joined = Infinity }) => joined));
+  return Math.min(...devicesOf(person, members).map(({ joinSeq = Infinity }) => joinSeq));
 }

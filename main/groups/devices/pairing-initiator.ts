@@ -28,7 +28,7 @@ export interface PairingInitiatorDeps {
   readonly pairing: Pairing;
   readonly route: LinkRoute;
   /** `anywhere`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
-  readonly reach: { readonly anywhere: boolean; readonly relays: readonly string[] };
+  readonly reach: { readonly usesNatTraversal: boolean; readonly relays: readonly string[] };
   /** The prefix of the pairing link: a web page's URL up to and including `#`, or an empty string. */
   readonly prefix: () => Promise<Result<string, PeerError>>;
   /** Records the confirmed device, and makes its invites. */
@@ -57,7 +57,7 @@ export class PairingInitiator {
     const { pairing, prefix, reach } = this.#deps;
     const opened = await pairing.open({
       invite: null,
-      anywhere: reach.anywhere,
+      usesNatTraversal: reach.usesNatTraversal,
       onEvent: (event) => {
         if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));
       },

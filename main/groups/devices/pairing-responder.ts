@@ -89,7 +89,7 @@ export class PairingResponder {
     this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
       invite: formatInvite(link),
-      anywhere: null,
+      usesNatTraversal: null,
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {
         if (author === this.#initiatorKey) void this.#onNote(note, onGranted);

@@ -29,7 +29,7 @@ const NO_INVITES: InviteStore = {
 export interface PairingOptions {
   /** The invite to join with; null founds the pairing group. */
   readonly invite: string | null;
-  readonly anywhere: boolean | null;
+  readonly usesNatTraversal: boolean | null;
   readonly onEvent: (event: PeerEvent) => void;
   readonly onNote: (note: DeviceNote, author: PeerKey) => void;
 }
@@ -74,7 +74,7 @@ export class Pairing {
 
   async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
     const { host, logger, openPeerHandle, store } = this.#deps;
-    const { anywhere, invite, onEvent, onNote } = options;
+    const { usesNatTraversal, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openPeerHandle(
       {
@@ -86,7 +86,7 @@ export class Pairing {
         seeds: [],
         invite,
         code: null,
-        anywhere,
+        usesNatTraversal,
         inviteStore: NO_INVITES,
         logger,
       },

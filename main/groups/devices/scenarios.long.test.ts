@@ -16,6 +16,7 @@ import {
   valueOf,
 } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -58,7 +59,9 @@ describe('staying in step', () => {
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'calls' });
-    await laptop.group('Choir').openGroup?.run(({ info }) => info.renameSelf({ name: 'Ada L.' }));
+    await runCommand(laptop.group('Choir').peerHandle, ({ info }) =>
+      info.renameSelf({ name: 'Ada L.' }),
+    );
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
     await laptop.quit();
@@ -151,7 +154,9 @@ describe('staying in step', () => {
     const act = async (app: TestApp, notificationLevel: 'off' | 'calls'): Promise<void> => {
       const group = app.group('Choir');
       await app.say('Choir', `From the ${app.name}`);
-      await group.openGroup?.run(({ info }) => info.renameSelf({ name: `Ada ${app.name}` }));
+      await runCommand(group.peerHandle, ({ info }) =>
+        info.renameSelf({ name: `Ada ${app.name}` }),
+      );
       group.setNotificationLevel({ notificationLevel });
       await group.readTracker.state.muteTopic({
         topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),
@@ -177,7 +182,7 @@ describe('staying in step', () => {
   test('the device in use rings, and reading there silences the other, also without read receipts', async () => {
     const { ben, desktop, laptop } = await choir();
     for (const { store } of [laptop, desktop])
-      store.saveSettings({ ...store.settings(), showReading: false });
+      store.saveSettings({ ...store.settings(), readReceipts: false });
     await until(() => expect(desktop.view.list[1]?.isOnline).toBe(true));
     for (const text of ['First', '@Ada, second']) {
       await ben.messages.sendText({ text });
@@ -290,9 +295,9 @@ describe('linking', () => {
     );
     await laptop.startGroup('Choir');
     valueOf(
-      await laptop
-        .group('Choir')
-        .openGroup.run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: urls })),
+      await runCommand(laptop.group('Choir').peerHandle, ({ mailbox }) =>
+        mailbox.servers.chooseRelays({ relays: urls }),
+      ),
     );
     await laptop.say('Choir', 'Before the link');
     await until(() => expect(laptop.group('Choir').lastStatus?.mailbox?.state).toBe('on'));
@@ -362,11 +367,11 @@ describe('retiring', () => {
   test('a retired device first meets a member who was away too; it is out once the news arrives, and can copy what it wrote', async () => {
     const { ben, desktop, laptop, restart } = await choir();
     const cleo = await joinPeer(1, ben);
-    await until(() => expect(laptop.status('Choir').lists).toMatchObject([{ length: 4 }]));
+    await until(() => expect(laptop.status('Choir').voterSets).toMatchObject([{ length: 4 }]));
     const { key } = laptop.status('Choir');
     await Promise.all([cleo.peer.close(), laptop.kill()]);
     await desktop.retire('Laptop');
-    await until(() => expect(ben.status().lists).toMatchObject([{ length: 3 }]));
+    await until(() => expect(ben.status().voterSets).toMatchObject([{ length: 3 }]));
     await Promise.all([ben.close(), desktop.quit()]);
 
     const [{ peer: unaware }] = await Promise.all([
@@ -389,11 +394,11 @@ describe('retiring', () => {
     const third = await linkedApp('Third', laptop);
     await joinPeer(1, ben);
     const remove = () => ben.membership.removeMember({ who: laptop.status('Choir').key });
-    await until(() => expect(ben.status().lists).toMatchObject([{ length: 5 }]));
+    await until(() => expect(ben.status().voterSets).toMatchObject([{ length: 5 }]));
     expect(await remove()).toMatchObject({ error: { reason: 'needed-for-quorum' } });
     valueOf(await ben.devices.retire({ device: third.status('Choir').key }));
     // Half of the votes are enough with the highest id.
-    await until(() => expect(ben.status().lists).toMatchObject([{ length: 4 }]));
+    await until(() => expect(ben.status().voterSets).toMatchObject([{ length: 4 }]));
     await finalAt(ben, remove());
     await until(() => expect([laptop.groupNames, desktop.groupNames]).toEqual([[], []]));
   });

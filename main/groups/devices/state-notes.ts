@@ -51,7 +51,7 @@ export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup)
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
   const { marks } = marksAndMutesIn(deps, membership);
   const areAllInSync =
-    status.pending === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
+    status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
     deps.deviceStore.updateGroup(state, {
       told: { ...state.told, marks, activeAt: stored.activeAt },

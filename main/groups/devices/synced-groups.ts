@@ -98,7 +98,7 @@ function identifyDevices(
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
   return devicesOf(personKeyOf(status), status.members)
-    .toSorted((a, b) => (a.joined ?? last) - (b.joined ?? last))
+    .toSorted((a, b) => (a.joinSeq ?? last) - (b.joinSeq ?? last))
     .map((member) => {
       const { invitedWith = '', key } = member;
       if (key === status.key) return { ...member, device: self };

@@ -35,8 +35,12 @@ export async function createDirectChat(
   const { carrier } = contact;
   const ref = settingsStore.newRef();
   const opening = startParams({ ...identityIn(carrier, settingsStore), groupName: '' });
-  const anywhere = carrier.status.anywhere !== 'off';
-  const opened = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
+  const usesNatTraversal = carrier.status.natTraversal !== 'off';
+  const opened = await manager.addAndOpen(
+    ref,
+    { ...opening, usesNatTraversal, isDirect: true },
+    true,
+  );
   if (!opened.ok) return notReady(opened.error.message);
   const chat = activeMembershipOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);

@@ -43,6 +43,6 @@ function faceOf({ person, carrier: { status } }: Contact): ChatProfile {
   return {
     name: personNameOf(person, status),
     colour,
-    ...(picture?.isHere === true && { picture: picture.message }),
+    ...(picture?.isDownloaded === true && { picture: picture.message }),
   };
 }

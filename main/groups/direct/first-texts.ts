@@ -26,7 +26,7 @@ export async function sendFirstTexts(
   const first = (await ownTextsIn(chat, openGroup))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
-  const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
+  const [texts, times] = [first.map(({ text }) => text), first.map(({ writtenAt }) => writtenAt)];
   const current = deviceKeysOf({ carrier, person: sent.person });
   const to = sent.told.filter((key) => current.includes(key));
   const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
@@ -51,7 +51,7 @@ export function isHandedOff(
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();
   return (
-    status.pending === 0 &&
+    status.pendingCount === 0 &&
     status.peers.some(
       ({ connected, key }) => connected && personOf(key, status.members) !== personKeyOf(status),
     )

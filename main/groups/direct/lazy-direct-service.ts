@@ -43,7 +43,7 @@ export class LazyDirectService {
   }
 
   onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
-    if (kind === 'message-accepted' || kind === 'rows-changed') this.loaded?.onMessagesChanged(ref);
+    if (kind === 'message-durable' || kind === 'rows-changed') this.loaded?.onMessagesChanged(ref);
     if (kind === 'deliveries-changed' || kind === 'status-changed')
       this.loaded?.onDeliveryChanged(ref);
   }

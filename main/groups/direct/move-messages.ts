@@ -3,6 +3,7 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { MessageRowContent } from '../../../shared/view/row.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { DirectStore } from './direct-store.ts';
 
@@ -10,7 +11,7 @@ const PAGE_ROWS = 200;
 
 type Text = Extract<MessageRowContent, { kind: 'text' }> & {
   readonly id: MessageId;
-  readonly sentAt: number;
+  readonly writtenAt: number;
 };
 
 /** Resolves with true once all messages have moved. A crash repeats at most one message. */
@@ -48,8 +49,8 @@ export async function ownTextsIn(
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
-  for (const { id, payload, sentAt } of pending) {
-    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, sentAt });
+  for (const { id, payload, writtenAt } of pending) {
+    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, writtenAt });
   }
   const own: Text[] = [];
   for (const text of texts.values()) {
@@ -66,8 +67,9 @@ function resend(
   const completeFile = source.files.completeFile(id);
   if (file !== undefined && completeFile !== null)
     return target.files.forward(file, completeFile, text);
-  if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
+  if (list !== undefined)
+    return runCommand(target.peerHandle, ({ messages }) => messages.sendList({ ...list, text }));
   // If the user has removed the file from this disk, send only its name and caption.
   const plain = file === undefined ? text : `${file.name} ${text}`.trim();
-  return target.run(({ messages }) => messages.forwardText({ text: plain }));
+  return runCommand(target.peerHandle, ({ messages }) => messages.forwardText({ text: plain }));
 }

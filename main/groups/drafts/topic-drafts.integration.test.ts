@@ -1,9 +1,9 @@
 /** Per-topic drafts, from the renderer's requests to the settings file. */
-import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { err } from '../../../shared/util/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { emptySettingsJson } from '../settings/settings-schema.ts';
 import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
@@ -57,7 +57,7 @@ function writeReleased(topic: string | undefined, draft: object = {}): void {
   const file = {
     version: 1,
     groups: [record],
-    settings: DEFAULT_SETTINGS,
+    settings: emptySettingsJson.settings,
     drafts: {},
     aims: {},
     ...draft,

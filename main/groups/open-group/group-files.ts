@@ -162,7 +162,7 @@ export class GroupFiles {
   /** A message's file; null until it is complete. */
   completeFile(message: MessageId): CompleteFile | null {
     const state = this.#peerHandle.latestInstance.files.stateOf(message);
-    if (state === null || state.here < state.size) return null;
+    if (state === null || state.localBytes < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
       (await this.#peerHandle.whenRunning()).files.read(message, from, length);
     return { size: state.size, read };

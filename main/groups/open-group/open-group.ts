@@ -1,10 +1,7 @@
 /** The parts of a group that exist only while it is open: its conversation, and the handlers of the requests that need a peer. */
-import type { PeerError, TopicId } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
-import type { Peer } from '../../peer/assembly/peer.ts';
+import type { TopicId } from '../../../shared/model.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
-import { runCommand } from '../peer-handle/run-command.ts';
 import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
@@ -36,12 +33,5 @@ export class OpenGroup {
     const { conversation, peerHandle } = this;
     await conversation.begin(peerHandle.latestInstance.history.pending());
     await conversation.show(peerHandle.status().topics?.find(({ id }) => id === topic)?.id ?? null);
-  }
-
-  /** Waits while the peer is suspended, and translates the command's error for the user. */
-  run<Value>(
-    command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
-  ): Promise<Result<Value, PeerError>> {
-    return runCommand(this.peerHandle, command);
   }
 }

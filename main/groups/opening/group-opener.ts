@@ -1,7 +1,6 @@
 /**
  * Opens, reopens and stops one group's peer, and sets the session's phase (opening, joining, open, ended). It retries
- * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
- * are dropped.
+ * under a new id after an id collision or a rollback. It drops the peer events of every attempt but the newest.
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
@@ -27,8 +26,8 @@ import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
 
-/** A peer that knows its group. */
-export interface ReadyPeer {
+/** A running peer that has its group's identity, from its disk or from a handshake. */
+export interface PeerWithGroup {
   readonly peerHandle: PeerHandle;
   readonly origin: string;
   readonly selfPerson: PersonKey;
@@ -41,7 +40,7 @@ export interface GroupOpenerDeps {
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
   /** The result lives as long as the attempt. */
-  readonly createOpenGroup: (ready: ReadyPeer) => OpenGroup;
+  readonly createOpenGroup: (ready: PeerWithGroup) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
   readonly readMark: () => OwnReadMark;
@@ -102,9 +101,7 @@ export class GroupOpener {
     this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
     // A group stays on screen while it is reopened.
     if (this.#context.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
-    const started = this.#start(attempt);
-    attempt.started = started;
-    return started;
+    return attempt.start(() => this.#start(attempt));
   }
 
   /** Forks the group without members who never return, or follows another member's fork. */
@@ -132,7 +129,7 @@ export class GroupOpener {
   }
 
   async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
-    if (attempt?.stage.kind === 'joining') return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
     if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.
     await attempt?.stop(mode);
@@ -149,7 +146,7 @@ export class GroupOpener {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { anywhere, fork, groupName, profile, route } = attempt.params;
+    const { usesNatTraversal, fork, groupName, profile, route } = attempt.params;
     const { completeStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
     const { ref, store } = this.#context;
     const data = store.folderOf(ref);
@@ -157,7 +154,7 @@ export class GroupOpener {
       {
         data,
         ...profile,
-        anywhere,
+        usesNatTraversal,
         groupName,
         ...peerOptionsOf(route),
         logger,
@@ -174,8 +171,7 @@ export class GroupOpener {
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;
-    const ready = attempt.stage.kind === 'starting' ? attempt.stage.ready : null;
-    attempt.stage = { kind: ready === null ? 'joining' : 'group-known', peerHandle };
+    const ready = attempt.markStarted(peerHandle);
     this.#listener.onStarted(peerHandle);
     if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
@@ -213,14 +209,12 @@ export class GroupOpener {
   }
 
   #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
-    const { peerHandle } = attempt;
-    attempt.stage =
-      peerHandle === null ? { kind: 'starting', ready } : { kind: 'group-known', peerHandle };
-    if (peerHandle !== null) void this.#load(attempt, peerHandle, ready);
+    attempt.markGroupKnown(ready);
+    if (attempt.peerHandle !== null) void this.#load(attempt, attempt.peerHandle, ready);
   }
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
-    const isWaiting = stage.kind === 'joining' && this.#context.phase.kind === 'joining';
+    const isWaiting = stage === 'seeking-group' && this.#context.phase.kind === 'joining';
     if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
@@ -260,10 +254,9 @@ export class GroupOpener {
   }
 
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
-    if (attempt.fatalError !== null) return;
-    attempt.fatalError = error;
     // While the peer is starting, `#start` handles the error.
-    if (attempt.stage.kind !== 'starting') void this.#retryOrFail(attempt, error);
+    if (attempt.markFailed(error) && attempt.stage !== 'starting')
+      void this.#retryOrFail(attempt, error);
   }
 
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
@@ -307,22 +300,22 @@ export class GroupOpener {
     return err(failure.error);
   }
 
-  /** Takes an attempt from `group-known` to `shown`, unless it ends meanwhile. */
+  /** Takes an attempt from `group-known` to `open`, unless it ends meanwhile. */
   async #load(
     attempt: OpeningAttempt,
     peerHandle: PeerHandle,
     ready: PeerReadyEvent,
   ): Promise<void> {
-    const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
+    const isCurrent = (): boolean => this.#isCurrent(attempt);
     // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
     // also stay in the pending list.
     await peerHandle.latestInstance.greetings.whenStored();
-    if (hasEnded()) return;
+    if (!isCurrent() || attempt.fatalError !== null) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.settings;
     if (stored !== null && stored.origin !== ready.origin) {
       // The data folder was empty, so the peer has founded a new group in it.
-      attempt.fatalError = DATA_IS_GONE;
+      attempt.markFailed(DATA_IS_GONE);
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
@@ -334,14 +327,11 @@ export class GroupOpener {
       selfPerson,
       onFailed,
     });
-    attempt.stage = { kind: 'loading', peerHandle, openGroup };
-    await openGroup.load(stored?.topic);
-    if (hasEnded()) return;
-    attempt.stage = { kind: 'shown', peerHandle, openGroup };
-    this.#show(attempt.params, peerHandle, ready);
+    if (await attempt.load(openGroup, stored?.topic, isCurrent))
+      this.#enterOpenPhase(attempt.params, peerHandle, ready);
   }
 
-  #show(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
+  #enterOpenPhase(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
     const { phase, settings } = this.#context;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';

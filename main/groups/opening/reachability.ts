@@ -20,7 +20,7 @@ export class ReachabilityRequests {
     const { lastStatus, phase } = this.#context;
     let opened: Answer<'setInviteReach'> = ok(null);
     if (reach === 'elsewhere') {
-      if (lastStatus?.anywhere === 'off') opened = await this.setNatTraversal({ isOn: true });
+      if (lastStatus?.natTraversal === 'off') opened = await this.setNatTraversal({ isOn: true });
     } else if (phase.kind === 'open' && isLoopbackHost(phase.self)) {
       opened = await this.listenOnAllInterfaces();
     }
@@ -33,6 +33,6 @@ export class ReachabilityRequests {
   }
 
   setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Answer<'setNatTraversal'>> {
-    return this.#opener.reopen({ anywhere: isOn });
+    return this.#opener.reopen({ usesNatTraversal: isOn });
   }
 }

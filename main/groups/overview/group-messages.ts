@@ -103,7 +103,7 @@ function toListedMessage(
   row: AnyTextRow,
   marks: readonly HighlightRange[],
 ): ListedMessage {
-  const { author, file, id, sentAt } = row;
+  const { author, file, id, writtenAt } = row;
   const [first] = marks;
   // The highlight ranges are offsets into the indexed text, which includes the markup and the file name.
   const text =
@@ -114,7 +114,7 @@ function toListedMessage(
     group: ref,
     id,
     author: names.get(author) ?? '',
-    sentAt,
+    writtenAt,
     text,
     marks: marks.filter(([, to]) => to <= text.length),
     ...(file !== undefined && { media: file.media }),

@@ -20,7 +20,7 @@ export interface MessageListingsDeps {
 
 /** The events after which a listing may differ. */
 const INVALIDATING_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
-  'message-accepted',
+  'message-durable',
   'message-pending',
   'phase-changed',
   'rows-changed',
@@ -74,7 +74,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       );
       const messages = found
         .flatMap((result) => result.messages)
-        .sort((a, b) => b.sentAt - a.sentAt);
+        .sort((a, b) => b.writtenAt - a.writtenAt);
       const listing = listingOf(messages, limit, groups);
       return {
         ...listing,

@@ -14,6 +14,7 @@ import {
   valueOf,
 } from '../../peer/testing/peers.ts';
 import type { NotifiableMessage } from '../notifier.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import { openSettingsStore } from '../settings/settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
@@ -62,7 +63,9 @@ function appAt(root = temporaryFolder()) {
     });
     const group = must(manager.get(session.selected ?? ''), 'the group is listed');
     const open = await until(() => must(group.openGroup, 'the group is open'));
-    const peer = valueOf(await open.run((value) => ({ ok: true, value }))) as Peer;
+    const peer = valueOf(
+      await runCommand(open.peerHandle, (value) => ({ ok: true, value })),
+    ) as Peer;
     const say = async (text: string) => {
       const id = await finalAt(peer, peer.messages.sendText({ text }));
       await until(async () =>

@@ -152,17 +152,17 @@ const status: PeerStatus = {
   leader: 9,
   epoch: [1, 9],
   voters: [7, 9],
-  lists: [[7, 9]],
+  voterSets: [[7, 9]],
   commit: 1,
   hash: '',
-  pending: 0,
+  pendingCount: 0,
   peers: [{ id: 9, key: 'l', connected: true, suspected: false, phi: 0, rttMs: null, commit: 0 }],
   members: [],
   diverged: false,
   progress: null,
   groupName: '',
-  anywhere: 'off',
-  farLinks: [],
+  natTraversal: 'off',
+  indirectConnections: [],
 };
 
 test('leaves before sleep and reopens after it, without events to the group', async () => {

@@ -91,10 +91,10 @@ test('what a leader has committed stays known if it goes before its next heartbe
 test.each([
   ['a letter of an hour ago', {}, -3_600_000, -3_600_000],
   ['a letter from a clock that is ahead', {}, 3_600_000, 0],
-  ['a letter to a user without read receipts', { showReading: false }, 0, null],
-])('last seen by mail: %s', (_, { showReading = true }, sent, seen) => {
+  ['a letter to a user without read receipts', { readReceipts: false }, 0, null],
+])('last seen by mail: %s', (_, { readReceipts = true }, sent, seen) => {
   const changed = vi.fn();
-  const presence = trackerOf({ settings: { showReading } }, changed);
+  const presence = trackerOf({ settings: { readReceipts } }, changed);
   presence.trackReadByMail('ben', Date.now() + sent);
   // Mail arrives in any order.
   presence.trackReadByMail('ben', Date.now() - 86_400_000);

@@ -71,11 +71,11 @@ export class PresenceTracker {
 
   /** The other members' presence, for the renderer. */
   get view(): Omit<PresenceView, 'traceSubscribers'> {
-    const { showReading, showWriting } = this.#context.store.settings();
+    const { readReceipts, typingIndicators } = this.#context.store.settings();
     return {
-      typing: showWriting ? [...this.#typing.keys()] : [],
-      readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
-      readOwnTo: showReading ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
+      typing: typingIndicators ? [...this.#typing.keys()] : [],
+      readTo: readReceipts ? this.#ofEach(({ readTo }) => readTo) : {},
+      readOwnTo: readReceipts ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
       lastSeen: this.#ofEach(({ activeAt, aliveAt, at, holds, storedTo }) => ({
         activeAt,
         aliveAt,
@@ -207,7 +207,7 @@ export class PresenceTracker {
 
   /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
   trackReadByMail(who: PeerKey, postedAt: number): void {
-    if (this.#context.store.settings().showReading)
+    if (this.#context.store.settings().readReceipts)
       this.trackActivityAt(who, postedAt - this.#deps.clockOffsetOf(who));
   }
 
@@ -252,7 +252,7 @@ export class PresenceTracker {
     const sentAt = this.#typingSentAt;
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
-    if (this.#context.store.settings().showWriting) {
+    if (this.#context.store.settings().typingIndicators) {
       this.#context.openGroup?.peerHandle.sendEphemeral({ kind: 'typing', isTyping });
     }
   }

@@ -25,7 +25,7 @@ export class ReceiptSender {
   get readMark(): OwnReadMark {
     const { selfPerson, settings, store } = this.#context;
     const readTo = settings?.readTo ?? 0;
-    if (!store.settings().showReading) return { readTo, receipt: readReceiptOf(0) };
+    if (!store.settings().readReceipts) return { readTo, receipt: readReceiptOf(0) };
     const others = Object.entries(settings?.readPending ?? {}).filter(
       ([author]) => author !== selfPerson,
     );

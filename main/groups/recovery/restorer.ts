@@ -117,7 +117,7 @@ export class Restorer {
     // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
     // Finish only once it is caught up and a voter.
     if (self.invitedWith !== restoreInvite)
-      return isCaughtUp && status.lists.flat().includes(status.id);
+      return isCaughtUp && status.voterSets.flat().includes(status.id);
     const earlier = devicesOf(personKeyOf(status), status.members).filter(
       ({ key }) => key !== self.key,
     );

@@ -19,7 +19,7 @@ export function createConversationListener(
   return {
     onRowsChanged: (change) => {
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
-      if (attempt !== context.attempt || attempt?.isShown !== true) return;
+      if (attempt !== context.attempt || attempt?.isOpen !== true) return;
       emit({ kind: 'rows-changed', payload: change });
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },

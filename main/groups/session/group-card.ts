@@ -85,7 +85,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
   const other = status.members.find((member) => personKeyOf(member) !== personKeyOf(status));
   const picture = status.direct === undefined ? status.picture : other?.picture;
-  return picture?.isHere === true ? { picture: picture.message } : {};
+  return picture?.isDownloaded === true ? { picture: picture.message } : {};
 }
 
 /** A short description of the group's problem; null if it has none. */
@@ -110,8 +110,8 @@ export function newestMessageOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
-  const { author, sentAt, text } = message;
+  const { author, writtenAt, text } = message;
   const name =
     personsOf(status.members).find(({ key }) => key === author)?.name ?? t.people.newcomer;
-  return { author: name, isSelf: author === personKeyOf(status), text, sentAt };
+  return { author: name, isSelf: author === personKeyOf(status), text, writtenAt };
 }

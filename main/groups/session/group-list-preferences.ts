@@ -41,9 +41,9 @@ export class GroupListPreferences {
   }
 
   /** Moves the group up in the list to the time of its newest text, if there is a new one. */
-  onActivity(newest: { readonly sentAt: number } | null): void {
+  onActivity(newest: { readonly writtenAt: number } | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
-    const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
+    const activeAt = Math.min(newest?.writtenAt ?? 0, wallNow());
     if (newest !== null) this.#context.updateSettingsLater({ activeAt });
     this.#context.onCardChanged();
   }

@@ -22,7 +22,7 @@ import { EarlyMessages } from '../drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
-import { GroupOpener, type GroupOpenerDeps, type ReadyPeer } from '../opening/group-opener.ts';
+import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opening/group-opener.ts';
 import type { OpenFailure } from '../opening/open-failure.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
@@ -295,7 +295,7 @@ export class GroupSession {
     if (this.openGroup !== null) this.#events.onPolledStatus(this.openGroup.peerHandle.status());
   }
 
-  #createOpenGroup(ready: ReadyPeer): OpenGroup {
+  #createOpenGroup(ready: PeerWithGroup): OpenGroup {
     const { notifier, site, views } = this.#deps;
     const listener = createConversationListener(this.#context, this, notifier);
     return new OpenGroup({

@@ -4,7 +4,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
-import type { ReadyPeer } from '../opening/group-opener.ts';
+import type { PeerWithGroup } from '../opening/group-opener.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
@@ -15,7 +15,7 @@ export function openConversation(
     clockOffsets,
     readTracker,
   }: { readonly clockOffsets: ClockOffsets; readonly readTracker: ReadTracker },
-  { onFailed, origin, peerHandle, selfPerson }: ReadyPeer,
+  { onFailed, origin, peerHandle, selfPerson }: PeerWithGroup,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
   const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
@@ -29,7 +29,7 @@ export function openConversation(
     wasTruncated: context.attempt?.params.fork !== undefined,
     readState: readTracker.storedState(),
     commit: peerHandle.status().commit,
-    admissionSeq: () => ownMemberOf(peerHandle.status())?.joined ?? null,
+    admissionSeq: () => ownMemberOf(peerHandle.status())?.joinSeq ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isAdmin: (who) => {

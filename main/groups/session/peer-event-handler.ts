@@ -96,7 +96,7 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.onStatus(event.status);
       case 'final':
         return this.#onFinal(event.entries);
-      case 'accepted':
+      case 'durable':
       case 'pending':
         return this.#onPending(event);
       case 'ephemeral':
@@ -132,24 +132,26 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#context.trackCatchUp();
   }
 
-  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
+  #onPending(event: Extract<PeerEvent, { kind: 'durable' | 'pending' }>): void {
     const { conversation, emit, phase } = this.#context;
     const { groupListPreferences, presence, readTracker } = this.#parts;
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;
     readTracker.trackPending(message);
-    if (event.kind === 'accepted') emit({ kind: 'message-accepted', payload: message });
+    if (event.kind === 'durable') emit({ kind: 'message-durable', payload: message });
     else emit({ kind: 'message-pending', payload: [message] });
     const isText = message.payload.kind === 'text';
-    if (event.kind === 'accepted' && isText) groupListPreferences.onSent();
+    if (event.kind === 'durable' && isText) groupListPreferences.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = isText && message.sentAt > (this.#context.settings?.activeAt ?? 0);
+    const isNewest = isText && message.writtenAt > (this.#context.settings?.activeAt ?? 0);
     groupListPreferences.onActivity(isNewest ? message : null);
   }
 }
 
 /** Members that are online but connected only to other peers. */
 function heardByOthers({ members }: PeerStatus): readonly PeerKey[] {
-  return members.filter(({ heard }) => heard === true).map(({ key }) => key);
+  return members
+    .filter(({ isHeardOnlyByOthers }) => isHeardOnlyByOthers === true)
+    .map(({ key }) => key);
 }

@@ -10,19 +10,20 @@ import { expect, test } from 'vitest';
 const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
 
-function payload(sentAt: number, author = self): PendingMessage {
+function payload(writtenAt: number, author = self): PendingMessage {
   return {
-    id: `m${sentAt}`,
+    id: `m${writtenAt}`,
     author,
     payload: { kind: 'text', text: 'hi' },
-    sentAt,
+    sentAt: writtenAt,
+    writtenAt,
     provisionalSeq: null,
   };
 }
 
-function final(seq: number, sentAt: number): Row {
-  const base = { id: `m${seq}`, author: self, rowIndex: seq, protocol: null };
-  return { ...base, kind: 'text', text: 'hi', seq, sentAt };
+function final(seq: number, writtenAt: number): Row {
+  const base = { id: `m${seq}`, author: self, rowIndex: seq, protocolEventsBefore: null };
+  return { ...base, kind: 'text', text: 'hi', seq, writtenAt };
 }
 
 /** Ben went offline at time 100, with everything up to sequence number 10. */

@@ -64,8 +64,8 @@ export function countUnreplicated({ people, rows, status, pending }: Replication
   const storedTo = Math.max(0, ...people.map((member) => member.storedTo));
   // This peer has never been connected to a member, so it cannot know what they have.
   if (partedAt === 0) return 0;
-  const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>
-    author === personKeyOf(status) && sentAt > partedAt;
+  const isNew = ({ author, writtenAt }: Pick<Row, 'author' | 'writtenAt'>): boolean =>
+    author === personKeyOf(status) && writtenAt > partedAt;
   const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(pending).rows];
   return open.filter((row) => row.kind === 'text' && isNew(row)).length;
 }

@@ -18,12 +18,12 @@ test.each([
   const root = mkdtempSync(join(tmpdir(), 'lockstep-encodings-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const before = openSettingsStore(root, logger);
-  before.saveSettings({ ...before.settings(), showReading: false });
+  before.saveSettings({ ...before.settings(), readReceipts: false });
   before.saveEarlyMessages('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
   before.flush();
   const file = join(root, 'lockstep.json');
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
   const after = openSettingsStore(root, logger);
-  expect(after.settings().showReading).toBe(false);
+  expect(after.settings().readReceipts).toBe(false);
   expect(after.early('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);
 });

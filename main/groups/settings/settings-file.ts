@@ -30,9 +30,9 @@ const BACKUP_FILE = 'lockstep.copy.json';
 
 /** The privacy settings after the main file is lost: the backup may predate the user's last opt-out. */
 const STRICTEST_PRIVACY: Partial<Settings> = {
-  previews: false,
-  showWriting: false,
-  showReading: false,
+  notificationPreviews: false,
+  typingIndicators: false,
+  readReceipts: false,
   shareProtocol: false,
   nearby: false,
   linkPreviews: false,
@@ -59,8 +59,12 @@ export function readSettings(root: string, logger: Logger): LoadedSettings {
   removeUnsent(root, logger);
   const isNew = main.kind === 'missing' && backup.kind === 'missing';
   const backedUp = contentOf(backup, emptySettingsJson);
-  const settings = { ...backedUp.settings, ...STRICTEST_PRIVACY };
-  const content = settingsFromJson(contentOf(main, isNew ? backedUp : { ...backedUp, settings }));
+  const restored = settingsFromJson(backedUp);
+  const strictest = settingsToJson({
+    ...restored,
+    settings: { ...restored.settings, ...STRICTEST_PRIVACY },
+  });
+  const content = settingsFromJson(contentOf(main, isNew ? backedUp : strictest));
   if (main.kind === 'damaged') writeSettings(root, content, logger);
   if (backup.kind === 'damaged') writeSettingsBackup(root, content, logger);
   const warnings = [main, backup].flatMap((file) =>

@@ -1,8 +1,8 @@
 /**
  * The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. The
- * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
+ * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES}.
  */
-import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
   notificationLevel,
@@ -15,27 +15,27 @@ import {
 import { TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import * as v from 'valibot';
+import { fromFormat, type InCode, toFormat } from '../../../shared/util/rename-keys.ts';
 
-/** The keys of the file and of its groups that have another name in the code. */
-const NAMES_IN_CODE = {
-  group: 'origin',
-  announced: 'notificationLevel',
-  compared: 'verifiedKeys',
-  answer: 'lastSentElsewhere',
-  friends: 'inviteReach',
-  doorExplained: 'hasSeenQuitWarning',
-  aims: 'draftTargets',
-  place: 'windowBounds',
+/** The file's keys, at its top level, in a group and in the user's settings, where they differ from the names in the code. */
+const NAMES = {
+  draftTargets: 'aims',
+  windowBounds: 'place',
+  origin: 'group',
+  notificationLevel: 'announced',
+  verifiedKeys: 'compared',
+  lastSentElsewhere: 'answer',
+  inviteReach: 'friends',
+  hasSeenQuitWarning: 'doorExplained',
+  showsProtocol: 'protocol',
+  notificationPreviews: 'previews',
+  typingIndicators: 'showWriting',
+  readReceipts: 'showReading',
+  diskQuotaGb: 'fileRoom',
 } as const;
-const NAMES_IN_FILE = Object.fromEntries(
-  Object.entries(NAMES_IN_CODE).map(([inFile, inCode]) => [inCode, inFile]),
-);
-
-type NameInCode<Key> = Key extends keyof typeof NAMES_IN_CODE ? (typeof NAMES_IN_CODE)[Key] : Key;
-type Renamed<Value> = { readonly [Key in keyof Value as NameInCode<Key>]: Value[Key] };
 
 /** A stored group: enough to reopen it, and to list it before it is open. */
-export type GroupSettings = Renamed<Inferred<typeof groupSchema>>;
+export type GroupSettings = InCode<Inferred<typeof groupSchema>, typeof NAMES>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
 export type StoredJoin = Inferred<typeof joinSchema>;
@@ -53,7 +53,8 @@ export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
 export type SettingsJson = Inferred<typeof settingsContentSchema>;
 
 /** The content of the settings file, with the code's names. */
-export type SettingsContent = Renamed<Omit<SettingsJson, 'groups'>> & {
+export type SettingsContent = InCode<Omit<SettingsJson, 'groups' | 'settings'>, typeof NAMES> & {
+  readonly settings: Settings;
   readonly groups: readonly GroupSettings[];
 };
 
@@ -194,7 +195,7 @@ export const settingsContentSchema = v.object({
   groups: v.array(groupSchema),
   /** Pending joins. */
   joins: v.optional(v.array(joinSchema), []),
-  settings,
+  settings: v.strictObject(toFormat(settings.entries, NAMES)),
   /** Missing in files that have one draft for a whole group. */
   hasTopicDrafts: v.optional(v.boolean()),
   /** Unsent text, by `draftKey`. */
@@ -220,7 +221,7 @@ export const emptySettingsJson: SettingsJson = {
   version: 1,
   groups: [],
   joins: [],
-  settings: DEFAULT_SETTINGS,
+  settings: toFormat(DEFAULT_SETTINGS, NAMES),
   drafts: {},
   aims: {},
   early: {},
@@ -229,19 +230,12 @@ export const emptySettingsJson: SettingsJson = {
 };
 
 export function settingsFromJson(json: SettingsJson): SettingsContent {
-  return renameKeys(json, NAMES_IN_CODE) as SettingsContent;
+  const groups = json.groups.map((stored) => fromFormat(stored, NAMES));
+  return fromFormat({ ...json, groups, settings: fromFormat(json.settings, NAMES) }, NAMES);
 }
 
+/** Keeps the order of the keys, on which `withoutUnsent` in settings-file.ts relies. */
 export function settingsToJson(content: SettingsContent): SettingsJson {
-  return renameKeys(content, NAMES_IN_FILE) as SettingsJson;
-}
-
-/** Renames the top-level keys and those of each group. Their order stays, since `withoutUnsent` in settings-file.ts relies on it. */
-function renameKeys(
-  settings: { readonly groups: readonly object[] },
-  names: Readonly<Record<string, string>>,
-): object {
-  const rename = (record: object): object =>
-    Object.fromEntries(Object.entries(record).map(([key, value]) => [names[key] ?? key, value]));
-  return rename({ ...settings, groups: settings.groups.map(rename) });
+  const groups = content.groups.map((stored) => toFormat(stored, NAMES));
+  return toFormat({ ...content, groups, settings: toFormat(content.settings, NAMES) }, NAMES);
 }

@@ -2,7 +2,7 @@ import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts
 import { settings as settingsSchema } from '../../../shared/ipc/schemas.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { NewerSettingsError } from './settings-file.ts';
-import type { GroupSettings } from './settings-schema.ts';
+import { emptySettingsJson, type GroupSettings, settingsContentSchema } from './settings-schema.ts';
 import { openSettingsStore } from './settings-store.ts';
 import {
   copyFileSync,
@@ -222,7 +222,10 @@ test('the file’s own keys are read under the code’s names, and written back 
     doorExplained: true,
     diverged: false,
   };
-  const settings = v.parse(settingsSchema, DEFAULT_SETTINGS);
+  const settings = v.parse(settingsContentSchema.entries.settings, emptySettingsJson.settings);
+  expect(Object.keys(settings)).toEqual(
+    expect.arrayContaining(['protocol', 'previews', 'showWriting', 'showReading', 'fileRoom']),
+  );
   const json = {
     version: 1,
     groups: [group],
@@ -320,10 +323,15 @@ test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged'
 test('settings that are lost to damage disclose nothing, also after the next start', () => {
   const before = openSettingsStore(root, logger);
   before.saveGroup(record('a', 1));
-  before.saveSettings({ ...before.settings(), showReading: false });
+  before.saveSettings({ ...before.settings(), readReceipts: false });
   before.flush();
   writeFileSync(join(root, 'lockstep.json'), '{"version": 1, "gro');
-  const off = { showReading: false, showWriting: false, nearby: false, previews: false };
+  const off = {
+    readReceipts: false,
+    typingIndicators: false,
+    nearby: false,
+    notificationPreviews: false,
+  };
   for (const reported of [['lockstep.json'], []]) {
     const store = openSettingsStore(root, logger);
     expect(store.settings()).toMatchObject(off);

@@ -202,17 +202,17 @@ export function statusAt(commit: number, name = 'Ada'): PeerStatus {
     leader: 7,
     epoch: [1, 7],
     voters: [7],
-    lists: [[7]],
+    voterSets: [[7]],
     commit,
     hash: '',
-    pending: 0,
+    pendingCount: 0,
     peers: [],
-    members: [{ id: 7, key: keyOf(7), name, address: '', voter: true, joined: 0 }],
+    members: [{ id: 7, key: keyOf(7), name, address: '', voter: true, joinSeq: 0 }],
     diverged: false,
     progress: null,
     groupName: '',
-    anywhere: 'off',
-    farLinks: [],
+    natTraversal: 'off',
+    indirectConnections: [],
   };
 }
 

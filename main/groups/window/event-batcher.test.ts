@@ -25,7 +25,7 @@ function describeEvent(event: RendererEvent): string {
     expect(rowCount).toBe(rows.at(-1)?.rowIndex);
     return rows.map(({ rowIndex }) => rowIndex).join('+');
   }
-  return event.kind === 'message-accepted' ? event.payload.id : event.kind;
+  return event.kind === 'message-durable' ? event.payload.id : event.kind;
 }
 
 function final(...rowIndexes: number[]): RendererEvent {
@@ -45,7 +45,7 @@ function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
 }
 
 function accepted(id: string): RendererEvent {
-  return { kind: 'message-accepted', group: 'a', payload: { id } as PendingMessage };
+  return { kind: 'message-durable', group: 'a', payload: { id } as PendingMessage };
 }
 
 function nextFrame(): void {

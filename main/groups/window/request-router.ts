@@ -11,6 +11,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
+import { runCommand } from '../peer-handle/run-command.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { UserServices } from '../user-services.ts';
 import type { WindowController } from './window-controller.ts';
@@ -104,7 +105,7 @@ function toOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>
 
 function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
   const answer = withOpenGroup((open, name, args) =>
-    open.run((peer) => call(handlerOf(peer), name, args) as never),
+    runCommand(open.peerHandle, (peer) => call(handlerOf(peer), name, args) as never),
   );
   return { table, answer };
 }

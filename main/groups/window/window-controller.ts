@@ -61,7 +61,7 @@ const ALARM_MAX_MS = 2 ** 30;
 
 /** Events after which the counts in the peer's status have changed without a status event. */
 const COUNT_CHANGING_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
-  'message-accepted',
+  'message-durable',
   'message-pending',
   'rows-changed',
 ]);

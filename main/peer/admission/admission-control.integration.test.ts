@@ -92,7 +92,7 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
   expect(control.takeUnconfirmed(60_000)).toEqual([]);
   // A member delivers the admission record.
   control.roster.applyFinal({ ...admissionRecordOf(honest.admission, 1), seq: 2 });
-  expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.who]);
+  expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.joiner]);
   expect(control.takeUnconfirmed(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
@@ -128,7 +128,7 @@ test('a peer from before a fork learns of the fork only if it was admitted', asy
   const inTime = await authoriseNewPeer(control, { ticket: ticketBy(founder), remoteGroupId });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
-  expect(control.roster.isMember(inTime.admission.who)).toBe(false);
+  expect(control.roster.isMember(inTime.admission.joiner)).toBe(false);
   const stranger = createIdentity();
   const { refusal } = await authoriseNewPeer(control, {
     ticket: ticketBy(stranger),

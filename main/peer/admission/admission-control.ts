@@ -120,7 +120,7 @@ export class AdmissionControl {
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
   onFinal({ body }: Message): void {
     const payload = isAdmission(body) ? payloadOf(body) : null;
-    if (payload?.kind === 'admission') this.#commitWaiters.get(payload.who)?.();
+    if (payload?.kind === 'admission') this.#commitWaiters.get(payload.joiner)?.();
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
@@ -218,7 +218,7 @@ export class AdmissionControl {
     }
     // Have the peer retry if its admission is committed at other peers, or depends on admissions that this log lacks: catch-up or the
     // admitting member will deliver them. Otherwise admit the peer now.
-    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(remote, first);
+    return seq !== 0 || first?.joiner !== who ? WAIT : this.#admitOnce(remote, first);
   }
 
   /**
@@ -244,11 +244,11 @@ export class AdmissionControl {
       case 'member':
         return null;
       case 'invited':
-        return credentials.admission.who === key ? credentials.admission : null;
+        return credentials.admission.joiner === key ? credentials.admission : null;
       case 'join-code': {
         const invite = this.joinCodes.inviteFor(knock);
         if (invite === null) return null;
-        return { invite, who: key, signature: credentials.signature };
+        return { invite, joiner: key, signature: credentials.signature };
       }
     }
   }
@@ -262,7 +262,7 @@ export class AdmissionControl {
     const { until } = admission.invite;
     const now = wallNow();
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
-    const isKnown = this.#roster.admittedDevices.has(admission.who);
+    const isKnown = this.#roster.admittedDevices.has(admission.joiner);
     if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
     return this.#rateLimit.tryTake(1, monotonicNow()) ? { sentAt } : 'later';
   }
@@ -288,10 +288,11 @@ export class AdmissionControl {
     isPresent: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
     const payload = isAdmission(body) ? payloadOf(body) : null;
-    if (payload?.kind !== 'admission' || !isPresent(payload.who)) return null;
-    if (this.#roster.isFinalMember(payload.who) || this.#roster.isMember(payload.who)) return null;
+    if (payload?.kind !== 'admission' || !isPresent(payload.joiner)) return null;
+    if (this.#roster.isFinalMember(payload.joiner) || this.#roster.isMember(payload.joiner))
+      return null;
     const problem = this.#roster.finalProblemWith(payload, sentAt);
-    return { who: payload.who, refusal: this.#refusalWithEvidence(problem, payload) };
+    return { who: payload.joiner, refusal: this.#refusalWithEvidence(problem, payload) };
   }
 
   /** Concurrent connections of one joining peer share one decision. */

@@ -38,7 +38,7 @@ export class TurnedAwayLog {
     if (!this.#isOwnInvitation(roster, admission)) return;
     const why = roster.termsProblemWith(admission, wallNow());
     if (why !== 'used' && why !== 'expired') return;
-    const guest = { invite: admission.invite.key, why, who: admission.who, name };
+    const guest = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
     if (!isWorthAdding(this.#all, guest) || !verifyAdmission(admission, verifySignature)) return;
     this.#all = ofLatestInvites([...this.#all, guest]);
@@ -53,6 +53,6 @@ export class TurnedAwayLog {
     const invite = roster.invites.get(key);
     if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;
     if (roster.direct !== null || !this.#deps.isOwnPerson(invite.maker)) return false;
-    return roster.admissionsWith(key).every(({ who }) => roster.hasPersonOf(who));
+    return roster.admissionsWith(key).every(({ joiner }) => roster.hasPersonOf(joiner));
   }
 }

@@ -97,7 +97,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
-    onAcceptedAfterStop: (message) => outbox.onStored(message),
+    onDurableAfterStop: (message) => outbox.markDurable(message),
     onDroppedAfterStop: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
@@ -108,7 +108,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       applier.applySubmitted(submission);
       runner.queue(submission);
     },
-    onAccepted: (message) => lifecycle.emit({ kind: 'accepted', message }),
+    onDurable: (message) => lifecycle.emit({ kind: 'durable', message }),
   });
   const runtimeParts: RuntimeParts = {
     checkedOptions,

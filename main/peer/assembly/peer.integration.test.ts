@@ -157,10 +157,10 @@ test('what the store has made durable is accepted, also when it fails right afte
     });
   });
   const told = events.flatMap((event) => {
-    if (event.kind === 'accepted') return ['accepted'];
+    if (event.kind === 'durable') return ['durable'];
     return event.kind === 'error' ? [`error ${event.error.code}`] : [];
   });
-  expect(told).toEqual(['accepted', 'error DISK']);
+  expect(told).toEqual(['durable', 'error DISK']);
 });
 
 test.each(['its identity', 'its place', 'its group'])(

@@ -184,8 +184,8 @@ function publicApiOf(parts: AssembledPeer) {
     },
 
     /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
-    get unstoredCount(): number {
-      return parts.outbox.unstoredCount;
+    get notYetDurableCount(): number {
+      return parts.outbox.notYetDurableCount;
     },
 
     /** The roster's verdicts on the committed records from `seq` on. */
@@ -212,14 +212,14 @@ function publicApiOf(parts: AssembledPeer) {
 
     /**
      * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every message that the user
-     * has submitted is either accepted or rejected. Idempotent.
+     * has submitted is either durable or rejected. Idempotent.
      */
     close(): Promise<void> {
       return parts.shutdown.close();
     },
 
     /**
-     * Terminates the storage thread as a crash would, for a process that must exit now. Accepted messages are safe.
+     * Terminates the storage thread as a crash would, for a process that must exit now. Durable messages are safe.
      * Resolves once the thread is gone, which a hanging disk can delay.
      */
     abandon(): Promise<void> {

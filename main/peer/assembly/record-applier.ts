@@ -162,8 +162,8 @@ export class RecordApplier {
   #applyEvent(event: CoreEvent): void {
     const { detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
-      case 'accepted':
-        outbox.onStored(event.message);
+      case 'durable':
+        outbox.markDurable(event.message);
         this.#applyUncommitted(event.message, 'pending');
         return;
       case 'provisional':

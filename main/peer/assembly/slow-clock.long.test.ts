@@ -24,7 +24,7 @@ function errorsIn(events: readonly PeerEvent[], code: PeerError['code']): readon
 test('one member whose clock has passed the end of an invite is enough for a warning, once for each', async () => {
   const { events, peer: maker } = await startPeer(2);
   const other = (await joinPeer(1, maker)).peer;
-  await until(() => expect(maker.status().lists).toEqual([expect.arrayContaining([1])]));
+  await until(() => expect(maker.status().voterSets).toEqual([expect.arrayContaining([1])]));
   const invite = (days: number) =>
     maker.membership.makeInvite({ uses: 1, until: days && Date.now() + days * DAY });
   await invite(1);

@@ -212,7 +212,7 @@ test('a recovery link works twice and after its maker’s retirement, and the th
   expect(second.peer.status().person).toBe(person);
 
   // The person has two of three votes, until one device is retired.
-  await until(() => expect(ben.peer.status().lists).toEqual([[2, 3, 9]]));
+  await until(() => expect(ben.peer.status().voterSets).toEqual([[2, 3, 9]]));
   const remove = () => ben.peer.membership.removeMember({ who: keyOf(second) });
   expect(await remove()).toMatchObject({ error: { reason: 'needed-for-quorum' } });
   valueOf(await ben.peer.devices.retire({ device: keyOf(restored) }));

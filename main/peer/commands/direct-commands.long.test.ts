@@ -21,7 +21,7 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
   expect(await refusalOf(earlier)).toMatch(/does not let this peer in/);
 
   const ben = await startPeer(1, { invite });
-  await until(() => expect(ben.peer.status().lists).toMatchObject([{ length: 2 }]));
+  await until(() => expect(ben.peer.status().voterSets).toMatchObject([{ length: 2 }]));
   expect(ben.peer.status().direct).toEqual({ founder: ada.peer.status().key, to: 'Ben' });
   expect(await refusalOf(invite)).toMatch(/^INVITE_USED/);
   for (const { peer } of [ada, ben]) {

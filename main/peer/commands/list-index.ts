@@ -16,9 +16,9 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
-  foldPending,
-  type MessageChange,
+  changesIn,
   contentAfterChanges,
+  type MessageChange,
 } from '../../../shared/view/changes.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
@@ -107,7 +107,7 @@ export class ListIndex implements MessageListener {
     const uncommitted = records.flatMap((record) =>
       isFinal(record) ? [] : history.decodePending(record, null),
     );
-    const pending = foldPending(uncommitted).changes.get(message) ?? [];
+    const pending = changesIn(uncommitted).get(message) ?? [];
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
   }
 

@@ -45,9 +45,10 @@ export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
   message: 'This peer is still joining. Wait until it has the history.',
   fatal: false,
+  reason: 'still-joining',
 };
 
-/** A member that became an admin by a fork can't remove or demote earlier admins: `shared/record/roster/admins.ts`. */
+/** A member that became an admin by a fork can't remove or demote earlier admins (roster/admins.ts). The text is frozen. */
 const EARLIER_ADMIN_REJECTION = {
   reason: 'earlier-admin',
   message: 'they were an admin before the group went on, and you only stand in: ask another admin',
@@ -144,6 +145,7 @@ export class MembershipCommands {
       return err({
         ...CLOSED_BEFORE_STORED,
         message: 'This peer is not listening, so nobody could use a code.',
+        reason: 'not-listening',
       });
     return ok({
       ...(await knownGroup.admissionControl.joinCodes.issue(identity)),

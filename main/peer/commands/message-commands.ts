@@ -158,7 +158,7 @@ export class MessageCommands {
     const content = encodeFile({
       ...checked.value,
       file,
-      ...(replyTo !== undefined && { re: replyTo }),
+      ...(replyTo !== undefined && { replyTo }),
     });
     return withinSizeLimit(FILE, content, 'a file');
   }
@@ -235,7 +235,7 @@ export class MessageCommands {
     if (replyTo === undefined && checked.value.mentions === undefined) {
       return ok({ type: TEXT, content: runtime.toUtf8(text) });
     }
-    const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { re: replyTo }) });
+    const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { replyTo }) });
     return ok({ type: REFERRING_TEXT, content });
   }
 

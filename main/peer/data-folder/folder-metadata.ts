@@ -23,7 +23,7 @@ export const NO_PORT = 0;
 
 /** The metadata for this start. A DHT address among the `seeds` switches the DHT on. */
 export function metadataFor(
-  { id, host, port, name, anywhere = null }: PeerOptions,
+  { id, host, port, name, usesNatTraversal = null }: PeerOptions,
   seeds: readonly string[],
   folder: StoredState,
 ): Result<FolderMetadata, PeerError> {
@@ -41,9 +41,10 @@ export function metadataFor(
     name: name ?? stored?.name ?? defaultNameOf(selfId),
     host: host ?? stored?.host ?? DEFAULT_HOST,
     port: port === 0 ? (storedPort ?? 0) : (port ?? storedPort ?? DEFAULT_PORT),
-    anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(hasDhtAddress)),
+    usesNatTraversal:
+      usesNatTraversal ?? (stored?.usesNatTraversal === true || seeds.some(hasDhtAddress)),
     createdAt: stored?.createdAt ?? wallNow(),
-    // A folder without a group has no vote that could be stale.
+    // Only a folder that already has a group can be an outdated copy.
     stale: folder.durable === null ? null : (stored?.stale ?? null),
   });
 }
@@ -108,6 +109,7 @@ export class MetadataStore {
 /** Compares the fields that can change while a peer runs. */
 function isUnchanged(a: FolderMetadata, b: FolderMetadata | null): boolean {
   if (b === null || a.selfId !== b.selfId) return false;
-  if (a.anywhere !== b.anywhere || (a.stale ?? null) !== (b.stale ?? null)) return false;
+  if (a.usesNatTraversal !== b.usesNatTraversal || (a.stale ?? null) !== (b.stale ?? null))
+    return false;
   return a.name === b.name && a.host === b.host && a.port === b.port;
 }

@@ -119,7 +119,7 @@ async function send(author: number, size: number) {
 
 function isWhole(files: FileSharing, id: string): boolean {
   const state = files.stateOf(id);
-  return state !== null && state.here === state.size;
+  return state !== null && state.localBytes === state.size;
 }
 
 async function arrived(files: FileSharing, id: string): Promise<void> {
@@ -227,7 +227,7 @@ describe('a damaged file', () => {
     await expect(ben.createTemporaryCopy(id, 'a.txt')).rejects.toThrow(t.errors.fileDamaged);
     await stop(2);
     const again = await start(2);
-    await vi.waitFor(() => expect(again.stateOf(id)?.here).toBe(4 * FILE_CHUNK_BYTES));
+    await vi.waitFor(() => expect(again.stateOf(id)?.localBytes).toBe(4 * FILE_CHUNK_BYTES));
     await start(1);
     await arrived(again, id);
   });

@@ -131,7 +131,7 @@ test.each([
   files.apply(sends(1, 1, photo));
   files.apply(sends(2, 2, { ...photo, size }));
   files.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
-  expect(files.stateOf(idOf(2))?.here).toBe(here);
+  expect(files.stateOf(idOf(2))?.localBytes).toBe(here);
   await files.close();
 });
 
@@ -147,7 +147,7 @@ test('files that no peer has reserve no quota', async () => {
     files.apply(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
   await quota.evictToLimit();
   expect(files.bytes).toBe(diskUsageOf(photo.size));
-  expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
+  expect(files.stateOf(idOf(1))).toMatchObject({ localBytes: 5, isHeldBack: false });
   await files.close();
 });
 

@@ -418,7 +418,7 @@ export class FileSharing implements QuotaTenant {
     return {
       digest,
       size: holding?.size ?? known?.size ?? 0,
-      here: holding?.bytes ?? 0,
+      localBytes: holding?.bytes ?? 0,
       isWanted: components?.exchange.isWanted(digest) === true,
       sources: mail?.kind === 'downloading' ? 1 : (components?.exchange.sourcesOf(digest) ?? 0),
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,

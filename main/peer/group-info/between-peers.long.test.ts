@@ -32,7 +32,10 @@ test('a picture reaches the others without its metadata, and leaves every disk w
   await until(() => {
     // The event, not a poll: it is all that a window gets.
     const { status } = cleo.events.findLast((event) => event.kind === 'status')!;
-    expect([status.members[0]?.picture?.isHere, status.picture?.isHere]).toEqual([true, true]);
+    expect([status.members[0]?.picture?.isDownloaded, status.picture?.isDownloaded]).toEqual([
+      true,
+      true,
+    ]);
   });
   const first = pictureOf(cleo, 1)!;
   expect(readFileSync(join(cleo.data, 'files.noindex', first.digest), 'latin1')).not.toContain(
@@ -47,7 +50,7 @@ test('a picture reaches the others without its metadata, and leaves every disk w
   const back = await startPeer(3, { data: cleo.data });
   for (const member of [ada, ben, back]) {
     await until(() =>
-      expect([digestsOf(member), pictureOf(member, 1)?.isHere]).toEqual([[digest], true]),
+      expect([digestsOf(member), pictureOf(member, 1)?.isDownloaded]).toEqual([[digest], true]),
     );
     expect(member.peer.status().members.map(({ colour }) => colour)).toEqual([0, 1, 2]);
   }
@@ -86,7 +89,7 @@ test('without a quorum, pins, description and pictures apply at once, and surviv
   const again = await startPeer(1, { data: ada.data });
   expect(again.peer.status()).toMatchObject(expected);
   const back = await startPeer(2, { data: ben.data });
-  await until(() => expect(pictureOf(back, 1)).toMatchObject({ digest, isHere: true }));
+  await until(() => expect(pictureOf(back, 1)).toMatchObject({ digest, isDownloaded: true }));
   expect(back.peer.status()).toMatchObject(expected);
 });
 

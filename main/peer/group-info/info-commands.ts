@@ -187,7 +187,7 @@ export class InfoCommands {
         ({ features, key, learner }) =>
           features === undefined && !learner && directories.mail.deviceOf(key) === null,
       )
-      .some(({ joined, key }) => joined !== undefined || connected.has(key));
+      .some(({ joinSeq, key }) => joinSeq !== undefined || connected.has(key));
   }
 
   #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {

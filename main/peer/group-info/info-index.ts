@@ -79,6 +79,6 @@ export class InfoIndex implements MessageListener, StatusExtension {
   }
 
   #viewOf({ at, by, digest, message, size }: PictureRecord): PictureView {
-    return { message, digest, size, by, at, isHere: this.#deps.files.hasPicture(message) };
+    return { message, digest, size, by, at, isDownloaded: this.#deps.files.hasPicture(message) };
   }
 }

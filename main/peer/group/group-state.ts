@@ -183,7 +183,7 @@ export class GroupState {
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
     const proof = deviceDeletionIn(deletion.body);
     if (proof?.by !== deletion.author || !this.roster.isMember(proof.by)) return [];
-    const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
+    const devices = proof.path.flatMap(({ invite, joiner }) => [invite.maker, joiner]);
     const person = this.personOf(proof.by);
     const isOnePerson = devices.every((device) => this.personOf(device) === person);
     return isOnePerson && this.#knownGroup?.verifier.isValidDeletion(deletion) === true

@@ -48,7 +48,7 @@ export class MemberDescriber {
     const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
     // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
     const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
-    const joined = admitted ?? profile.joinSeqOf(key);
+    const joinSeq = admitted ?? profile.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     return {
@@ -57,11 +57,11 @@ export class MemberDescriber {
       ...this.#membershipOf(key),
       ...this.#deviceLinkOf(key),
       ...profile.seniorityOf(person),
-      ...(joined !== null && { joined }),
+      ...(joinSeq !== null && { joinSeq }),
       ...(features !== 0 && { features }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
-      ...(!isConnected && online.isHeardByOthers(id) && { heard: true as const }),
+      ...(!isConnected && online.isHeardByOthers(id) && { isHeardOnlyByOthers: true as const }),
     };
   }
 
@@ -102,7 +102,7 @@ export class MemberDescriber {
       ...(isUninvited && { uninvited: true }),
       ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
       ...(device?.admission && { invitedWith: device.admission.invite.key }),
-      ...(device?.admission && device.seq !== null && { admitted: device.seq }),
+      ...(device?.admission && device.seq !== null && { admissionSeq: device.seq }),
     };
   }
 }

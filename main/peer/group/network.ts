@@ -62,7 +62,7 @@ export class PeerNetwork {
       holdCatchUp: deps.holdCatchUp,
       send: ({ frame, to }) => this.#connections?.send(to, frame),
     });
-    this.#natTraversal = deps.metadata.current.anywhere ? 'seeking' : 'off';
+    this.#natTraversal = deps.metadata.current.usesNatTraversal ? 'seeking' : 'off';
   }
 
   /** This peer's WebRTC role, and the slot in which the mailbox installs its signalling; null without WebRTC. */
@@ -120,7 +120,7 @@ export class PeerNetwork {
     const { admittedDevices, invites } = group.roster;
     const isAlone = admittedDevices.size === 1 && invites.size === 0;
     this.#isLoopbackOnly =
-      options.loopbackUntilInvite === true && isAlone && !metadata.current.anywhere;
+      options.loopbackUntilInvite === true && isAlone && !metadata.current.usesNatTraversal;
     return this.#listenWithFallback(options.port === 0);
   }
 
@@ -227,7 +227,7 @@ export class PeerNetwork {
 
   #createPlatformTransport(): Transport {
     const { group, identity, metadata, options } = this.#deps;
-    if (!metadata.current.anywhere) return network.createTransport();
+    if (!metadata.current.usesNatTraversal) return network.createTransport();
     const { bootstrap = null } = options;
     const { privateKey } = identity;
     return network.createTransport({ privateKey, bootstrap, groupId: () => group.id });

@@ -12,7 +12,7 @@ test('a peer expects the voters for as long as it has no quorum', () => {
   const resetBackoff = vi.fn();
   const online = new OnlinePeers({ connections: { resetBackoff } });
   for (const established of [false, true]) {
-    online.afterTurn({ status: { established, lists: [[1, 2, 3]] } });
+    online.afterTurn({ status: { established, voterSets: [[1, 2, 3]] } });
   }
   expect(resetBackoff.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
 });

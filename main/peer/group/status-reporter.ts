@@ -66,8 +66,8 @@ export class StatusReporter {
       ...(direct && founder && { direct: { founder: personKeyFrom(founder), to: direct.name } }),
       ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
-      anywhere: network.natTraversal,
-      farLinks: network.connections?.indirectConnections() ?? [],
+      natTraversal: network.natTraversal,
+      indirectConnections: network.connections?.indirectConnections() ?? [],
     });
   }
 

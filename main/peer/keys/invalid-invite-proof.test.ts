@@ -62,6 +62,6 @@ test('an invite is exhausted by as many distinct, signed uses as it allows', () 
   if (one === undefined || two === undefined) throw new Error('nobody has come');
   expect(verifies({ uses: [one, two] })).toBe(true);
   expect(verifies({ uses: [one, one] })).toBe(false);
-  expect(verifies({ uses: [one, { ...two, who: keyOf(3) }] })).toBe(false);
+  expect(verifies({ uses: [one, { ...two, joiner: keyOf(3) }] })).toBe(false);
   expect(verifyInvalidInviteProof(held, new Uint8Array(100), () => true)).toBe(false);
 });

@@ -21,7 +21,7 @@ import { encodeRoots, groupOf, readRoots, type GroupRoots } from './group-id.ts'
 import { verifySignature } from './identity.ts';
 
 /** One use of an invite: the joiner's key, signed with the invite's private key. */
-export type InviteUse = Pick<Admission, 'who' | 'signature'>;
+export type InviteUse = Pick<Admission, 'joiner' | 'signature'>;
 
 export interface InvalidInviteProof {
   readonly roots: GroupRoots;
@@ -47,8 +47,8 @@ export function encodeInvalidInviteProof({ records, uses, roots }: InvalidInvite
   w.u8(records.length > 0 ? 1 : 0);
   if (records.length > 0) writeMessages(w, records);
   w.u16(uses.length);
-  for (const { signature, who } of uses) {
-    w.key(who);
+  for (const { signature, joiner } of uses) {
+    w.key(joiner);
     w.bytes(signature);
   }
   return w.take();
@@ -61,7 +61,7 @@ function decodeInvalidInviteProof(bytes: Uint8Array): InvalidInviteProof | null 
   const count = r.count(r.u16(), KEY_BYTES + SIGNATURE_BYTES);
   const uses: InviteUse[] = [];
   while (uses.length < count && r.error === null) {
-    uses.push({ who: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
+    uses.push({ joiner: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
   }
   r.end();
   return r.error === null ? { roots, records, uses } : null;
@@ -82,9 +82,10 @@ export function verifyInvalidInviteProof(
 }
 
 function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
-  if (invite.uses === 0 || new Set(uses.map(({ who }) => who)).size < invite.uses) return false;
-  return uses.every(({ signature, who }) =>
-    verifySignature(invite.key, admissionSignedBytes(who), signature),
+  if (invite.uses === 0 || new Set(uses.map(({ joiner }) => joiner)).size < invite.uses)
+    return false;
+  return uses.every(({ signature, joiner }) =>
+    verifySignature(invite.key, admissionSignedBytes(joiner), signature),
   );
 }
 
@@ -106,7 +107,7 @@ function isInvalidatedByRecords(
     if (payload.kind === 'admission') {
       if (payload.invite.device === undefined || !verifyAdmission(payload, verifySignature))
         return false;
-      owners.set(payload.who, personOf(payload.invite.maker));
+      owners.set(payload.joiner, personOf(payload.invite.maker));
       continue;
     }
     const isByAdmin = admins.has(personOf(author));

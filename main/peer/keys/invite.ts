@@ -120,11 +120,11 @@ function deriveInviteKeyPair(maker: Identity, nonce: Uint8Array): Identity {
 }
 
 /** The admission that the peer `who` presents to join with this invite. */
-export function admissionFromTicket({ invite, privateKey }: Ticket, who: PeerKey): Admission {
+export function admissionFromTicket({ invite, privateKey }: Ticket, joiner: PeerKey): Admission {
   return {
     invite,
-    who,
-    signature: identityFromPrivateKey(privateKey).sign(admissionSignedBytes(who)),
+    joiner,
+    signature: identityFromPrivateKey(privateKey).sign(admissionSignedBytes(joiner)),
   };
 }
 

@@ -209,7 +209,7 @@ function assembleAdmission(
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
       if (signed !== undefined) pushSubscriptions.merge([signed]);
-      if (isByThisPeer) pushSender.onAdmitted(admission.who, subscription);
+      if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
     },
     onBanned: () => bans.post(),
     onRefused: (request) => {

@@ -19,12 +19,17 @@ import {
 } from '../../../shared/mailbox/state.ts';
 import type { InviteKey, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
+import {
+  fromFormat,
+  mapValues,
+  type RenameKeys,
+  toFormat,
+} from '../../../shared/util/rename-keys.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
-import { withCurrentNames, withStoredNames } from './stored-names.ts';
 import * as v from 'valibot';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 
@@ -82,7 +87,37 @@ const STATE = v.object({
   hasAnnouncedFork: v.boolean(),
 });
 
-const FILE_CONTENT = v.pipe(v.unknown(), v.transform(withCurrentNames), STATE);
+/** The keys in the file, of the state itself, of a member and of a deposit. Released versions read them. */
+const STORED_NAMES = {
+  ackRanges: 'heads',
+  coveredTo: 'seen',
+  hasJoined: 'isIn',
+  knownSenders: 'knows',
+  seqRanges: 'runs',
+} as const;
+
+const OUTLINE = v.looseObject({
+  members: v.record(v.string(), v.looseObject({})),
+  deposits: v.optional(v.array(v.looseObject({})), []),
+});
+
+function translated(
+  { deposits, members, ...state }: { deposits: readonly object[]; members: Record<string, object> },
+  rename: RenameKeys,
+): object {
+  const renamed = (part: object): object => rename(part, STORED_NAMES);
+  return {
+    ...renamed(state),
+    members: mapValues(members, renamed),
+    deposits: deposits.map(renamed),
+  };
+}
+
+const FILE_CONTENT = v.pipe(
+  OUTLINE,
+  v.transform((file): unknown => translated(file, fromFormat)),
+  STATE,
+);
 
 type Stored = v.InferOutput<typeof STATE>;
 export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
@@ -230,7 +265,7 @@ export class MailStore {
   /** Tracks the delivery of this device's records, and the quorum. */
   trackTurn({ committed, events, status }: Ready, self: PeerKey): void {
     const { deliveries } = this.machine;
-    for (const event of events) if (event.kind === 'accepted') deliveries.accepted(event.message);
+    for (const event of events) if (event.kind === 'durable') deliveries.accepted(event.message);
     for (const entry of committed)
       if (entry.kind !== 'voters' && entry.author === self) deliveries.committed(entry);
     if (status !== null) this.#trackQuorum(status.established);
@@ -303,7 +338,7 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const [path, text] = [this.#path, JSON.stringify(withStoredNames(this.#data))];
+    const [path, text] = [this.#path, JSON.stringify(translated(this.#data, toFormat))];
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))

@@ -69,7 +69,7 @@ export class MailTopology {
     const present = new Set(
       [
         ...peers.filter(({ connected }) => connected),
-        ...members.filter(({ heard }) => heard === true),
+        ...members.filter(({ isHeardOnlyByOthers }) => isHeardOnlyByOthers === true),
       ].map(({ key }) => key),
     );
     return this.others.filter(({ member }) => !present.has(member.key));

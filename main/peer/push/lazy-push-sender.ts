@@ -27,7 +27,7 @@ export class LazyPushSender {
     if (committed.length === 0 && events.length === 0 && status === null) return;
     if (this.#deps.directories.push.all.size === 0) return;
     const pending = events.flatMap((event) =>
-      event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
+      event.kind === 'durable' || event.kind === 'provisional' || event.kind === 'mailed'
         ? [event.message]
         : [],
     );

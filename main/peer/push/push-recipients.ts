@@ -124,7 +124,7 @@ export class PushRecipients {
     const { members, peers } = this.#deps.status.current();
     return (
       peers.some((peer) => peer.key === key && isLive(peer)) ||
-      members.some((member) => member.key === key && member.heard === true)
+      members.some((member) => member.key === key && member.isHeardOnlyByOthers === true)
     );
   }
 }

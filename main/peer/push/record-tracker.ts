@@ -110,7 +110,7 @@ export class PushRecordTracker {
 
   #alertOf(
     record: Message,
-    { file, mentions = [], re, text }: Text,
+    { file, mentions = [], replyTo, text }: Text,
     tracked: TrackedRecord,
   ): TextAlert {
     const { group, history } = this.#deps;
@@ -131,8 +131,8 @@ export class PushRecordTracker {
         group.roster.isMember(author) &&
         (hasValidSignature ??= history.hasEffect(record)),
     };
-    if (re !== undefined)
-      this.#replies = [...this.#replies, [alert, re] as const].slice(-RECORDS_MAX);
+    if (replyTo !== undefined)
+      this.#replies = [...this.#replies, [alert, replyTo] as const].slice(-RECORDS_MAX);
     return alert;
   }
 }

@@ -21,7 +21,7 @@ export interface CoreRunnerOwner {
   /** Applies the committed entries and the events of a `Ready`. */
   readonly apply: (ready: Ready) => void;
   /** After {@link CoreRunner.stop}: an own message has become durable. */
-  readonly onAcceptedAfterStop: (message: Message) => void;
+  readonly onDurableAfterStop: (message: Message) => void;
   /** After {@link CoreRunner.stop}: an own message never reached the replica. */
   readonly onDroppedAfterStop: (id: MessageId) => void;
 }
@@ -215,7 +215,7 @@ export class CoreRunner {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
-      if (event.kind === 'accepted') this.#owner.onAcceptedAfterStop(event.message);
+      if (event.kind === 'durable') this.#owner.onDurableAfterStop(event.message);
     }
   }
 }

@@ -24,7 +24,7 @@ beforeEach(() => {
   own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    onAccepted: ({ author, id, provisionalSeq }) =>
+    onDurable: ({ author, id, provisionalSeq }) =>
       told.push(`accepted ${id} of ${author}, ${provisionalSeq}`),
   });
 });
@@ -61,7 +61,7 @@ function open(): void {
 
 /** Reports a message as durable. */
 function store(id: string): void {
-  own.onStored({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
+  own.markDurable({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
 }
 
 /** Whether a promise is resolved by the end of this turn. */
@@ -83,14 +83,14 @@ test('requests are queued until the outbox opens, then submitted in order, and l
 test('a caller gets its outcome once, before the event, and there is no event for other messages', () => {
   open();
   add('a');
-  expect(own.unstoredCount).toBe(1);
+  expect(own.notYetDurableCount).toBe(1);
   told.length = 0;
   store('of an earlier process');
   store('a');
   store('a');
   own.reject('a', closing);
   expect(told).toEqual(['stored a', `accepted a of ${keyOf(7)}, null`]);
-  expect(own.unstoredCount).toBe(0);
+  expect(own.notYetDurableCount).toBe(0);
 });
 
 describe('a caller that awaits the outcome', () => {
@@ -125,7 +125,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   const joiner = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    onAccepted: () => told.push('accepted'),
+    onDurable: () => told.push('durable'),
   });
   joiner.enqueue(record('b'), requestFor('b'));
   told.length = 0;
@@ -134,7 +134,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   joiner.open(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);
-  expect([own.unstoredCount, joiner.unstoredCount]).toEqual([1, 0]);
+  expect([own.notYetDurableCount, joiner.notYetDurableCount]).toEqual([1, 0]);
 });
 
 test.each([

@@ -19,9 +19,9 @@ import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
 
 export interface SendCompletion {
-  /** Receives the outcome, before the `accepted` event. */
+  /** Receives the outcome, before the `durable` event. */
   readonly settle: (outcome: SendOutcome) => void;
-  /** The peer sends the record on its own, so no `accepted` event is emitted. */
+  /** The peer sends the record on its own, so no `durable` event is emitted. */
   readonly isAutomatic?: true;
 }
 
@@ -32,7 +32,7 @@ export interface OutboxOwner {
   readonly onQueued: () => void;
   readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly onAccepted: (message: DecodedMessage) => void;
+  readonly onDurable: (message: DecodedMessage) => void;
 }
 
 export class Outbox {
@@ -48,7 +48,7 @@ export class Outbox {
   }
 
   /** Requests that are not durable yet. */
-  get unstoredCount(): number {
+  get notYetDurableCount(): number {
     return this.#submitted.size + this.#queue.length;
   }
 
@@ -81,7 +81,7 @@ export class Outbox {
   }
 
   /**
-   * Like {@link send}, for a record that the peer writes by itself: no `accepted` event, and wall-clock time. Resolves
+   * Like {@link send}, for a record that the peer writes by itself: no `durable` event, and wall-clock time. Resolves
    * with false if it was rejected.
    */
   trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
@@ -119,27 +119,27 @@ export class Outbox {
   }
 
   /** Called when a submitted message is durable. */
-  onStored(message: Message): void {
+  markDurable(message: Message): void {
     const { id } = message;
     const completion = this.#submitted.get(id);
     if (completion === undefined) return;
     this.#submitted.delete(id);
     const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     completion.settle(ok(id));
-    if (completion.isAutomatic !== true) this.#owner.onAccepted(pending);
+    if (completion.isAutomatic !== true) this.#owner.onDurable(pending);
     this.#notifyIfDrained();
   }
 
   /** Resolves once every request is durable or rejected. */
   async whenDrained(): Promise<void> {
-    if (this.unstoredCount === 0) return;
+    if (this.notYetDurableCount === 0) return;
     await new Promise<void>((resolve) => {
       this.#onDrained.push(resolve);
     });
   }
 
   #notifyIfDrained(): void {
-    if (this.unstoredCount > 0) return;
+    if (this.notYetDurableCount > 0) return;
     for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 
@@ -154,7 +154,7 @@ export class Outbox {
     for (const id of this.#submitted.keys()) this.reject(id, error);
   }
 
-  /** Rejects one submitted message, unless it is accepted already. */
+  /** Rejects one submitted message, unless it is durable already. */
   reject(id: MessageId, error: PeerError): void {
     const completion = this.#submitted.get(id);
     this.#submitted.delete(id);

@@ -90,7 +90,7 @@ export class Diagnostics {
   /** Runs all probes. It takes a few seconds. */
   async test(): Promise<readonly Finding[]> {
     await this.#deps.network.listenBeyondLoopback();
-    const { anywhere, role } = this.#deps.status.current();
+    const { natTraversal, role } = this.#deps.status.current();
     const unconnected = role === 'joining' ? this.#seedHosts() : this.#unconnectedMembers();
     const [inbound, ...outbound] = await Promise.all([
       this.#probeInbound(),
@@ -106,8 +106,10 @@ export class Diagnostics {
         ? [this.#findingIfAllConnected()]
         : outbound),
       ...inbound,
-      ...(anywhere === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
-      ...(anywhere === 'off' && isAnyInOtherNetwork ? [{ kind: 'elsewhere-off' } as const] : []),
+      ...(natTraversal === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
+      ...(natTraversal === 'off' && isAnyInOtherNetwork
+        ? [{ kind: 'elsewhere-off' } as const]
+        : []),
     ];
   }
 
@@ -154,7 +156,7 @@ export class Diagnostics {
       best !== undefined &&
       BY_SIGNIFICANCE.indexOf(best.answer) <= BY_SIGNIFICANCE.indexOf('silent');
     const isReachableByDht =
-      hasDhtAddress(address) && this.#deps.status.current().anywhere === 'on';
+      hasDhtAddress(address) && this.#deps.status.current().natTraversal === 'on';
     if (best === undefined || (isReachableByDht && !isInThisNetwork)) {
       return { kind: 'not-found', who: who ?? address };
     }
@@ -169,8 +171,8 @@ export class Diagnostics {
     if (parseAddressList(address).every(isLoopbackHost)) {
       return [{ kind: 'only-here' }];
     }
-    const { farLinks, peers } = this.#deps.status.current();
-    const indirect = new Set(farLinks.map(({ to }) => to));
+    const { indirectConnections, peers } = this.#deps.status.current();
+    const indirect = new Set(indirectConnections.map(({ to }) => to));
     // Ask only a directly connected member: a member in another network can't dial back, whatever the firewall allows.
     const helper = peers.find(({ connected, id }) => connected && !indirect.has(id));
     const isReached = helper === undefined ? null : await this.#requestDialBack(helper.id);

@@ -38,15 +38,15 @@ test('a learner writes without a vote, and keeps its name and id while it is awa
 
 test('a learner has joined with its admission, so later messages are unread', async () => {
   const { peer } = await joinLearner(9, (await startPeer(1)).peer);
-  const { admitted, joined } = peer.status().members.find(({ id }) => id === 9) ?? {};
-  expect([admitted, joined]).toEqual([expect.any(Number), admitted]);
+  const { admissionSeq, joinSeq } = peer.status().members.find(({ id }) => id === 9) ?? {};
+  expect([admissionSeq, joinSeq]).toEqual([expect.any(Number), admissionSeq]);
 });
 
 test('a learner that founded a group hands its vote to the first other peer', async () => {
   const mia = await startPeer(1_000_000, { learner: true, name: 'Mia' });
   await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'alone' }));
   const ada = await startPeer(5, { invite: await linkOf(mia.peer) });
-  await until(() => expect(ada.peer.status()).toMatchObject({ leader: 5, lists: [[5]] }));
+  await until(() => expect(ada.peer.status()).toMatchObject({ leader: 5, voterSets: [[5]] }));
   await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'still here' }));
   expect(learnersAt(ada.peer)).toEqual([[1_000_000, 'Mia']]);
   await mia.peer.close();
@@ -59,7 +59,7 @@ test('a learner that is started without the option withdraws its record, and get
   await mia.peer.close();
   await startPeer(1, { data: mia.data });
   await until(() =>
-    expect([ada.peer.status().lists, learnersAt(ada.peer)]).toEqual([[[1, 2]], []]),
+    expect([ada.peer.status().voterSets, learnersAt(ada.peer)]).toEqual([[[1, 2]], []]),
   );
 });
 

@@ -23,7 +23,7 @@ export class OwnRemoval {
     const { isFinal, message, vouchers = [] } = decoded;
     const newVouchers = vouchers.filter((voucher) => {
       const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
-      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
+      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.joiner);
       return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
     });
     const evidence = { isFinal, message, vouchers: newVouchers };

@@ -75,7 +75,7 @@ export class RecentMessagesSource implements MessageListener {
     const { roster } = this.#deps.group;
     const payload = payloadOf(body);
     if (payload.kind === 'admission')
-      return roster.admittedDevices.get(payload.who)?.voucher?.id !== id;
+      return roster.admittedDevices.get(payload.joiner)?.voucher?.id !== id;
     if (payload.kind === 'retirement') return !roster.isRetirementFinal(payload.who);
     return payload.kind === 'removal' && roster.removed.get(firstDeviceOf(payload.who))?.id !== id;
   }

@@ -272,7 +272,7 @@ export class LogDatabase {
     state.name = decodeUtf8(encodeUtf8(metadata.name));
     state.host = decodeUtf8(encodeUtf8(metadata.host));
     state.port = metadata.port;
-    state.anywhere = Number(metadata.anywhere);
+    state.anywhere = Number(metadata.usesNatTraversal);
     state.created_at = metadata.createdAt;
     this.markStale(metadata.stale ?? null);
     this.#db

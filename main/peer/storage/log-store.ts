@@ -34,7 +34,7 @@ export interface FolderMetadata {
   /** The port that was bound last. */
   readonly port: number;
   /** Whether the peer uses HyperDHT, which makes it reachable from other networks. */
-  readonly anywhere: boolean;
+  readonly usesNatTraversal: boolean;
   /** Milliseconds since 1970. */
   readonly createdAt: number;
   /** Missing or null unless the folder is known to be stale. */

@@ -36,7 +36,7 @@ export const metadata: FolderMetadata = {
   name: 'Ada',
   host: '127.0.0.1',
   port: 6003,
-  anywhere: false,
+  usesNatTraversal: false,
   createdAt: 1_700_000_000_000,
 };
 

@@ -63,7 +63,7 @@ function metadataOf(state: StateRow, selfId: number): FolderMetadata {
     name: must(state.name, 'state.name is set'),
     host: must(state.host, 'state.host is set'),
     port: must(state.port, 'state.port is set'),
-    anywhere: state.anywhere === 1,
+    usesNatTraversal: state.anywhere === 1,
     createdAt: must(state.created_at, 'state.created_at is set'),
     ...(state.stale !== null && { stale: state.stale }),
   };

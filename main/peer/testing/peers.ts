@@ -111,8 +111,8 @@ export async function linkPeer(
 export async function startVoter(id: number, given: Partial<PeerOptions>): Promise<TestPeer> {
   const joined = await startPeer(id, given);
   await until(() => {
-    const { established, lists } = joined.peer.status();
-    expect([established, lists]).toEqual([true, [expect.arrayContaining([id])]]);
+    const { established, voterSets } = joined.peer.status();
+    expect([established, voterSets]).toEqual([true, [expect.arrayContaining([id])]]);
   });
   return joined;
 }

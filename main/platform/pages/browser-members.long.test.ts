@@ -42,7 +42,7 @@ test('two browsers share texts and a file through the host, and return with it',
   const file = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;
   const sending = ann.messages.sendFile({ ...file, digest, size, name: 'notes' }, { text: '' });
   const message = await finalAt(bob, valueOf(await sending));
-  await until(() => expect(bob.files.stateOf(message)).toMatchObject({ here: size }));
+  await until(() => expect(bob.files.stateOf(message)).toMatchObject({ localBytes: size }));
 
   await host.peer.close();
   const meanwhile = valueOf(await ann.messages.sendText({ text: 'Anybody there?' }));

@@ -21,8 +21,8 @@ export function galleryLinesOf(
   const lines: GalleryLine[] = [];
   let line: GalleryFile[] = [];
   for (const file of files) {
-    const startsMonth = line[0] === undefined || !isSameMonth(line[0].sentAt, file.sentAt);
-    if (startsMonth) lines.push({ kind: 'month', at: file.sentAt });
+    const startsMonth = line[0] === undefined || !isSameMonth(line[0].writtenAt, file.writtenAt);
+    if (startsMonth) lines.push({ kind: 'month', at: file.writtenAt });
     if (startsMonth || line.length === columns) {
       line = [];
       lines.push({ kind: 'files', files: line });

@@ -60,8 +60,8 @@ export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
         </p>
       )}
       {rows.map((row, index) => {
-        const [month, above] = [formatMonth(row.sentAt), rows[index - 1]];
-        const isFirst = above === undefined || formatMonth(above.sentAt) !== month;
+        const [month, above] = [formatMonth(row.writtenAt), rows[index - 1]];
+        const isFirst = above === undefined || formatMonth(above.writtenAt) !== month;
         return (
           <MessageLinks key={row.id} row={row} month={isFirst ? month : null} onClose={onClose} />
         );
@@ -122,7 +122,7 @@ export function SourceButton(props: { readonly row: AnyHit['row']; readonly onCl
 }
 
 /** “Ann · Yesterday” */
-export function useByline({ author, sentAt }: AnyHit['row']): string {
+export function useByline({ author, writtenAt }: AnyHit['row']): string {
   const name = useChat(({ status }) => authorName(status, author));
-  return `${name} · ${formatShortDay(sentAt, useToday())}`;
+  return `${name} · ${formatShortDay(writtenAt, useToday())}`;
 }

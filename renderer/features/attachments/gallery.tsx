@@ -219,7 +219,7 @@ const Tile = memo(function Tile(props: {
       style={{ width: `${size}px`, height: `${size}px` }}
       tabIndex={isFirst ? 0 : -1}
       aria-label={`${t.files.named(t.files.media[file.media], file.name)}, ${byline}`}
-      title={`${byline}\n${formatFull(sent.sentAt)}`}
+      title={`${byline}\n${formatFull(sent.writtenAt)}`}
       onClick={() => onChoose(id)}
       onKeyDown={(event) => moveFocus(event, columns)}
     >

@@ -57,7 +57,7 @@ function onPhone(captions: readonly string[], thumbnail = OPAQUE, part: Partial<
   } as const;
   const state = {
     ...file,
-    here: 9,
+    localBytes: 9,
     isWanted: false,
     sources: 0,
     isHeldBack: false,
@@ -67,7 +67,7 @@ function onPhone(captions: readonly string[], thumbnail = OPAQUE, part: Partial<
     repairs: 0,
   };
   const rows = captions.map((text, i) =>
-    textRow(i + 1, { author: keyOf(2), text, file, sentAt: Date.now() }),
+    textRow(i + 1, { author: keyOf(2), text, file, writtenAt: Date.now() }),
   );
   const fake = createFakeBridge({
     app: { ...appView(), capabilities: BROWSER_CAPABILITIES },
@@ -121,7 +121,7 @@ test('the viewer has a short date and no percentage', async () => {
   const { rows, show } = onPhone(['']);
   show();
   const viewer = within(await openViewer());
-  viewer.getByText(`${t.dates.today}, ${formatTime(rows[0]!.sentAt)}`);
+  viewer.getByText(`${t.dates.today}, ${formatTime(rows[0]!.writtenAt)}`);
   expect(viewer.queryByLabelText(t.zoom.size)).toBeNull();
 });
 

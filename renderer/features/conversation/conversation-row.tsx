@@ -60,9 +60,9 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   if (row.kind === 'placeholder') return <PlaceholderLine />;
   const { beginsDay, isOfOtherDay } = dayDividerFor(props.calendarTime, newestAbove, today);
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
-  const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
+  const messageAboveAt = above?.kind === 'message' ? Math.min(above.writtenAt, newestAbove) : 0;
   const hasDayDivider = above?.kind !== 'placeholder' && beginsDay;
-  const hasProtocolLine = showsProtocol && row.protocol !== null;
+  const hasProtocolLine = showsProtocol && row.protocolEventsBefore !== null;
   const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
   const isBelowProtocol = hasProtocolLine || (showsProtocol && props.isBelowTrailingProtocol);
   const isSetApart =
@@ -75,7 +75,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     <>
       {props.isBelowHistoryGap && <HistoryGapLine />}
       {hasProtocolLine && (
-        <ProtocolLine summary={row.protocol} isFirst={above?.kind === 'message'} />
+        <ProtocolLine summary={row.protocolEventsBefore} isFirst={above?.kind === 'message'} />
       )}
       {hasDayDivider && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
@@ -95,7 +95,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           {...display}
           seqAbove={seqAbove}
           delivery={delivery}
-          arrivedAt={isOutOfOrder(row.sentAt, messageAboveAt) ? row.arrivedAt : undefined}
+          arrivedAt={isOutOfOrder(row.writtenAt, messageAboveAt) ? row.arrivedAt : undefined}
           isOfOtherDay={isOfOtherDay}
           today={today}
           selfPerson={props.selfPerson}
@@ -141,8 +141,8 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
  * Decides on the day divider. Rows are in sequence order, and a message may become final days after it was written, so
  * a day gets its divider only once. A future timestamp starts no day.
  */
-function dayDividerFor(sentAt: number, newestAbove: number, today: number) {
-  const [writtenDay, newestDay] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
+function dayDividerFor(writtenAt: number, newestAbove: number, today: number) {
+  const [writtenDay, newestDay] = [dayOf(writtenAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
   return {
     beginsDay: writtenDay > newestDay && writtenDay <= today,
     isOfOtherDay: writtenDay < newestDay || writtenDay > today,
@@ -235,7 +235,7 @@ function SystemLine(props: {
   readonly foldedJoins: readonly PersonKey[] | null;
 }) {
   const { above, foldedJoins, showsProtocol, row, seqAbove } = props;
-  const { content, id, sentAt, seq } = row;
+  const { content, id, writtenAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
   const words = useChat(({ status }) =>
@@ -262,7 +262,7 @@ function SystemLine(props: {
       <RowNumber
         text={`#${seq}`}
         gap={gap}
-        title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
+        title={`${t.conversation.missingNumbers}\n${formatFull(writtenAt)}`}
       />
       <span className="row-system-text">
         {words}

@@ -141,7 +141,7 @@ test('forwarding needs all files downloaded, and a retry sends nothing twice', a
     isUndelivered: false,
     repairs: 0,
   };
-  const getFile = async () => ({ ...state, here });
+  const getFile = async () => ({ ...state, localBytes: here });
   const forwardFile: FakeBridge['bridge']['forwardFile'] = async (args) =>
     isFull ? err(refusal) : fake.bridge.forwardFile(args);
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile, forwardFile } });

@@ -9,6 +9,6 @@ export function useElectionRows(): boolean {
   return useChat(({ app: { settings }, status }) => {
     const isDefault =
       !isTouch && status !== null && status.direct === undefined && hasTypedIds(status);
-    return settings.protocol || (isDefault && settings.hidesElections !== true);
+    return settings.showsProtocol || (isDefault && settings.hidesElections !== true);
   });
 }

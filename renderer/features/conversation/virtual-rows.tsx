@@ -59,7 +59,7 @@ export function VirtualRows(props: {
     // A divider above a row ends the preceding album.
     isApart: (row, rowIndex) =>
       rowIndex === dividerIndex ||
-      (showsProtocol && row.kind === 'message' && row.protocol !== null),
+      (showsProtocol && row.kind === 'message' && row.protocolEventsBefore !== null),
   });
   const lastMessage = newestMessageIndex(conversation);
   const ids = new Set<string>();

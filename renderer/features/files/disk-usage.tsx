@@ -12,7 +12,7 @@ export function DiskUsageSection() {
   const { getDiskUsage } = useActions();
   const files = useChat((state) => state.files);
   // oxlint-disable-next-line react/exhaustive-deps -- Reloads when files are added or removed, and when the quota changes.
-  const load = useCallback(() => getDiskUsage(), [files, getDiskUsage, settings.fileRoom]);
+  const load = useCallback(() => getDiskUsage(), [files, getDiskUsage, settings.diskQuotaGb]);
   const usage = useAsyncValue(load);
   const texts = t.settings.files;
   return (
@@ -21,10 +21,10 @@ export function DiskUsageSection() {
       <div className="settings-choice">
         <Select
           label={texts.room}
-          chosen={settings.fileRoom}
+          chosen={settings.diskQuotaGb}
           choices={FILE_QUOTAS_GB}
           describe={(size) => t.files.size(size * 1e9)}
-          onChoose={(fileRoom) => choose({ fileRoom })}
+          onChoose={(diskQuotaGb) => choose({ diskQuotaGb })}
         />
       </div>
       {usage !== null && (

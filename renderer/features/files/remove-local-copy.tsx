@@ -18,7 +18,7 @@ export function RemoveLocalCopyItem(props: {
 }) {
   const { digest, message, onLastCopy } = props;
   const { evictFile } = useActions();
-  const isHere = useChat(({ files }) => (files.get(digest)?.here ?? 0) > 0);
+  const isHere = useChat(({ files }) => (files.get(digest)?.localBytes ?? 0) > 0);
   if (!isHere) return null;
   const free = async (): Promise<void> => {
     if (!(await evictFile({ message, evenIfLastCopy: false }))) onLastCopy();

@@ -34,7 +34,7 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   const phase = useChat((chat) => chat.phase);
   useEffect(() => ensureFileState(message), [message, ensureFileState, phase]);
   const isMissing =
-    state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
+    state !== undefined && state.localBytes < state.size && !state.isWanted && !state.isHeldBack;
   const isAutoFetched =
     (file.media === 'picture' || isVoice(file)) && file.size <= SMALL_FILE_BYTES_MAX;
   useEffect(() => {
@@ -49,7 +49,7 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
 export type AttachmentStateProps = AttachmentProps & { readonly state: FileState | undefined };
 
 export function isDownloaded(state: FileState | undefined): boolean {
-  return state !== undefined && state.here === state.size;
+  return state !== undefined && state.localBytes === state.size;
 }
 
 function isWaitingForSource({ isWanted, sources }: FileState): boolean {
@@ -97,9 +97,9 @@ export function DownloadProgress(props: TransferProps) {
 }
 
 /** A progress ring around the cancel button, in the middle of a picture or video. */
-export function DownloadRing({ isTabbable, message, state: { here, size } }: TransferProps) {
+export function DownloadRing({ isTabbable, message, state: { localBytes, size } }: TransferProps) {
   const { setDownloadRequested } = useActions();
-  const progress = t.files.coming(here, size);
+  const progress = t.files.coming(localBytes, size);
   return (
     <div className="download-ring">
       <svg
@@ -109,10 +109,16 @@ export function DownloadRing({ isTabbable, message, state: { here, size } }: Tra
         role="progressbar"
         aria-label={progress}
         aria-valuetext={progress}
-        aria-valuenow={Math.floor((100 * here) / size)}
+        aria-valuenow={Math.floor((100 * localBytes) / size)}
       >
         <circle cx={22} cy={22} r={18} />
-        <circle cx={22} cy={22} r={18} pathLength={size} strokeDasharray={`${here} ${size}`} />
+        <circle
+          cx={22}
+          cy={22}
+          r={18}
+          pathLength={size}
+          strokeDasharray={`${localBytes} ${size}`}
+        />
       </svg>
       <button
         type="button"
@@ -153,9 +159,9 @@ export function MissingPictureHint(props: TransferProps) {
 }
 
 export function DownloadStatus({ state }: { readonly state: FileState }) {
-  const { here, size, sources } = state;
+  const { localBytes, size, sources } = state;
   const note = useWaitNote(state);
-  if (sources > 0) return <span>{t.files.coming(here, size)}</span>;
+  if (sources > 0) return <span>{t.files.coming(localBytes, size)}</span>;
   return <span className="transfer-no-source">{note}</span>;
 }
 

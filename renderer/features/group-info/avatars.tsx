@@ -25,7 +25,8 @@ export function MemberAvatar({
   const address = useChat((state) => {
     const { app, status } = state;
     const picture = memberPictureOf(status, who);
-    if (picture?.isHere === true) return attachmentUrl(app.selected, picture.message, ['avatar']);
+    if (picture?.isDownloaded === true)
+      return attachmentUrl(app.selected, picture.message, ['avatar']);
     const chat = shownDirectChat(state);
     return pictureAddressOf(chat, isOwnPerson(status, who) ? chat?.own : chat);
   });

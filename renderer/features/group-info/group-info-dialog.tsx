@@ -36,7 +36,9 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       <div className="portrait">
         <GroupAvatar group={group} size="huge" />
         <bdi className="portrait-name">{sanitizeLine(group.name)}</bdi>
-        {picture?.isHere === false && <p className="info-small">{t.delivery.download.later}</p>}
+        {picture?.isDownloaded === false && (
+          <p className="info-small">{t.delivery.download.later}</p>
+        )}
         <div className="portrait-actions">
           {mayEdit && !isDirect && <PictureEditor of="group" hasPicture={picture !== undefined} />}
           {canSendToGroup(status) && !isDirect && (

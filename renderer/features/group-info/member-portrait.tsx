@@ -19,7 +19,9 @@ export function MemberPortrait({ who }: { readonly who: PersonKey }) {
     <>
       <div className="portrait">
         <MemberAvatar who={who} size="huge" />
-        {picture?.isHere === false && <p className="info-small">{t.delivery.download.later}</p>}
+        {picture?.isDownloaded === false && (
+          <p className="info-small">{t.delivery.download.later}</p>
+        )}
         {isOwn && (
           <div className="portrait-actions">
             <PictureEditor of="self" hasPicture={picture !== undefined} />

@@ -190,8 +190,8 @@ function GroupLine(props: {
 }) {
   const { group, isSelected } = props;
   const { early, newest, problem } = group;
-  const sentAt =
-    newest?.sentAt ?? early?.findLast((message) => message.kind === 'greeting')?.sentAt;
+  const writtenAt =
+    newest?.writtenAt ?? early?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
@@ -227,8 +227,8 @@ function GroupLine(props: {
                 <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
               )}
               {group.isPinned && <Pin size={12} aria-label={t.groupMarks.pinned} />}
-              {sentAt !== undefined && (
-                <time className="group-time">{formatBrief(sentAt, today)}</time>
+              {writtenAt !== undefined && (
+                <time className="group-time">{formatBrief(writtenAt, today)}</time>
               )}
             </span>
             <span className="group-bottom">

@@ -102,7 +102,7 @@ function Invitation({
   const invites = useInvites();
   const { markCopied, make, own } = invites;
   const [isCopied, setCopied] = useState(false);
-  const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
+  const anywhere = useChat((state) => state.status?.natTraversal ?? 'off');
   // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
   const clock = useChat(({ warning }) => (warning?.code === 'CLOCK' ? warning.message : null));
   const isUsable =

@@ -19,7 +19,7 @@ const press = async (name: string) => userEvent.click(await screen.findByRole('b
 
 async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
   const fake = createFakeBridge({ invites: [inviteView(invite)] });
-  fake.answers.snapshot = { ...fake.answers.snapshot, status: status({ anywhere: 'on' }) };
+  fake.answers.snapshot = { ...fake.answers.snapshot, status: status({ natTraversal: 'on' }) };
   renderApp(fake);
   await press(t.header.invite);
   return fake;

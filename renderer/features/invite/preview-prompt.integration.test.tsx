@@ -35,7 +35,7 @@ describe.each([
       app,
       invites: [inviteView({ link })],
       snapshot: snapshot({
-        status: status({ anywhere: 'on', ...part }),
+        status: status({ natTraversal: 'on', ...part }),
         conversation: conversationOf(rows),
       }),
     });
@@ -57,7 +57,7 @@ describe.each([
       { args: { text: 'Hi' } },
     ]);
     const description = { text: 'Hi', ...made };
-    act(() => fake.emit('status-changed', status({ anywhere: 'on', description })));
+    act(() => fake.emit('status-changed', status({ natTraversal: 'on', description })));
     screen.getByText(t.mailbox.invite.trust);
     expect([offer(), editor()]).toEqual([null, null]);
     expect(document.activeElement).toBe(screen.getByRole('dialog'));

@@ -48,5 +48,5 @@ export function useInviteLocation(self: PeerProfile) {
 function storedReach({ app, status }: ChatState, { host }: PeerProfile): InviteReach | null {
   const group = selectedGroup(app);
   if (group?.reach === 'here' && addressScopeOf([host]) !== 'computer') return 'here';
-  return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';
+  return (status?.natTraversal ?? 'off') === 'off' ? null : 'elsewhere';
 }

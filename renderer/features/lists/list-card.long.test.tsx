@@ -56,7 +56,7 @@ test('a pending pick is labelled “so far”, and its result is announced to sc
     author: ann,
     payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
-  act(() => fake.emit('message-accepted', pick));
+  act(() => fake.emit('message-durable', pick));
   const heard = within(screen.getByRole('group', { name: 'List' })).getByRole('status');
   expect(heard.textContent).toBe('It’s yours so far');
   act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo, ann])), finalized: [pick.id] }));

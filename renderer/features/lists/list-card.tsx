@@ -156,7 +156,8 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
-  const isOwn = useChat(({ status }) => isOwnPerson(status, author)) && content.isUnsigned !== true;
+  const isOwn =
+    useChat(({ status }) => isOwnPerson(status, author)) && content.hasInvalidSignature !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.

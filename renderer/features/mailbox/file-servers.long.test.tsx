@@ -35,7 +35,7 @@ const PHOTO = { ...FILE, media: 'picture', width: 4, height: 3 };
 const WHOLE = {
   digest: 'd',
   size: 9,
-  here: 9,
+  localBytes: 9,
   sources: 0,
   repairs: 0,
   holders: [],
@@ -44,7 +44,7 @@ const WHOLE = {
   isPlayedOrOwn: true,
   isUndelivered: false,
 };
-const MISSING = { ...WHOLE, here: 0, isWanted: true };
+const MISSING = { ...WHOLE, localBytes: 0, isWanted: true };
 const ON = { fileServers: ['https://p.example', 'https://q.example'] };
 const { download, tooLarge, uploading } = t.delivery;
 
@@ -54,7 +54,14 @@ function alone(part, admin = 1) {
   const mailbox =
     part === null ? undefined : { state: 'on', relays, unreachable: [], unposted: 0, ...part };
   const members = status().members.map((one) => (one.id === admin ? { ...one, admin: true } : one));
-  return status({ established: false, leader: null, peers: [], anywhere: 'on', members, mailbox });
+  return status({
+    established: false,
+    leader: null,
+    peers: [],
+    natTraversal: 'on',
+    members,
+    mailbox,
+  });
 }
 
 function show({ can = {}, rows = [textRow(1)], state = WHOLE, ...part }) {
@@ -86,7 +93,7 @@ const offer = () => screen.queryByRole('button', { name: t.mailbox.files.switchO
 
 test.each([
   ['a file', { file: FILE }],
-  ['a photo with a reduced copy', { file: PHOTO, reduced: Uint8Array.of(1) }],
+  ['a photo with a reduced copy', { file: PHOTO, reducedPicture: Uint8Array.of(1) }],
 ])('%s is sent once its upload has ended with a copy on a server', async (_, content) => {
   const fake = show({ rows: [own(1, content)], state: sent({ kind: 'uploading', fraction: 0 }) });
   await screen.findByText(uploading(0));
@@ -127,7 +134,7 @@ test('the details say who has the file and who waits', async () => {
 });
 
 test.each([
-  [t.files.coming(3, 9), { mail: { kind: 'downloading' }, here: 3, sources: 1 }],
+  [t.files.coming(3, 9), { mail: { kind: 'downloading' }, localBytes: 3, sources: 1 }],
   [download.later, { mail: { kind: 'not-uploaded' } }],
   [download.later, { mail: { kind: 'gone' } }],
   [download.unreachable, { mail: { kind: 'unreachable' } }],

@@ -10,7 +10,7 @@ import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from './use-mai
 import { Banner } from '../../ui/banner.tsx';
 
 export function isMailboxOffered(state: ChatState): boolean {
-  const isElsewhere = state.status !== null && state.status.anywhere !== 'off';
+  const isElsewhere = state.status !== null && state.status.natTraversal !== 'off';
   const isUndecided = selectedGroup(state.app)?.mailbox === 'undecided';
   // The invite dialog asks the same question.
   return isElsewhere && isUndecided && state.dialog?.kind !== 'invite' && canSwitchMailboxOn(state);

@@ -92,7 +92,7 @@ test('a message in the mailbox whose file is only here has one status', async ()
   const state = {
     digest: 'd',
     size: 9,
-    here: 9,
+    localBytes: 9,
     sources: 0,
     repairs: 0,
     holders: [],
@@ -220,11 +220,11 @@ test('“Somewhere else” tells a member who is no admin who can switch the mai
 });
 
 test.each([
-  ['an admin of a group on the internet', alone({ anywhere: 'on' }), 'undecided', true],
-  ['an admin who has answered', alone({ anywhere: 'on' }), 'decided', false],
-  ['another member', alone({ anywhere: 'on' }, 2), 'undecided', false],
+  ['an admin of a group on the internet', alone({ natTraversal: 'on' }), 'undecided', true],
+  ['an admin who has answered', alone({ natTraversal: 'on' }), 'decided', false],
+  ['another member', alone({ natTraversal: 'on' }, 2), 'undecided', false],
   ['a group for one network', alone(), 'undecided', false],
-  ['an app without the mailbox', alone({ anywhere: 'on' }), undefined, false],
+  ['an app without the mailbox', alone({ natTraversal: 'on' }), undefined, false],
 ])('the offer to %s', async (_, now, decision, isOffered) => {
   show({ status: now }, { mailbox: decision });
   await screen.findByRole('log');

@@ -27,7 +27,7 @@ test('a voice message that a browser cannot fetch says why only after play is pr
   };
   const state = {
     ...file,
-    here: 0,
+    localBytes: 0,
     isWanted: true,
     sources: 0,
     isHeldBack: false,

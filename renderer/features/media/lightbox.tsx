@@ -110,7 +110,7 @@ export function Lightbox(props: LightboxProps) {
               key={message}
               message={message}
               file={file}
-              reduced={row.content.reduced}
+              reduced={row.content.reducedPicture}
               isTabbable
             />
             {before !== null && stepButton('before')}
@@ -201,8 +201,8 @@ function LightboxHeader(
   const name = useChat(({ status }) => authorName(status, row.author));
   const today = useToday();
   const sent = useIsTouch()
-    ? `${formatShortDay(row.sentAt, today)}, ${formatTime(row.sentAt)}`
-    : formatFull(row.sentAt);
+    ? `${formatShortDay(row.writtenAt, today)}, ${formatTime(row.writtenAt)}`
+    : formatFull(row.writtenAt);
   return (
     <header className="viewer-head">
       <div className="file-words">

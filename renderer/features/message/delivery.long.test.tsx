@@ -33,7 +33,7 @@ const file = {
 const whole: FileState = {
   digest: 'd',
   size: 9,
-  here: 9,
+  localBytes: 9,
   sources: 0,
   repairs: 0,
   holders: [],
@@ -63,7 +63,7 @@ async function openDetails(line: HTMLElement): Promise<void> {
 
 test('a photo with a reduced copy is ticked like a text, and its details say where the original is', async () => {
   const photo = { ...file, media: 'picture', width: 800, height: 600 } as const;
-  const row = textRow(1, { author: keyOf(1), file: photo, reduced: Uint8Array.of(1) });
+  const row = textRow(1, { author: keyOf(1), file: photo, reducedPicture: Uint8Array.of(1) });
   show([row], { ...whole, isUndelivered: true });
   const line = await screen.findByRole('article');
   await within(line).findByRole('button', { name: /film/ });
@@ -87,7 +87,7 @@ test('a message is ticked only once another member has its file, and its details
 });
 
 test('a missing file says what will bring it', async () => {
-  show([textRow(1, { file })], { ...whole, here: 0, isWanted: true, holders: [keyOf(2)] });
+  show([textRow(1, { file })], { ...whole, localBytes: 0, isWanted: true, holders: [keyOf(2)] });
   await screen.findByText(t.delivery.download.later);
 });
 
@@ -105,7 +105,7 @@ test('a late message shows its arrival time only below one that was written clea
   const arrivedAt = SAMPLE_NOW + 60_000;
   const written = [50, 10, 40, 11].map((minutes) => SAMPLE_NOW - minutes * 60_000);
   show(
-    written.map((sentAt, index) => textRow(index + 1, { sentAt, arrivedAt })),
+    written.map((writtenAt, index) => textRow(index + 1, { writtenAt, arrivedAt })),
     whole,
   );
   const lines = await screen.findAllByRole('article');
@@ -116,7 +116,7 @@ test('a late message shows its arrival time only below one that was written clea
 });
 
 test('a greeting that is older than its author’s admission shows no arrival time', async () => {
-  const late = { sentAt: SAMPLE_NOW - 3_600_000, arrivedAt: SAMPLE_NOW + 60_000 };
+  const late = { writtenAt: SAMPLE_NOW - 3_600_000, arrivedAt: SAMPLE_NOW + 60_000 };
   show([joinedRow(1, [2]), textRow(2, late), textRow(3, late)], whole);
   await screen.findByText('message 3');
   expect(document.body.textContent).not.toContain(t.delivery.arrived(formatTime(late.arrivedAt)));

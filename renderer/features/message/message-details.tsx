@@ -32,7 +32,7 @@ export function MessageDetails(props: {
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
-  const { author, id, content, sentAt, seq } = message;
+  const { author, id, content, writtenAt, seq } = message;
   const { getDetails, openInspector } = useActions();
   const { inspects } = useCapabilities();
   // Null while loading, and for a message that is not final.
@@ -52,7 +52,7 @@ export function MessageDetails(props: {
         <Fact label={t.messageDetails.written}>
           <RichSentence
             of={t.messageDetails.writtenAt(
-              formatFull(sentAt),
+              formatFull(writtenAt),
               <bdi>{authorName(status, author)}</bdi>,
             )}
           />
@@ -63,7 +63,10 @@ export function MessageDetails(props: {
         {seq !== null && <Fact label={t.messageDetails.final}>{describeFinal(details)}</Fact>}
         <MessageHolders message={message} />
         {content.kind === 'text' && content.file !== undefined && (
-          <FileHolders digest={content.file.digest} isReduced={content.reduced !== undefined} />
+          <FileHolders
+            digest={content.file.digest}
+            isReduced={content.reducedPicture !== undefined}
+          />
         )}
         {readers.length > 0 && <Fact label={t.messageDetails.readBy}>{t.and(readers)}</Fact>}
       </dl>
@@ -122,7 +125,7 @@ function FileHolders(props: { readonly digest: string; readonly isReduced: boole
   const { mail } = file;
   const awaitedBy = mail !== undefined && 'awaitedBy' in mail ? mail.awaitedBy : [];
   const note = explainFile(file, props.isReduced);
-  const own = file.here === file.size && status !== null ? [status.key] : [];
+  const own = file.localBytes === file.size && status !== null ? [status.key] : [];
   const names = ownerNamesOf(status, [...fileHoldersOf(status, file), ...own]);
   return (
     <>

@@ -20,13 +20,13 @@ const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
 const reactions = [{ emoji: '👍', by: [keyOf(2), keyOf(3)] }];
 const rows = [
   textRow(1, { id: 'm41', seq: 41, text: 'Who drives?', reactions }),
-  textRow(2, { id: 'm42', seq: 42, text: 'I do', author: keyOf(1), re: 'm41' }),
+  textRow(2, { id: 'm42', seq: 42, text: 'I do', author: keyOf(1), replyTo: 'm41' }),
   textRow(3, {
     id: 'm43',
     seq: 43,
     text: 'See #42, @Ann',
     mentions: [{ name: 'Ann', who: keyOf(1) }],
-    re: ID,
+    replyTo: ID,
   }),
 ];
 
@@ -206,7 +206,7 @@ test('a click on a reaction toggles the user’s own', async () => {
   await userEvent.click(emoji);
   expect(asked('react')).toEqual([{ group: 'here', message: 'm41', emoji: '👍', isOn: true }]);
   const payload = { kind: 'reaction', message: 'm41', emoji: '👍', isOn: true } as const;
-  act(() => fake.emit('message-accepted', waitingMessage('', { payload })));
+  act(() => fake.emit('message-durable', waitingMessage('', { payload })));
   expect(emoji.textContent).toBe('👍 3 from Ben Okafor, Chiara and you');
   await userEvent.click(emoji);
   expect(asked('react')[1]).toMatchObject({ isOn: false });
@@ -226,7 +226,7 @@ test('Arrow Up in an empty composer edits the last own message, and leaves the d
   expect(composer().value).toBe('');
   expect(asked('saveDraft')).toEqual([]);
   const payload = { kind: 'edit', message: 'm42', text: 'I do not' } as const;
-  act(() => fake.emit('message-accepted', waitingMessage('', { payload })));
+  act(() => fake.emit('message-durable', waitingMessage('', { payload })));
   const line = await lineOf('I do not');
   await press('edited', line);
   const dialog = within(await screen.findByRole('dialog', { name: 'About this message' }));

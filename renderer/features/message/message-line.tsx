@@ -69,9 +69,19 @@ type MessageLineProps = MessageRow &
   };
 
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
-  const { author, columns, showsAuthor, id, isOfOtherDay, name, selfPerson, sentAt, seq, state } =
-    props;
-  const time = isOfOtherDay ? formatWritten(sentAt, props.today) : formatTime(sentAt);
+  const {
+    author,
+    columns,
+    showsAuthor,
+    id,
+    isOfOtherDay,
+    name,
+    selfPerson,
+    writtenAt,
+    seq,
+    state,
+  } = props;
+  const time = isOfOtherDay ? formatWritten(writtenAt, props.today) : formatTime(writtenAt);
   const arrived = describeArrival(props);
   const { isHoveredOrFocused, ...handlers } = useHoverOrFocus(id);
   const words = describeState(props);
@@ -152,10 +162,10 @@ function MessageParts(
   },
 ) {
   const { author, captioned, isActive, isSelecting, name, showsAuthor, time, topic, words } = props;
-  const written = formatFull(props.sentAt);
+  const written = formatFull(props.writtenAt);
   const isTouch = useIsTouch();
   // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
-  const showsNumber = useChat(({ app }) => !isTouch || app.settings.protocol);
+  const showsNumber = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
   const place = showsNumber || props.seq === null ? words.place : '';
   const number = (
     <RowNumber
@@ -171,7 +181,7 @@ function MessageParts(
       <bdi className="row-author">{name}</bdi>
       {/* A bubble has the time at its end. */}
       {!isTouch && (
-        <time className="row-time" dateTime={isoTime(props.sentAt)} title={written}>
+        <time className="row-time" dateTime={isoTime(props.writtenAt)} title={written}>
           {time}
         </time>
       )}
@@ -220,8 +230,10 @@ function MessageParts(
 }
 
 /** Empty unless the message is out of order. */
-function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string {
-  return arrivedAt === undefined ? '' : t.delivery.arrived(formatArrival(arrivedAt, sentAt, today));
+function describeArrival({ arrivedAt, writtenAt, today }: MessageLineProps): string {
+  return arrivedAt === undefined
+    ? ''
+    : t.delivery.arrived(formatArrival(arrivedAt, writtenAt, today));
 }
 
 /** CSS variables for album.css. */
@@ -265,21 +277,31 @@ function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message:
 
 function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boolean }) {
   const { id, isActive, name, content } = props;
-  const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = content;
+  const {
+    file,
+    isEdited,
+    hasInvalidSignature,
+    linkPreview,
+    list,
+    mentions,
+    replyTo,
+    reactions,
+    text,
+  } = content;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
   // An album's bubble has the caption at its end.
   const hasText = !isTouch || props.part === 'alone';
   return (
     <div className="row-body">
-      {re !== undefined && <Quote id={re} isTabbable={isActive} />}
+      {replyTo !== undefined && <Quote id={replyTo} isTabbable={isActive} />}
       {file !== undefined && (
         // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile
           key={props.repairs}
           message={id}
           file={file}
-          reduced={content.reduced}
+          reduced={content.reducedPicture}
           isTabbable={isActive}
           isTile={props.columns > 1}
         />
@@ -309,7 +331,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       )}
       <BookmarkSign message={id} />
       <PinMark message={id} />
-      {isUnsigned && (
+      {hasInvalidSignature && (
         <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
           <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />

@@ -43,10 +43,10 @@ export function MessageListing(props: {
                 <bdi className="group-name">{nameOf(message.group)}</bdi>{' '}
                 <time
                   className="group-time"
-                  dateTime={isoTime(message.sentAt)}
-                  title={formatFull(message.sentAt)}
+                  dateTime={isoTime(message.writtenAt)}
+                  title={formatFull(message.writtenAt)}
                 >
-                  {formatShortDay(message.sentAt, today)}
+                  {formatShortDay(message.writtenAt, today)}
                 </time>
               </span>{' '}
               <ListedText message={message} />

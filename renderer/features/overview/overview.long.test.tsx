@@ -28,7 +28,7 @@ const hit: ListedMessage = {
   group: 'choir',
   id: 'm9',
   author: 'Ben',
-  sentAt: SAMPLE_NOW,
+  writtenAt: SAMPLE_NOW,
   text: 'the key',
   marks: [[4, 7]],
 };

@@ -19,7 +19,7 @@ function renderGroup(learner: number, admin: number, app = appView()) {
     ...(id === admin && { admin: true as const }),
   }));
   const voters = [1, 2, 3].filter((id) => id !== learner);
-  const group = status({ members, voters, lists: [voters] });
+  const group = status({ members, voters, voterSets: [voters] });
   const fake = createFakeBridge({ app, snapshot: snapshot({ status: group }) });
   renderApp(fake);
   return fake;

@@ -18,7 +18,7 @@ async function openClub(now = club()): Promise<FakeBridge> {
   const fake = createFakeBridge({
     snapshot: snapshot({ status: now, conversation: conversationOf(rows) }),
     found: { hits: rows.toReversed().map((row) => ({ row, marks: [] })), isComplete: true },
-    row: (rowIndex) => textRow(rowIndex, { sentAt: Date.UTC(2025, 4, 3, 12) }),
+    row: (rowIndex) => textRow(rowIndex, { writtenAt: Date.UTC(2025, 4, 3, 12) }),
   });
   renderApp(fake);
   await screen.findByRole('tabpanel', { name: 'People' });
@@ -69,7 +69,7 @@ test('the removal dialog identifies which of two members with the same name is r
 test('an admin replaces a member who has joined again, and the other invitations stay open', async () => {
   const members = club().members.map((one) => ({
     ...one,
-    admitted: one.id,
+    admissionSeq: one.id,
     id: one.id === 20 ? APP_FOUNDER_ID : one.id,
   }));
   const fake = await openClub({ ...club(), members });
@@ -88,7 +88,7 @@ test.each([
   ['last', [1, 2, 3]],
 ])('of three with one name, the leader has its id if it joined %s', async (_, order) => {
   const members = status().members.map((one) => {
-    return { ...one, name: 'root', since: order.indexOf(one.id) };
+    return { ...one, name: 'root', nameSeq: order.indexOf(one.id) };
   });
   await openClub(status({ members }));
   await within(people()).findByText('root (id 3)’s computer leads', { exact: false });

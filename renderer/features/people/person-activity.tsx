@@ -28,7 +28,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   // The search finds only final messages.
   const pending = lastMessage(conversation, ({ author, seq }) => author === who && seq === null);
   const lastContent = pending?.content ?? last;
-  const sentAt = (pending ?? last)?.sentAt ?? 0;
+  const writtenAt = (pending ?? last)?.writtenAt ?? 0;
   const today = useToday();
   return (
     <>
@@ -36,7 +36,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
       {lastContent?.kind === 'text' && (
         <p>
           {t.person.wroteLast(
-            formatSince(sentAt, today),
+            formatSince(writtenAt, today),
             messagePreviewOf(messageSummaryOf(lastContent)),
           )}
         </p>
@@ -50,7 +50,7 @@ function useActivity(who: PersonKey): Activity | null {
   const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
     const member = personEntryOf(status, who);
-    return member?.admitted ?? member?.joined;
+    return member?.admissionSeq ?? member?.joinSeq;
   });
   const load = useCallback(async (): Promise<Activity> => {
     const { hits } = await search({
@@ -61,7 +61,7 @@ function useActivity(who: PersonKey): Activity | null {
     const last = hits.find(({ row }) => row.author === who)?.row ?? null;
     const from = joined === undefined ? null : await findRowIndex({ seq: joined });
     const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
-    const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
+    const joinedAt = row?.seq === joined ? (row?.writtenAt ?? null) : null;
     return { joinedAt, last };
   }, [findRowIndex, joined, loadRows, name, search, who]);
   return useAsyncValue(load);

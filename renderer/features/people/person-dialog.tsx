@@ -85,7 +85,7 @@ function ReplacePrompt(props: {
   const earlier = seniorNamesakeOf(status.members, member);
   if (earlier === null || isOwnPerson(status, earlier.key)) return null;
   // A removal revokes the removed member's invite, on which a pending admission may depend.
-  if (member.admitted === undefined && member.invitedWith === earlier.invitedWith) return null;
+  if (member.admissionSeq === undefined && member.invitedWith === earlier.invitedWith) return null;
   const name = authorName(status, earlier.key);
   return (
     <div className="dialog-note">

@@ -13,17 +13,17 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
     return false;
   if (phase.kind !== 'open' || phase.forkedBy !== undefined || !app.capabilities.startsGroups)
     return false;
-  const { id, lists, members } = status;
+  const { id, voterSets, members } = status;
   const retired = members.filter(
     (member) => member.retired === true && personKeyOf(member) === personKeyOf(status),
   );
   if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
   // Check for a quorum in the best case, with every voter online except the retired devices.
-  const peers = lists
+  const peers = voterSets
     .flat()
     .filter((voter) => !retired.some((device) => device.id === voter))
     .map((voter) => ({ id: voter, connected: true, suspected: false }));
-  return lists.length > 0 && !statusQuorumOf({ id, lists, peers }).isQuorum;
+  return voterSets.length > 0 && !statusQuorumOf({ id, voterSets, peers }).isQuorum;
 }
 
 export function LostVoteNotice() {

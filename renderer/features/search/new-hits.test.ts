@@ -6,8 +6,8 @@ import { findNewHits, isGoneSince } from './new-hits.ts';
 
 const written = new Date(2026, 10, 23, 12).getTime();
 const waiting = [
-  waitingMessage('Who brings the **big** pot?', { sentAt: written, author: keyOf(2) }),
-  waitingMessage('The pot is here', { sentAt: written }),
+  waitingMessage('Who brings the **big** pot?', { writtenAt: written, author: keyOf(2) }),
+  waitingMessage('The pot is here', { writtenAt: written }),
 ];
 const state = {
   conversation: conversationFromSnapshot(conversationOf([]), waiting),

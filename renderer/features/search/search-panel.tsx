@@ -181,7 +181,7 @@ function HitLine(props: {
   readonly onChoose: (hit: AnyHit) => void;
 }) {
   const { hit, id, isShown } = props;
-  const { author: key, sentAt } = hit.row;
+  const { author: key, writtenAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
   const canSend = useChat(({ status }) => canSendToGroup(status));
   const isPlain = usePlainWords();
@@ -190,7 +190,7 @@ function HitLine(props: {
     <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
       <span className="hit-head">
         <bdi className="hit-author truncate">{author}</bdi>
-        <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
+        <time title={formatFull(writtenAt)}>{formatShortDay(writtenAt, today)}</time>
         {!isPlain && (
           <span className="hit-number mono">
             {'seq' in hit.row ? `#${hit.row.seq}` : !canSend && t.states.unsendable.place}

@@ -7,7 +7,7 @@ import { ToggleField } from '../../ui/toggle.tsx';
 
 export function InternetJoinToggle() {
   const { setNatTraversal } = useActions();
-  const reachability = useChat((state) => state.status?.anywhere ?? 'off');
+  const reachability = useChat((state) => state.status?.natTraversal ?? 'off');
   const { isBusy, problem, run } = useCommand();
   const [asked, setAsked] = useState(false);
 

@@ -72,9 +72,9 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
-        <SettingToggle name="showWriting" label={t.settings.showWriting} />
+        <SettingToggle name="typingIndicators" label={t.settings.showWriting} />
         <SettingToggle
-          name="showReading"
+          name="readReceipts"
           label={t.settings.showReading}
           hint={t.settings.showHint}
         />
@@ -124,7 +124,11 @@ function TechnicalSettings() {
   return useIsTouch() ? (
     <details className="settings-part settings-technical">
       <summary>{t.touch.technical}</summary>
-      <SettingToggle name="protocol" label={t.touch.showDetails} hint={t.touch.showDetailsHint} />
+      <SettingToggle
+        name="showsProtocol"
+        label={t.touch.showDetails}
+        hint={t.touch.showDetailsHint}
+      />
       {sharing}
       {status !== null && <MailboxSection status={status} />}
     </details>
@@ -158,9 +162,9 @@ function NotificationChoices() {
         onChoose={(notifications) => choose({ notifications })}
       />
       <ToggleField
-        checked={settings.previews}
+        checked={settings.notificationPreviews}
         disabled={settings.notifications === 'off'}
-        onChange={(previews) => choose({ previews })}
+        onChange={(notificationPreviews) => choose({ notificationPreviews })}
         label={t.settings.previews}
       />
     </>

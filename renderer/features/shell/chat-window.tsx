@@ -57,7 +57,7 @@ export function ChatWindow(props: {
   const status = useChat((state) => state.status);
   const minute = useMinute();
   const isRemoved = removerName(status) !== null;
-  const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
+  const { hidesElections, language, showsProtocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostHint = use(HostHint);
   const currentHealth = useMemo(
@@ -84,7 +84,7 @@ export function ChatWindow(props: {
         <main className="window-main" aria-label={t.conversation.chat}>
           {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
-            key={`${language} ${protocol} ${hidesElections}`}
+            key={`${language} ${showsProtocol} ${hidesElections}`}
             selfPerson={personKeyOf(phase)}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}

@@ -24,7 +24,7 @@ export function DetailsPanel(props: {
   const isTouch = useIsTouch();
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
-  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.protocol);
+  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
   const side = useModalFocus(props.over);
   return (
     <aside

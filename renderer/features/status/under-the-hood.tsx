@@ -47,7 +47,7 @@ function ElectionRowsToggle() {
       label={t.protocolPanel.showProtocol}
       hint={t.protocolPanel.showProtocolHint}
       checked={useElectionRows()}
-      onChange={(isOn) => choose({ protocol: isOn, hidesElections: !isOn })}
+      onChange={(isOn) => choose({ showsProtocol: isOn, hidesElections: !isOn })}
     />
   );
 }
@@ -123,7 +123,7 @@ function Facts({ status }: { readonly status: PeerStatus }) {
         <span className="mono">{t.count(status.commit)}</span>
       </StatusRow>
       <StatusRow name={t.protocolPanel.messagesWaiting}>
-        <span className="mono">{t.count(status.pending)}</span>
+        <span className="mono">{t.count(status.pendingCount)}</span>
       </StatusRow>
     </dl>
   );

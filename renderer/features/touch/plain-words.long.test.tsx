@@ -41,7 +41,7 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
     const missing: FileState = {
       digest: 'd',
       size: 9,
-      here: 0,
+      localBytes: 0,
       sources: 0,
       repairs: 0,
       holders: [keyOf(2)],
@@ -68,7 +68,7 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
     await viewer.findByText(note);
     expect(viewer.queryAllByRole('img', { name: /hut\.jpg/ })).toHaveLength(thumbnail.length);
 
-    act(() => fake.emit('file-changed', { ...missing, sources: 1, here: 3 }));
+    act(() => fake.emit('file-changed', { ...missing, sources: 1, localBytes: 3 }));
     const row = within(screen.getByRole('article'));
     expect(row.getByRole('progressbar').getAttribute('aria-valuetext')).toBe(t.files.coming(3, 9));
     await userEvent.click(row.getByRole('button', { name: t.files.stop }));

@@ -73,8 +73,17 @@ test.each([
 
 test('a private chat has a line about the mailbox only if somebody has switched it', async () => {
   const switched = (at: number, isOn: boolean) => {
-    const { author, id, rowIndex, protocol, sentAt, seq } = textRow(at);
-    return { author, id, rowIndex, protocol, sentAt, seq, kind: 'mailbox', isOn } as const;
+    const { author, id, rowIndex, protocolEventsBefore, writtenAt, seq } = textRow(at);
+    return {
+      author,
+      id,
+      rowIndex,
+      protocolEventsBefore: protocolEventsBefore,
+      writtenAt,
+      seq,
+      kind: 'mailbox',
+      isOn,
+    } as const;
   };
   const rows = [foundedRow(), switched(2, true), switched(3, false), switched(4, true)];
   const direct = { founder: member(1).key, to: member(2).name };
@@ -258,7 +267,7 @@ describe('a browser', () => {
     expect(screen.queryByRole('tab', { name: t.protocolPanel.title })).toBeNull();
     await openAdvanced();
     await userEvent.click(screen.getByRole('checkbox', { name: t.touch.showDetails }));
-    expect(requests('saveSettings')).toMatchObject([{ protocol: true }]);
+    expect(requests('saveSettings')).toMatchObject([{ showsProtocol: true }]);
   });
 
   test('shows role and leader only under the hood', async () => {

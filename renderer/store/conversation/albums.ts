@@ -92,14 +92,14 @@ export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
     isPicture(row) &&
     isPicture(above) &&
     continuesAuthorRun(row, above) &&
-    dayOf(row.sentAt) === dayOf(above.sentAt) &&
+    dayOf(row.writtenAt) === dayOf(above.writtenAt) &&
     row.content.text === '' &&
-    row.content.re === undefined
+    row.content.replyTo === undefined
   );
 }
 
 function isPicture(row: ShownRow): row is TextRow {
-  if (!isText(row) || row.content.isUnsigned === true) return false;
+  if (!isText(row) || row.content.hasInvalidSignature === true) return false;
   const { file } = row.content;
   return file?.media === 'picture' && file.width > 0 && file.height > 0;
 }

@@ -128,7 +128,7 @@ export function withRows(conversation: ConversationState, rows: readonly Row[]):
     }
     slots[(row.rowIndex - 1) % PAGE_SIZE] = row;
     if (row.kind !== 'joined')
-      latestTimeByPage.set(page, Math.max(latestTimeByPage.get(page) ?? 0, row.sentAt));
+      latestTimeByPage.set(page, Math.max(latestTimeByPage.get(page) ?? 0, row.writtenAt));
   }
   return withPagesEvicted({ ...conversation, pages, latestTimeByPage });
 }
@@ -143,7 +143,7 @@ export function withPendingMessages(
   if (fresh.length === 0) return conversation;
   const byId = new Map(conversation.pending.map((message) => [message.id, message]));
   for (const message of fresh) {
-    // A late `message-accepted` event has no `provisionalSeq`, and must not erase the position that the leader has already assigned.
+    // A late `message-durable` event has no `provisionalSeq`, and must not erase the position that the leader has already assigned.
     if (message.provisionalSeq !== null || (byId.get(message.id)?.provisionalSeq ?? null) === null)
       byId.set(message.id, message);
   }

@@ -40,10 +40,10 @@ export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | 
   if (status === null || status.diverged || !isOwnPerson(status, row.author)) return null;
   const ofRecord = deliveryOfRecord(inputs, status, row);
   if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
-  const { file, reduced } = row.content;
+  const { file, reducedPicture } = row.content;
   const state = file === undefined ? undefined : files.get(file.digest);
   if (state === undefined || !canSendToGroup(status)) return ofRecord;
-  const ofFile = deliveryOfFile(status, state, reduced !== undefined);
+  const ofFile = deliveryOfFile(status, state, reducedPicture !== undefined);
   // Use the less advanced of the record's and the file's state. Exception: `read` is kept for a `sent` file, as reading needs no download.
   if (ofFile.kind === 'delivered') return ofRecord;
   return ofFile.kind === 'sent' && ofRecord.kind !== 'delivered' ? ofRecord : ofFile;
@@ -80,14 +80,15 @@ function deliveryOfRecord(
 function hasPartnerAnswered(
   { app, conversation }: DeliveryInputs,
   status: PeerStatus,
-  { sentAt }: MessageRow,
+  { writtenAt }: MessageRow,
 ): boolean {
   const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
   const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
   const hasAnswer = rows.some(
-    (row) => row.kind === 'message' && row.sentAt > sentAt && !isOwnPerson(status, row.author),
+    (row) =>
+      row.kind === 'message' && row.writtenAt > writtenAt && !isOwnPerson(status, row.author),
   );
-  return hasAnswer && app.settings.showReading;
+  return hasAnswer && app.settings.readReceipts;
 }
 
 /**

@@ -11,7 +11,7 @@ const file = { name: 'a.jpg', media: 'picture', digest: 'aa', thumbnail, ...size
 
 /** Rows 1 to 9 and 250 are texts. Ben's album fills 10 to 247, and his next one starts with a caption at 248. */
 function row(rowIndex: number) {
-  const part = { id: `m${rowIndex}`, author: keyOf(2), sentAt: 1_700_000_000_000 + rowIndex };
+  const part = { id: `m${rowIndex}`, author: keyOf(2), writtenAt: 1_700_000_000_000 + rowIndex };
   if (rowIndex < 10 || rowIndex === 250) return textRow(rowIndex, part);
   return textRow(rowIndex, {
     ...part,

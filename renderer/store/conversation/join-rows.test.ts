@@ -12,7 +12,7 @@ const [YESTERDAY, TODAY] = [SAMPLE_NOW - DAY_MS, SAMPLE_NOW];
 function conversationFrom(letters: string) {
   const rows = letters.split('').map((letter, index) => ({
     ...(letter.toLowerCase() === 'j' ? joinedRow(index + 1, [index + 1]) : textRow(index + 1)),
-    sentAt: letter === letter.toLowerCase() ? TODAY : YESTERDAY,
+    writtenAt: letter === letter.toLowerCase() ? TODAY : YESTERDAY,
   }));
   return conversationFromSnapshot(conversationOf(rows), []);
 }

@@ -16,7 +16,7 @@ export function foldedJoinsAt(
   if (row?.kind !== 'joined') return null;
   const peopleAt = (at: RowIndex): readonly PersonKey[] | null => {
     const other = at < 1 ? undefined : finalRowAt(conversation, at);
-    return other?.kind === 'joined' && dayOf(other.sentAt) === dayOf(row.sentAt)
+    return other?.kind === 'joined' && dayOf(other.writtenAt) === dayOf(row.writtenAt)
       ? other.people
       : null;
   };
@@ -38,5 +38,5 @@ export function calendarTimeAt(conversation: ConversationState, rowIndex: RowInd
     at > rowCount ? foldedPending.rows[at - rowCount - 1] : finalRowAt(conversation, at);
   let below = rowIndex;
   while (rowAt(below)?.kind === 'joined') below += 1;
-  return Math.min(rowAt(rowIndex)?.sentAt ?? 0, rowAt(below)?.sentAt ?? Infinity);
+  return Math.min(rowAt(rowIndex)?.writtenAt ?? 0, rowAt(below)?.writtenAt ?? Infinity);
 }

@@ -14,6 +14,7 @@ function pending(n, others = {}) {
     author: keyOf(n % 200),
     after: null,
     sentAt: n,
+    writtenAt: n,
     provisionalSeq: null,
     payload,
     ...others,

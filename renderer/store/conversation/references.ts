@@ -108,7 +108,9 @@ export function isEditable(status: PeerStatus | null, message: TextRow): boolean
 
 /** Whether the user may edit and delete a message. */
 export function isChangeable(status: PeerStatus | null, { author, content }: TextRow): boolean {
-  return canSendToGroup(status) && isOwnPerson(status, author) && content.isUnsigned !== true;
+  return (
+    canSendToGroup(status) && isOwnPerson(status, author) && content.hasInvalidSignature !== true
+  );
 }
 
 /** Whether the user may hide a message: an admin may, unless they can delete it instead. */
@@ -158,7 +160,7 @@ export function lastMessage(
   const last = totalRowCount(conversation);
   for (let rowIndex = last; rowIndex > Math.max(0, last - SCAN_ROWS_MAX); rowIndex -= 1) {
     const row = rowAt(conversation, rowIndex);
-    if (isText(row) && row.content.isUnsigned !== true && isWanted(row)) return row;
+    if (isText(row) && row.content.hasInvalidSignature !== true && isWanted(row)) return row;
   }
   return null;
 }
@@ -169,10 +171,10 @@ export function versionsOf(
   { author, id }: MessageRow,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {
-  const texts = pending.flatMap(({ author: by, id: own, payload, sentAt }): MessageVersion[] => {
+  const texts = pending.flatMap(({ author: by, id: own, payload, writtenAt }): MessageVersion[] => {
     const isEdit = payload.kind === 'edit' && payload.message === id && by === author;
     return isEdit || (payload.kind === 'text' && own === id)
-      ? [{ text: payload.text, sentAt }]
+      ? [{ text: payload.text, sentAt: writtenAt }]
       : [];
   });
   return [...final, ...texts];

@@ -32,8 +32,15 @@ import {
 } from './rows.ts';
 
 describe('system notes', () => {
-  const { id, rowIndex, protocol, sentAt, seq } = textRow(1);
-  const base = { id, rowIndex, protocol, sentAt, seq, author: keyOf(2) };
+  const { id, rowIndex, protocolEventsBefore, writtenAt, seq } = textRow(1);
+  const base = {
+    id,
+    rowIndex,
+    protocolEventsBefore: protocolEventsBefore,
+    writtenAt: writtenAt,
+    seq,
+    author: keyOf(2),
+  };
   const notes: readonly (readonly [Row, string])[] = [
     [foundedRow(), 'Ann started the group'],
     [joinedRow(2, [2]), 'Ben Okafor joined'],
@@ -43,8 +50,11 @@ describe('system notes', () => {
       { ...base, kind: 'group-name', name: 'Lake\nweekend' },
       'Ben Okafor named the group “Lake weekend”',
     ],
-    [{ ...base, kind: 'member-name', name: 'Ben', was: 'Benjamin' }, 'Benjamin is now called Ben'],
-    [{ ...base, kind: 'member-name', name: 'Ben', was: '' }, 'Somebody is now called Ben'],
+    [
+      { ...base, kind: 'member-name', name: 'Ben', previousName: 'Benjamin' },
+      'Benjamin is now called Ben',
+    ],
+    [{ ...base, kind: 'member-name', name: 'Ben', previousName: '' }, 'Somebody is now called Ben'],
   ];
   test.each(notes)('name the member (%#)', (row, words) => {
     expect(describeRow(status(), row as SystemRowContent)).toBe(words);
@@ -53,7 +63,7 @@ describe('system notes', () => {
   test.each([
     [protocolRun(4, 4), 'Chiara leads · epoch 4'],
     [
-      protocolRun(4, 9, { back: [keyOf(1)], away: [keyOf(2), keyOf(3)] }),
+      protocolRun(4, 9, { returnedVoters: [keyOf(1)], droppedVoters: [keyOf(2), keyOf(3)] }),
       '6 elections · Chiara leads · epoch 4 · Ann is back · Ben Okafor and Chiara are away',
     ],
     [{ ...protocolRun(4, 4), elections: 0, leader: null }, /same people/],
@@ -88,7 +98,7 @@ describe('groups of rows', () => {
     conversationOf([
       ...textRows(1, 2),
       textRow(3, { author: keyOf(3) }),
-      textRow(4, { author: keyOf(3), sentAt: SAMPLE_NOW + 3_600_000 }),
+      textRow(4, { author: keyOf(3), writtenAt: SAMPLE_NOW + 3_600_000 }),
       joinedRow(5, [3]),
       textRow(6, { author: keyOf(3) }),
     ]),
@@ -108,7 +118,7 @@ describe('groups of rows', () => {
 });
 
 describe('the latest timestamp above a row', () => {
-  const at = (day: number) => ({ sentAt: SAMPLE_NOW + day * 86_400_000 });
+  const at = (day: number) => ({ writtenAt: SAMPLE_NOW + day * 86_400_000 });
   const rows = [textRow(1, at(1)), textRow(2, at(3)), textRow(501, at(2))];
   const waiting = [
     waitingMessage('a', { ...at(4), provisionalSeq: 1 }),
@@ -123,7 +133,7 @@ describe('the latest timestamp above a row', () => {
     [501, [3, 3, 4]],
     [503, [4]],
   ])('from row %i', (from, days) => {
-    const times = days.map((day) => (day === 0 ? 0 : at(day).sentAt));
+    const times = days.map((day) => (day === 0 ? 0 : at(day).writtenAt));
     const range = { from, to: from + days.length - 1, until: Infinity };
     expect(latestTimestampsAbove(conversation, range)).toEqual(times);
   });
@@ -135,14 +145,14 @@ describe('the latest timestamp above a row', () => {
     const later = withRows(withViewport({ ...conversation, rowCount: 9_000 }, 5_000), pages);
     expect(finalRowAt(later, 2)).toBeUndefined();
     const range = { from: 900, to: 900, until: Infinity };
-    expect(latestTimestampsAbove(later, range)).toEqual([at(3).sentAt]);
+    expect(latestTimestampsAbove(later, range)).toEqual([at(3).writtenAt]);
   });
 
-  test.each([8.64e15, 2 ** 53])('ignores future timestamps: %d', (sentAt) => {
-    const ahead = withRows(conversation, [textRow(3, { sentAt })]);
-    const until = at(4).sentAt;
+  test.each([8.64e15, 2 ** 53])('ignores future timestamps: %d', (writtenAt) => {
+    const ahead = withRows(conversation, [textRow(3, { writtenAt })]);
+    const until = at(4).writtenAt;
     for (const from of [4, 500]) {
-      expect(latestTimestampsAbove(ahead, { from, to: from, until })).toEqual([at(3).sentAt]);
+      expect(latestTimestampsAbove(ahead, { from, to: from, until })).toEqual([at(3).writtenAt]);
     }
   });
 });

@@ -58,11 +58,11 @@ export interface MessageRow {
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly finalList?: List | undefined;
   readonly topic?: TopicId | undefined;
-  readonly sentAt: number;
+  readonly writtenAt: number;
   /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
   /** Protocol events since the row above. */
-  readonly protocol: ProtocolSummary | null;
+  readonly protocolEventsBefore: ProtocolSummary | null;
 }
 
 /** A text message, signed or not. */
@@ -79,8 +79,8 @@ export interface SystemRow {
   readonly kind: 'system';
   readonly id: MessageId;
   readonly seq: Seq;
-  readonly sentAt: number;
-  readonly protocol: ProtocolSummary | null;
+  readonly writtenAt: number;
+  readonly protocolEventsBefore: ProtocolSummary | null;
   readonly content: SystemRowContent;
 }
 
@@ -110,7 +110,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
       pending.provisionalSeq === null && pending.isDetached !== true
         ? 'pending'
         : 'awaiting-quorum';
-    return toMessageRow(pending, { state, seq: null, protocol: null });
+    return toMessageRow(pending, { state, seq: null, protocolEventsBefore: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
   return stored === undefined ? PLACEHOLDER : withPendingChanges(conversation, stored);
@@ -225,30 +225,35 @@ export function withPendingChanges(
 }
 
 function toShownRow(row: Row, stored: Row): MessageRow | SystemRow {
-  const { id, protocol, sentAt, seq } = row;
+  const { id, protocolEventsBefore, writtenAt, seq } = row;
   switch (row.kind) {
     case 'text':
     case 'erased':
     case 'hidden':
     case 'unknown': {
       const finalList = stored.kind === 'text' ? stored.list : undefined;
-      return toMessageRow(row, { state: 'final', seq, protocol, ...(finalList && { finalList }) });
+      return toMessageRow(row, {
+        state: 'final',
+        seq,
+        protocolEventsBefore,
+        ...(finalList && { finalList }),
+      });
     }
     default:
-      return { kind: 'system', id, seq, sentAt, protocol, content: row };
+      return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
   }
 }
 
 function toMessageRow(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
-  progress: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'finalList'>,
+  progress: Pick<MessageRow, 'state' | 'seq' | 'protocolEventsBefore' | 'finalList'>,
 ): MessageRow {
-  const { arrivedAt, author, id, sentAt, topic } = content;
+  const { arrivedAt, author, id, writtenAt, topic } = content;
   return {
     kind: 'message',
     id,
     author,
-    sentAt,
+    writtenAt,
     content,
     ...(topic !== undefined && { topic }),
     ...(arrivedAt !== undefined && { arrivedAt }),
@@ -301,7 +306,7 @@ export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boole
     above?.kind === 'message' &&
     row.author === above.author &&
     row.topic === above.topic &&
-    Math.abs(row.sentAt - above.sentAt) <= ROW_GROUPING_WINDOW_MS
+    Math.abs(row.writtenAt - above.writtenAt) <= ROW_GROUPING_WINDOW_MS
   );
 }
 
@@ -337,7 +342,7 @@ export function describePendingJoin(
   people: readonly PersonKey[],
 ): string {
   const newcomers = (status?.members ?? [])
-    .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
+    .filter(({ admissionSeq, invitedBy }) => invitedBy !== undefined && admissionSeq === undefined)
     .map(({ key }) => personKeyFrom(key))
     .filter((who) => people.includes(who));
   return newcomers.length === 0 ? '' : describeJoin(status, newcomers);
@@ -369,12 +374,12 @@ export function describeProtocolSummary(
   status: PeerStatus | null,
   summary: ProtocolSummary,
 ): string {
-  const { away, back, elections, leader } = summary;
+  const { droppedVoters, returnedVoters, elections, leader } = summary;
   const parts = [
     ...(elections > 1 ? [t.rows.elections(elections)] : []),
     ...(leader === null ? [] : [t.rows.leads(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
-    ...(back.length > 0 ? [t.rows.back(namesIn(status, back))] : []),
-    ...(away.length > 0 ? [t.rows.away(namesIn(status, away))] : []),
+    ...(returnedVoters.length > 0 ? [t.rows.back(namesIn(status, returnedVoters))] : []),
+    ...(droppedVoters.length > 0 ? [t.rows.away(namesIn(status, droppedVoters))] : []),
   ];
   // The voter set has the same members: one changed its address or was briefly absent.
   return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;

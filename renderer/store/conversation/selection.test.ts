@@ -106,7 +106,7 @@ test('a selection survives the eviction of its page', async () => {
 
 test('a pending message stays selected when it becomes final', async () => {
   const mine = waitingMessage('mine', { id: 'w' });
-  fake.emit('message-accepted', mine);
+  fake.emit('message-durable', mine);
   chat.actions.beginSelection('w');
   await choose(LAST);
   expect(chosen()).toEqual([`m${LAST}`, 'w']);

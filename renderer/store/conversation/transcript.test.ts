@@ -16,8 +16,8 @@ function copied(...rows: readonly Row[]): string {
 }
 
 test('several messages get names and times; a single one is only its text', () => {
-  const one = textRow(1, { text: 'one **two**', sentAt: SAMPLE_NOW });
-  const code = textRow(2, { text: '```js\nf();\n```', sentAt: SAMPLE_NOW + HOUR_MS });
+  const one = textRow(1, { text: 'one **two**', writtenAt: SAMPLE_NOW });
+  const code = textRow(2, { text: '```js\nf();\n```', writtenAt: SAMPLE_NOW + HOUR_MS });
   expect(copied(one)).toBe('one two');
   expect(copied(one, code, joinedRow(3, [3]))).toMatch(
     /^Ben Okafor, \d+:00.*, one two\nBen Okafor, \d+:00.*, f\(\);$/,
@@ -26,7 +26,7 @@ test('several messages get names and times; a single one is only its text', () =
 
 test('each of several days begins with its date', () => {
   const rows = [0, 1, 24].map((hours, i) =>
-    textRow(i + 1, { sentAt: SAMPLE_NOW + hours * HOUR_MS }),
+    textRow(i + 1, { writtenAt: SAMPLE_NOW + hours * HOUR_MS }),
   );
   const lines = copied(...rows).split('\n');
   expect(lines.map((line) => line.replace(/.*, /, ''))).toEqual([

@@ -4,6 +4,6 @@ import { useIsTouch } from './touch-context.ts';
 
 /** Whether message numbers and technical terms stay hidden: in touch mode, unless the user has asked for the details. */
 export function usePlainWords(): boolean {
-  const showsDetails = useChat(({ app }) => app.settings.protocol);
+  const showsDetails = useChat(({ app }) => app.settings.showsProtocol);
   return useIsTouch() && !showsDetails;
 }

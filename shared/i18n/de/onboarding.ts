@@ -143,6 +143,9 @@ export const onboarding = {
     closing: 'Lockstep wird gerade beendet.',
     notInGroup: 'Diese App ist nicht mehr in der Gruppe.',
     notOpen: 'Diese Gruppe ist nicht geöffnet.',
+    stillJoining: 'Der Verlauf ist noch unterwegs. Versuche es noch einmal, sobald er da ist.',
+    notListening:
+      'Dieser Computer ist gerade nicht erreichbar. Ein Code würde nicht funktionieren.',
     notRead: 'Die älteren Nachrichten werden noch gelesen. Versuch es in einer Minute noch einmal.',
     tooLong: (bytes: number, most: number) =>
       `Diese Nachricht hat ${count(bytes)} Bytes, ${count(most)} sind erlaubt. Mach zwei daraus.`,

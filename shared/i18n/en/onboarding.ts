@@ -134,6 +134,8 @@ export const onboarding = {
     closing: 'Lockstep is closing.',
     notInGroup: 'This app is no longer in that group.',
     notOpen: 'This group is not open.',
+    stillJoining: 'The conversation is still on its way. Try again once it is here.',
+    notListening: 'Nobody can reach this computer right now, so a code would not work.',
     notRead: 'The older messages are still being read. Try again in a minute.',
     tooLong: (bytes: number, most: number) =>
       `This message has ${count(bytes)} bytes; at most ${count(most)} fit into one. Split it in two.`,

@@ -46,13 +46,13 @@ export function onSubmitOwn(
     write(s, { kind: 'add-pending', messages: [message], at: 'back' });
     write(s, { kind: 'last-own', id });
   }
-  afterWrites(s, { kind: 'accepted', message });
+  afterWrites(s, { kind: 'durable', message });
 }
 
 /** An own message is durable and may now be sent (V2). */
 export function onOwnDurable(s: ReplicaState, message: Message): void {
   s.pending.markDurable(message.id);
-  emit(s, { kind: 'accepted', message });
+  emit(s, { kind: 'durable', message });
   const { role } = s;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
     orderSubmissions(s, [{ message, from: s.self.id, provisionalSeq: null }]);

@@ -8,7 +8,6 @@ import {
   type Entry,
   type Epoch,
   type Message,
-  type PeerKey,
   EPOCH_ZERO,
   POSITION_ZERO,
 } from '../types.ts';
@@ -34,7 +33,7 @@ export function epoch(number: number, leader: number): Epoch {
 }
 
 /** The key of the member with this id. */
-export function keyOf(id: number): PeerKey {
+export function keyOf(id: number): string {
   return id.toString(16).padStart(2, '0').repeat(32);
 }
 

@@ -88,7 +88,7 @@ test('a retirement ends the invites by and for a device, but not its recorded re
   ]);
   const problems = () =>
     [forPhone, plain, link, late, file].map((one) =>
-      roster.termsProblemWith({ invite: one, who: thief }, 0),
+      roster.termsProblemWith({ invite: one, joiner: thief }, 0),
     );
   expect(problems()).toEqual(['revoked', 'revoked', 'revoked', 'revoked', null]);
   roster.applyPending(by(ada, { kind: 'remove', who: ben }));
@@ -116,12 +116,12 @@ test('a fork by a linked device makes its person an interim admin, until any dev
 test('the path of a deletion joins two devices through their common ancestor, and not through a shared descendant', () => {
   const roster = rosterWith([links(ben, phone), links(ben, tablet)]);
   const path = devicePathBetween(roster.admissionChainOf(phone), roster.admissionChainOf(tablet));
-  expect(path.map(({ who }) => who)).toEqual([phone, tablet]);
+  expect(path.map(({ joiner }) => joiner)).toEqual([phone, tablet]);
   expect([tablet, ben, ada].map((author) => isPathTo({ by: phone, path }, author))).toEqual([
     true,
     true,
     false,
   ]);
-  const claimed = { invite: invite(ada, 'link'), who: phone };
+  const claimed = { invite: invite(ada, 'link'), joiner: phone };
   expect(isPathTo({ by: ada, path: [...path, claimed] }, ben)).toBe(false);
 });

@@ -205,16 +205,17 @@ export class RosterState {
       seq,
     }: { message: Message; seq: Seq | null; isSigned: AdmissionSignatureCheck },
   ): void {
-    const { invite, who } = admission;
-    if (this.admittedDevices.has(who)) return;
+    const { invite, joiner } = admission;
+    if (this.admittedDevices.has(joiner)) return;
     if (this.problemWith(admission, message.sentAt, isSigned) !== null) return;
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
-    const person = invite.device === undefined ? personKeyFrom(who) : this.personOf(invite.maker);
-    this.admittedDevices.set(who, { person, admission, seq, voucher: message });
-    if (firstDeviceOf(person) === who) return;
-    this.linked.set(person, [...(this.linked.get(person) ?? []), who]);
+    const person =
+      invite.device === undefined ? personKeyFrom(joiner) : this.personOf(invite.maker);
+    this.admittedDevices.set(joiner, { person, admission, seq, voucher: message });
+    if (firstDeviceOf(person) === joiner) return;
+    this.linked.set(person, [...(this.linked.get(person) ?? []), joiner]);
     this.#admins = null;
   }
 
@@ -302,8 +303,8 @@ export class RosterState {
     at: number,
     isSigned: AdmissionSignatureCheck,
   ): AdmissionProblem | null {
-    const { invite, who } = admission;
-    if (this.removed.has(who)) return 'removed';
+    const { invite, joiner } = admission;
+    if (this.removed.has(joiner)) return 'removed';
     if (!this.admittedDevices.has(invite.maker)) return 'unknown';
     if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';
     const known = this.invites.get(invite.key);

@@ -36,8 +36,12 @@ function inviteBy(maker: PeerKey, terms: Partial<Invite> = {}): Invite {
   return { maker, key: keyOf(100 + ++last), until: 0, uses: 0, signature, ...terms };
 }
 
-function admits(by: number, who: PeerKey, invite = inviteBy(keyOf(by))): Message & { seq: number } {
-  return act(by, ADMISSION, encodeAdmission({ invite, who, signature }));
+function admits(
+  by: number,
+  joiner: PeerKey,
+  invite = inviteBy(keyOf(by)),
+): Message & { seq: number } {
+  return act(by, ADMISSION, encodeAdmission({ invite, joiner, signature }));
 }
 
 function removes(by: number, who: PeerKey): Message & { seq: number } {
@@ -61,7 +65,7 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   expect([roster.isMember(cleo), roster.isMember(dan)]).toEqual([true, false]);
   roster.applyFinal(byBen);
   expect(roster.isMember(dan)).toBe(false);
-  const admission = { invite, who: dan, signature };
+  const admission = { invite, joiner: dan, signature };
   expect(roster.finalProblemWith(admission, NOW)).toBe('used');
 });
 
@@ -108,7 +112,7 @@ test('only admins remove members, and the records of a removed member are ignore
 
 test('every admission chain leads back to the founder, even through a removed member', () => {
   const roster = rosterWith(admits(1, ben), admits(2, cleo), removes(1, ben));
-  expect(roster.admissionChainOf(cleo)?.map(({ who }) => who)).toEqual([ben, cleo]);
+  expect(roster.admissionChainOf(cleo)?.map(({ joiner }) => joiner)).toEqual([ben, cleo]);
   expect([roster.admissionChainOf(ada), roster.admissionChainOf(eve)]).toEqual([[], null]);
 });
 

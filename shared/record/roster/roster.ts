@@ -21,7 +21,7 @@ import { Departures } from './departures.ts';
 import type { DirectTerms } from '../direct.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
-import { APPOINTMENT, DIRECT, INVITE, DEVICE_INVITE, RETIREMENT } from '../record-types.ts';
+import { hasTrait, RETIREMENT } from '../record-types.ts';
 import {
   isAdmission,
   isRemovalOrRetirement,
@@ -126,18 +126,18 @@ export class Roster {
     const payload = payloadOf(body);
     if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
       return;
-    const who = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
-    const admitted = this.#final.admittedDevices.get(who);
+    const device = payload.kind === 'admission' ? payload.joiner : (payload.who as PeerKey);
+    const admitted = this.#final.admittedDevices.get(device);
     const effectiveRecord =
-      payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(who);
+      payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(device);
     if (admitted === undefined || effectiveRecord?.id !== id) return;
     const { person } = admitted;
     const from = admitted.seq ?? seq;
-    if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
+    if (payload.kind === 'retirement') this.#devices.set(device, { person, from, until: seq });
     else if (payload.kind === 'removal')
       this.#membershipSpans.set(person, [this.#membershipSpans.get(person)?.[0] ?? from, seq]);
-    else if (firstDeviceOf(person) === who) this.#membershipSpans.set(person, [from, Infinity]);
-    else this.#devices.set(who, { person, from, until: Infinity });
+    else if (firstDeviceOf(person) === device) this.#membershipSpans.set(person, [from, Infinity]);
+    else this.#devices.set(device, { person, from, until: Infinity });
   }
 
   #trackDeviceOnlyDeparture({ author, seq }: Message & { readonly seq: Seq }): void {
@@ -203,11 +203,7 @@ export class Roster {
   }
 
   #isMembershipRecord(message: Message): boolean {
-    const type = recordTypeOf(message.body) ?? 0;
-    const isMembership =
-      (type >= INVITE && type <= APPOINTMENT) ||
-      (type >= DEVICE_INVITE && type <= RETIREMENT) ||
-      type === DIRECT;
+    const isMembership = hasTrait(recordTypeOf(message.body), 'membership');
     return isMembership && this.#checks.hasValidSignature(message);
   }
 
@@ -394,7 +390,7 @@ export class Roster {
   #linksTo(device: PeerKey): readonly Message[] {
     const chain = this.admissionChainOf(device) ?? [];
     const links = chain.slice(chain.findLastIndex(({ invite }) => invite.device === undefined) + 1);
-    return links.flatMap(({ who }) => this.admittedDevices.get(who)?.voucher ?? []);
+    return links.flatMap(({ joiner }) => this.admittedDevices.get(joiner)?.voucher ?? []);
   }
 
   /**
@@ -415,7 +411,7 @@ export class Roster {
   }
 
   /** The peers admitted with this invite, with their signatures. */
-  admissionsWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
+  admissionsWith(invite: InviteKey): readonly Pick<Admission, 'joiner' | 'signature'>[] {
     return [...this.#current.admittedDevices.values()].flatMap(({ admission }) =>
       admission?.invite.key === invite ? [admission] : [],
     );
@@ -434,7 +430,7 @@ export class Roster {
   /** True if this message is a member's admission of `who`. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
     const payload = isAdmission(message.body) ? payloadOf(message.body) : null;
-    if (payload?.kind !== 'admission' || payload.who !== who) return false;
+    if (payload?.kind !== 'admission' || payload.joiner !== who) return false;
     return this.isMember(message.author) && this.#checks.hasValidSignature(message);
   }
 

@@ -70,7 +70,10 @@ function checkMessage(row: Row, model: Model): void {
   check(row.author === shown.author, 'rows: another author');
   check((row.kind === 'text' ? row.text : null) === shown.text, 'edits: another text');
   if (row.kind !== 'text') return;
-  check((row.isUnsigned === true) === shown.isFlagged, 'retirement: a later text is not flagged');
+  check(
+    (row.hasInvalidSignature === true) === shown.isFlagged,
+    'retirement: a later text is not flagged',
+  );
   const options = row.list?.options.map(({ by }) => by) ?? [];
   const areDistinct = (people: readonly PersonKey[]): boolean =>
     new Set(people.map((key) => model.personOf(firstDeviceOf(key)))).size === people.length;

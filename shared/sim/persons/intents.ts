@@ -88,7 +88,7 @@ function admissionBody(
     forgery === 'no-consent' ? `not ${author}` : who,
     countersignedBytes(invite),
   );
-  const admission = { invite, who, signature, countersignature };
+  const admission = { invite, joiner: who, signature, countersignature };
   return unsigned(admissionTypeOf(admission), encodeAdmission(admission));
 }
 

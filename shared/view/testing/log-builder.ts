@@ -43,7 +43,7 @@ export function says(n: number, author: number, text: string): Message {
 
 /** A reply to message number `re`. */
 export function answers(n: number, author: number, re: number, text: string): Message {
-  return record(n, author, REFERRING_TEXT, encodeText({ re: idOf(re), text }));
+  return record(n, author, REFERRING_TEXT, encodeText({ replyTo: idOf(re), text }));
 }
 
 /** An edit of message number `of`. */
@@ -82,7 +82,7 @@ export function namesSelf(n: number, author: number, name: string): Message {
 export function lets(n: number, author: number, who: number): Message {
   const signature = new Uint8Array(SIGNATURE_BYTES);
   const invite = { maker: keyOf(author), key: keyOf(100 + n), until: 0, uses: 0, signature };
-  return record(n, author, ADMISSION, encodeAdmission({ invite, who: keyOf(who), signature }));
+  return record(n, author, ADMISSION, encodeAdmission({ invite, joiner: keyOf(who), signature }));
 }
 
 export function removes(n: number, author: number, who: number): Message {

@@ -48,7 +48,7 @@ test.each([202, 7])('final message %i is shown, loaded or not', async (rowIndex)
 
 test('a message that arrives later is shown while pending, and followed when it moves', async () => {
   const { fake, state } = await tapOn('late');
-  fake.emit('message-accepted', LATE);
+  fake.emit('message-durable', LATE);
   expect(state().scrollRequest).toMatchObject({ rowIndex: 204 });
   fake.emit('rows-changed', changeTo(textRow(204)));
   expect(state().scrollRequest).toMatchObject({ rowIndex: 205 });
@@ -57,7 +57,7 @@ test('a message that arrives later is shown while pending, and followed when it 
 test('it is shown in its topic', async () => {
   const { fake, state } = await tapOn('late');
   const late = { ...LATE, topic: TRIP.id };
-  fake.emit('message-accepted', late);
+  fake.emit('message-durable', late);
   expect(fake.requests).toContainEqual({
     name: 'showTopic',
     args: { group: 'lake', topic: TRIP.id },
@@ -85,6 +85,6 @@ test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([
 ])('nothing jumps after the user %s', async (_, act) => {
   const tapped = await tapOn('late');
   await act(tapped);
-  tapped.fake.emit('message-accepted', LATE);
+  tapped.fake.emit('message-durable', LATE);
   expect(tapped.state()).toMatchObject({ conversation: { pending: [LATE] }, scrollRequest: null });
 });

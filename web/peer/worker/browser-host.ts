@@ -101,7 +101,7 @@ export class BrowserHost {
     enableDeviceWording();
     const applyLanguage = (): void => setAppLanguage(store.settings().language, pageInfo.language);
     applyLanguage();
-    const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+    const quota = new DiskQuota(() => store.settings().diskQuotaGb * GIGABYTE);
     this.#histories = new LongHistories({
       manager: () => this.#manager,
       store,

@@ -64,7 +64,7 @@ test('a tap chooses its group by ref or id, and never gets another one', () => {
 });
 
 test('nobody is online or writing in the cached screen, and it has no invite', () => {
-  const members = status().members.map((member) => ({ ...member, heard: true }));
+  const members = status().members.map((member) => ({ ...member, isHeardOnlyByOthers: true }));
   const presence = { typing: ['ben'], readTo: {}, lastSeen: {}, traceSubscribers: [] };
   const { disk, read } = cacheOf({ club: snapshot({ presence, status: status({ members }) }) });
   const cached = read()!.snapshot;
@@ -74,7 +74,7 @@ test('nobody is online or writing in the cached screen, and it has no invite', (
 });
 
 test('texts and pictures come back as they were', () => {
-  const row = textRow(1, { text: '{"$hex":"00"}\n\u2028', reduced: Uint8Array.of(0, 255) });
+  const row = textRow(1, { text: '{"$hex":"00"}\n\u2028', reducedPicture: Uint8Array.of(0, 255) });
   expect(cacheOf({ club: showing(row) }).read()?.snapshot.conversation.rows).toEqual([row]);
 });
 

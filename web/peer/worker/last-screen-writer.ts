@@ -109,7 +109,7 @@ function toCachedSnapshot(snapshot: GroupSnapshot | null): GroupSnapshot | null 
 
 function beforeConnecting({ mailbox, ...status }: PeerStatus): PeerStatus {
   const members = status.members.map((entry) => {
-    const { heard: _, ...member } = entry;
+    const { isHeardOnlyByOthers: _, ...member } = entry;
     return member;
   });
   const relays = mailbox?.relays.map(({ url }) => ({ url, state: 'connecting' as const })) ?? [];

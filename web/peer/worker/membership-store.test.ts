@@ -18,7 +18,7 @@ const METADATA = {
   name: 'Ben',
   host: '',
   port: 1,
-  anywhere: false,
+  usesNatTraversal: false,
   createdAt: 1,
 };
 const GROUP = stored(testGroup);

@@ -49,13 +49,13 @@ test('unfinished work delays the suspension for a while, and a need for good', (
 
 test.each([
   ['an idle learner', {}, true, 'none'],
-  ['a message on its way', { pending: 1 }, true, 'unfinished'],
-  ['a message that can go nowhere', { pending: 1 }, false, 'none'],
+  ['a message on its way', { pendingCount: 1 }, true, 'unfinished'],
+  ['a message that can go nowhere', { pendingCount: 1 }, false, 'none'],
   ['a letter that is not posted', { mailbox: { unposted: 1 } }, false, 'unfinished'],
   ['a founder with members', { voters: [7] }, true, 'needed'],
   ['a founder alone', { voters: [7] }, false, 'unfinished'],
 ])('the demand of %s', (_, part, hasConnectedPeer, demand) => {
-  const status = { id: 7, voters: [1], pending: 0, progress: null, ...part };
+  const status = { id: 7, voters: [1], pendingCount: 0, progress: null, ...part };
   const group = {
     phase: { kind: 'open' },
     lastStatus: status,

@@ -26,7 +26,8 @@ export function demandOf(group: GroupActivity): BackgroundDemand {
   // A browser votes only if it founded the group, and must then keep running to order the connected peers' messages. With no peer
   // connected, keep running for a limited time, because the user may have just sent an invite from another app.
   if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
-  const isExchanging = status.pending > 0 || status.progress !== null || group.undeliveredFiles > 0;
+  const isExchanging =
+    status.pendingCount > 0 || status.progress !== null || group.undeliveredFiles > 0;
   const isPosting = (status.mailbox?.unposted ?? 0) > 0 || status.mailbox?.isTransferring === true;
   return isPosting || (hasConnectedPeer && isExchanging) ? 'unfinished' : 'none';
 }

@@ -64,7 +64,7 @@ export class PushSubscriptions implements GroupListener {
   onStateChanged(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
-    const { notifications, previews } = this.#store.settings();
+    const { notifications, notificationPreviews } = this.#store.settings();
     for (const { ref } of [...this.#store.groups(), ...this.#store.joins()]) {
       const { notificationLevel, muted = [], mutedUntil } = this.#store.group(ref) ?? {};
       const level = notificationLevel ?? notifications;
@@ -74,7 +74,7 @@ export class PushSubscriptions implements GroupListener {
           : {
               target,
               level,
-              previews,
+              previews: notificationPreviews,
               muted: muted.slice(-MUTED_MAX),
               ...(mutedUntil !== undefined && { mutedUntil }),
               navigate: page + groupFragment(ref),

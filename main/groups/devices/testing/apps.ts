@@ -195,8 +195,14 @@ export class TestApp {
   /** Resolves once this device is a voter in a final voter set, and nothing is pending. */
   async untilSettled(...names: readonly string[]): Promise<void> {
     await until(() => {
-      for (const { established, id, lists, pending } of names.map((name) => this.status(name)))
-        expect([established, pending, lists]).toEqual([true, 0, [expect.arrayContaining([id])]]);
+      for (const { established, id, voterSets, pendingCount } of names.map((name) =>
+        this.status(name),
+      ))
+        expect([established, pendingCount, voterSets]).toEqual([
+          true,
+          0,
+          [expect.arrayContaining([id])],
+        ]);
     });
   }
 

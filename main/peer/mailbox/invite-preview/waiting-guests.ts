@@ -119,18 +119,18 @@ export class WaitingGuests {
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;
     const { admission, keys, pushedAt = 0, signed } = request;
-    const { who } = admission;
-    const known = this.#guests.get(who);
+    const { joiner } = admission;
+    const known = this.#guests.get(joiner);
     if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
-    if (who === self || createdAt <= (known?.requestedAt ?? 0)) return;
+    if (joiner === self || createdAt <= (known?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, inviteLink.ticket.invite.key, author)) return;
     const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
       if (payload.kind !== 'text') return [];
-      return { who, name, text: payload.text, sentAt: Math.min(sentAt, wallNow()) };
+      return { who: joiner, name, text: payload.text, sentAt: Math.min(sentAt, wallNow()) };
     });
-    this.#guests.set(who, {
+    this.#guests.set(joiner, {
       requestedAt: createdAt,
       pushedAt,
       welcomeTag: welcomeTagOf(inviteLink.groupId, keys.box),

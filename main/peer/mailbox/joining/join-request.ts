@@ -107,7 +107,7 @@ export function sealJoinRequest(
   writeAdmission(w, admission);
   writeMailKeys(w, keys);
   w.u8(isLearner ? 1 : 0);
-  const encoded = subscription && encodeSubscription(subscription, admission.who);
+  const encoded = subscription && encodeSubscription(subscription, admission.joiner);
   const fits = encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX;
   w.u16(fits ? encoded.length : 0);
   if (fits) w.bytes(encoded);
@@ -127,14 +127,16 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   if (opened === null || opened.length > REQUEST_BYTES) return null;
   const r = new ByteReader(opened);
   const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
-  const subscription = decodeSubscription(r.bytes(r.u16()), admission.who) ?? undefined;
+  const subscription = decodeSubscription(r.bytes(r.u16()), admission.joiner) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
-  const signed = readSubscriptions(r).find(({ owner }) => owner === admission.who);
+  const signed = readSubscriptions(r).find(({ owner }) => owner === admission.joiner);
   const pushedAt = r.remaining < TIME_BYTES ? 0 : r.u53();
-  if (r.error !== null || keys.member.key !== admission.who) return null;
-  if (greetings.some(({ author, body }) => author !== admission.who || recordTypeOf(body) !== TEXT))
+  if (r.error !== null || keys.member.key !== admission.joiner) return null;
+  if (
+    greetings.some(({ author, body }) => author !== admission.joiner || recordTypeOf(body) !== TEXT)
+  )
     return null;
-  return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
+  return verifySignature(admission.joiner, mailKeysSignedBytes(keys), keys.signature)
     ? { admission, greetings, isLearner, keys, pushedAt, signed, subscription }
     : null;
 }

@@ -133,8 +133,8 @@ export class MailAdmitter {
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
     const received = { ...request, createdAt, dueAt, firstAt: createdAt };
     this.#requests.set(
-      admission.who,
-      mergeRequests(received, this.#requests.get(admission.who) ?? received),
+      admission.joiner,
+      mergeRequests(received, this.#requests.get(admission.joiner) ?? received),
     );
     return true;
   }
@@ -157,7 +157,7 @@ export class MailAdmitter {
         break;
       }
       if (isLearner && group.learners.areBrowsersForbidden) {
-        this.#requests.delete(admission.who);
+        this.#requests.delete(admission.joiner);
         onBanned();
         continue;
       }
@@ -165,9 +165,9 @@ export class MailAdmitter {
         ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
       if (verdict === 'later') break;
-      this.#requests.delete(admission.who);
+      this.#requests.delete(admission.joiner);
       // An earlier request of this peer, or a connection, may have admitted it.
-      const isAdmitted = group.roster.admittedDevices.has(admission.who);
+      const isAdmitted = group.roster.admittedDevices.has(admission.joiner);
       if (verdict === 'refused' && !isAdmitted) {
         onRefused(request);
         continue;
@@ -181,7 +181,7 @@ export class MailAdmitter {
           encodeAdmission(admission),
           verdict.sentAt,
         );
-      const needsKeys = !isAdmitted || this.#lacksKeys(admission.who);
+      const needsKeys = !isAdmitted || this.#lacksKeys(admission.joiner);
       if (!needsKeys || (await this.#publishKeys(request))) admitted.push(request);
     }
     // The greetings follow all admissions, so that the conversation shows those as one line.

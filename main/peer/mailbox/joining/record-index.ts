@@ -15,8 +15,8 @@ import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { Verdicts } from '../../../../shared/record/roster/verdicts.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
+  changesIn,
   contentAfterChanges,
-  foldPending,
   mayMove,
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
@@ -208,7 +208,7 @@ export class RecordIndex {
   ): readonly Step[] {
     const { history } = this.#deps;
     if (!isEntry(record)) {
-      const { changes } = foldPending([history.decodePending(record, null)]);
+      const changes = changesIn([history.decodePending(record, null)]);
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
     const { changes } = foldEntries(

@@ -41,10 +41,10 @@ export class RefusalNotices {
     this.#deps = deps;
   }
 
-  add({ invite, who }: Admission): void {
+  add({ invite, joiner }: Admission): void {
     const { group, topology } = this.#deps;
     if (group.knownGroup !== null && topology.isPoster && this.#refusalIds.size < IDS_MAX)
-      this.#refusalIds.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, who)));
+      this.#refusalIds.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, joiner)));
   }
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */

@@ -111,7 +111,7 @@ export async function bootstrapRecordsOf(
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
   return (
-    payload.kind === 'admission' && roster.admittedDevices.get(payload.who)?.voucher?.id !== id
+    payload.kind === 'admission' && roster.admittedDevices.get(payload.joiner)?.voucher?.id !== id
   );
 }
 
@@ -145,7 +145,7 @@ async function membershipRecords(
   const needed = new Set([
     who,
     group.self,
-    ...chains.flatMap((admission) => [admission.who, admission.invite.maker]),
+    ...chains.flatMap((admission) => [admission.joiner, admission.invite.maker]),
   ]);
   const isNeeded = (record: Message): boolean => needed.has(subjectOf(record) ?? who);
   const all = [...latest.values()];

@@ -171,7 +171,7 @@ test('an idle group posts nothing while members are away, also across restarts a
 
 test.each([true, false])(
   'a message without a number is acknowledged, and marked as read (receipts: %s)',
-  async (showReading) => {
+  async (readReceipts) => {
     const [ada, ben] = await (await World.create()).threeVoters();
     const readPending = {};
     const visit = async (person, settings = DEFAULT_SETTINGS) => {
@@ -198,7 +198,7 @@ test.each([true, false])(
     const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));
     await quit(writer.peer);
 
-    const reader = await visit(ben, { ...DEFAULT_SETTINGS, showReading });
+    const reader = await visit(ben, { ...DEFAULT_SETTINGS, readReceipts });
     await until(() => expect(pendingIds(reader.peer)).toContain(text));
     // The receipt is out before Ben looks at the message.
     await reader.peer.mailbox.flush();
@@ -209,7 +209,7 @@ test.each([true, false])(
     const { peer, readOwnTo } = await visit(ada);
     const mail = () => peer.mailbox.deliveries().find(({ message }) => message === text);
     await until(() => expect(mail()?.deliveredTo).toEqual([reader.key]));
-    await until(() => expect(readOwnTo()[reader.key]).toBe(showReading ? text : undefined));
+    await until(() => expect(readOwnTo()[reader.key]).toBe(readReceipts ? text : undefined));
     expect(pendingIds(peer)).toContain(text);
   },
 );

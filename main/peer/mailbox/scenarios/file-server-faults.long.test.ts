@@ -82,14 +82,17 @@ test('a recent file that came over a connection can be fetched again by mail', a
   const host = await ada.start();
   const peer = await ben.start({ invite: await linkOf(host) });
   await until(() =>
-    expect(host.status()).toMatchObject({ lists: [{ length: 2 }], mailbox: { unreachable: [] } }),
+    expect(host.status()).toMatchObject({
+      voterSets: [{ length: 2 }],
+      mailbox: { unreachable: [] },
+    }),
   );
   const message = await sendFile(host, FORM);
   await expectFile(peer, message, FORM);
   await expectMail(host, message, { kind: 'unneeded', receivedBy: { length: 1 } });
   await quit(host);
   await peer.files.evict(message, true);
-  await until(() => expect(peer.files.stateOf(message)?.here).toBe(0));
+  await until(() => expect(peer.files.stateOf(message)?.localBytes).toBe(0));
   peer.files.setDownloadRequested(message, true);
   await expectMail(peer, message, { kind: 'not-uploaded' });
   await quit(peer);

@@ -56,7 +56,7 @@ test('an interrupted upload and an interrupted download both go on where they st
   const before = countOf(world, 'GET');
   peer = await ben.start();
   await expectMail(peer, message, { kind: 'unreachable' });
-  expect(peer.files.stateOf(message)?.here).toBe(2 * FILE_CHUNK_BYTES);
+  expect(peer.files.stateOf(message)?.localBytes).toBe(2 * FILE_CHUNK_BYTES);
   await peer.stop();
   cutAfter(Infinity);
   // A slow disk: the stored parts are still being verified when the download begins.

@@ -128,7 +128,7 @@ export function verifyInviteChain(
   let at = start;
   for (const admission of inviteChain.slice(from)) {
     if (admission.invite.maker !== at || !verifyAdmission(admission, verify)) return false;
-    at = admission.who;
+    at = admission.joiner;
   }
   return at === who;
 }

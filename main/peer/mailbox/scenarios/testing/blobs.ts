@@ -35,7 +35,7 @@ export async function postFile(sender: Person, bytes: Buffer): Promise<string> {
 }
 
 export async function expectFile(peer: Peer, message: string, bytes: Buffer): Promise<void> {
-  await until(() => expect(peer.files.stateOf(message)?.here).toBe(bytes.length));
+  await until(() => expect(peer.files.stateOf(message)?.localBytes).toBe(bytes.length));
   expect(bytes.equals(await peer.files.read(message, 0, bytes.length))).toBe(true);
 }
 

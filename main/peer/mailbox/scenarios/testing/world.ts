@@ -157,7 +157,7 @@ export class World {
       for (const peer of peers) {
         expect(peer.status()).toMatchObject({
           commit: host.status().commit,
-          lists: [{ length: 3 }],
+          voterSets: [{ length: 3 }],
           mailbox: { state: 'on', unreachable: [], unposted: 0 },
         });
         expect(peer.history.pending()).toEqual([]);
