@@ -18,7 +18,7 @@ import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
-import { createWebRtcAnswerer, forkHostProcess } from './platform/webrtc/webrtc-host.ts';
+import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrtc-runner.ts';
 import { logBatchOf } from './cli/log-batch.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
@@ -89,7 +89,9 @@ async function main(argv: readonly string[]): Promise<number> {
       mailbox: mailboxOptionsOf(options, logger),
       // In the lab this is a utility process, which cannot fork Node.
       webRtc:
-        'parentPort' in process ? null : createWebRtcAnswerer(stunServers, forkHostProcess, logger),
+        'parentPort' in process
+          ? null
+          : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
     },
     onOpened: (peer) => {

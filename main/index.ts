@@ -69,7 +69,7 @@ import { setMenu } from './app/window/menu.ts';
 import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
-import { createWebRtcAnswerer } from './platform/webrtc/webrtc-host.ts';
+import { createWebRtcAnswerer } from './platform/webrtc/webrtc-runner.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { MailServerProvider } from './groups/mailbox/mail-server-provider.ts';
 import type { PeerOptions } from './peer/peer-options.ts';
@@ -87,7 +87,7 @@ import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './view/view-client.ts';
-import { withTimeout } from './util/with-timeout.ts';
+import { waitAtMost } from './util/wait-at-most.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { createLogger } from './platform/logger.ts';
@@ -207,25 +207,30 @@ function openerFor(
 }
 
 /** Builds everything and shows the window. */
-function boot(line: AppCommandLine, root: string, store: SettingsStore, views: ViewClient): void {
+function boot(
+  line: AppCommandLine,
+  root: string,
+  settingsStore: SettingsStore,
+  views: ViewClient,
+): void {
   logger.info('started', { version: app.getVersion(), electron: process.versions.electron });
-  nativeTheme.themeSource = store.settings().theme;
-  setAppLanguage(store.settings().language, app.getLocale(), systemRegion());
+  nativeTheme.themeSource = settingsStore.settings().theme;
+  setAppLanguage(settingsStore.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
     manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
-  hardenSession(store.settings(), findFile);
+  hardenSession(settingsStore.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
-  const window = openWindow({ store, preload, icon, hidden, tile: line.tile, logger });
+  const window = openWindow({ settingsStore, preload, icon, hidden, tile: line.tile, logger });
   const toFront = (): void => focusWindow(window);
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const services = openGroups(line, store, views, { isFocused, emit, toFront });
+  const services = openGroups(line, settingsStore, views, { isFocused, emit, toFront });
   const { manager, discovery, pages, quota, controller } = services;
-  const tray = openTray(store, toFront);
-  const sleepBlocker = keepAwake(store);
+  const tray = openTray(settingsStore, toFront);
+  const sleepBlocker = keepAwake(settingsStore);
   const run = (command: UiCommand): void => {
     toFront();
     emit({ kind: 'command-chosen', payload: command });
@@ -244,7 +249,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
   setMenu(menu);
   const loginArgs = line.data === null ? [] : ['--data', root];
-  if (startsAtLogin(store.settings())) renewStartAtLogin(loginArgs, logger);
+  if (startsAtLogin(settingsStore.settings())) renewStartAtLogin(loginArgs, logger);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
       setAppLanguage(now.language, app.getLocale(), systemRegion());
@@ -259,7 +264,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     inspectors,
     manager,
     controller,
-    store,
+    settingsStore,
     pages,
     quota,
     applySettings,
@@ -279,7 +284,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
-  hideOrQuitOnClose(window, { ...services, store, tray });
+  hideOrQuitOnClose(window, { ...services, settingsStore, tray });
   handleInviteLinks(window, controller);
   if (!hidden) return;
   controller.setVisible(window.isVisible());
@@ -297,7 +302,7 @@ interface MainWindow {
 /** Opens the user's groups and starts local discovery. */
 function openGroups(
   line: AppCommandLine,
-  store: SettingsStore,
+  settingsStore: SettingsStore,
   views: ViewClient,
   window: MainWindow,
 ) {
@@ -307,7 +312,7 @@ function openGroups(
     else void controller.showMessage(group, message);
   }, logger);
   const notifier = new Notifier({
-    settings: () => store.settings(),
+    settings: () => settingsStore.settings(),
     isFocused: window.isFocused,
     isSelected: (group) => controller.selected === group,
     show: (announcement) => notifications.show(announcement),
@@ -315,7 +320,7 @@ function openGroups(
   });
   const discovery = new AppDiscovery({
     logger,
-    isWanted: () => store.settings().nearby,
+    isWanted: () => settingsStore.settings().nearby,
     startsLate: hasFirewallPrompt(),
     nameOf: (group) => manager.get(group)?.card().name,
     inviteTo: async (group) =>
@@ -325,9 +330,9 @@ function openGroups(
     onInvited: (link, name) => void controller.startScreen.joinWithName(link, name),
     onChanged: () => manager.notifyChanged(),
   });
-  const quota = new DiskQuota(() => store.settings().diskQuotaGb * GIGABYTE);
-  const pages: PhonePages = openPages(store, () => manager);
-  const mailServerProvider = mailServerProviderFor(line, store.folder);
+  const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
+  const pages: PhonePages = openPages(settingsStore, () => manager);
+  const mailServerProvider = mailServerProviderFor(line, settingsStore.folder);
   const hostServices = {
     nearby: discovery,
     quota,
@@ -336,10 +341,10 @@ function openGroups(
   };
   const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
   const { openPeerHandle } = suspendable;
-  const site = (): string | null => store.settings().site ?? builtSite;
+  const site = (): string | null => settingsStore.settings().site ?? builtSite;
   const { drafts, manager, user } = assembleGroups({
     openPeerHandle,
-    store,
+    settingsStore,
     logger,
     notifier,
     site,
@@ -362,7 +367,7 @@ function openGroups(
     drafts,
     user,
     manager,
-    store,
+    settingsStore,
     discovery,
     version: app.getVersion(),
     capabilities: {
@@ -380,8 +385,8 @@ function openGroups(
   });
   discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstScreen = runStartupAction({ manager, controller, store, readClipboard }, line);
-  controller.deferFirstScreenUntil(withTimeout(firstScreen, FIRST_GROUP_TIMEOUT_MS));
+  const firstScreen = runStartupAction({ manager, controller, settingsStore, readClipboard }, line);
+  controller.deferFirstScreenUntil(waitAtMost(firstScreen, FIRST_GROUP_TIMEOUT_MS));
   return {
     manager,
     discovery,
@@ -397,11 +402,11 @@ function openGroups(
 }
 
 /** The HTTP server that serves the web client to phones. It does not start until it is needed. */
-function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
+function openPages(settingsStore: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
     manager().get(group)?.peerHandle?.status().members ?? [];
-  return new PhonePages({ host, store, membersOf, logger });
+  return new PhonePages({ host, settingsStore, membersOf, logger });
 }
 
 /** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `MailServerProvider`. */

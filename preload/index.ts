@@ -32,7 +32,7 @@ const inspectorBridge: InspectorBridge = {
   act: (act) => ipcRenderer.invoke(INSPECTOR_CHANNELS.act, act) as Promise<void>,
   save: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.save) as Promise<void>,
   open: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.open) as Promise<void>,
-  onFacts: (listener) => {
+  onTraceEvents: (listener) => {
     ipcRenderer.on(INSPECTOR_CHANNELS.facts, (_event, facts: readonly TraceEvent[]) =>
       listener(facts),
     );

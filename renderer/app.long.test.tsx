@@ -155,19 +155,28 @@ describe('the start card', () => {
   });
 
   test('an invite to a group that is already joined shows that group', async () => {
-    const invite = { groupId: 'c0ffee00c0ffee00', name: '', by: '', seeds: ['h:1'], known: 'here' };
+    const invite = {
+      groupId: 'c0ffee00c0ffee00',
+      name: '',
+      by: '',
+      seeds: ['h:1'],
+      existingGroup: 'here',
+    };
     const start = startView({ invite: 'lockstep://join/x' });
     show({ app: appView({ selected: null, start }), invite: ok(invite) });
     const words = await screen.findByText(/You are in this group already. Join shows it\.$/);
     expect(within(words).getByText('Ben Okafor and Chiara')).toBeDefined();
     cleanup();
     // A group that has stopped is joined again.
-    show({ app: appView({ selected: null, start }), invite: ok({ ...invite, known: null }) });
+    show({
+      app: appView({ selected: null, start }),
+      invite: ok({ ...invite, existingGroup: null }),
+    });
     expect(await screen.findByText(/The invitation is complete/)).toBeDefined();
   });
 
   test('summarises an invite from the clipboard, and asks only for a name', async () => {
-    const fake = show(firstCard({ invite: 'lockstep://join/x', isCopied: true }));
+    const fake = show(firstCard({ invite: 'lockstep://join/x', isFromClipboard: true }));
     await screen.findByText(/^Lockstep has found your invitation/);
     expect(screen.getAllByRole('textbox')).toEqual([field('Your name')]);
     expect(document.activeElement).toBe(field('Your name'));
@@ -184,7 +193,7 @@ describe('the start card', () => {
     await press('Join by address');
     await userEvent.type(field('Address'), 'h:1');
     const hint = 'Nothing answers yet at h:1; still trying.';
-    fake.answers.snapshot = snapshot({ phase: { kind: 'joining', target: 'h:1', hint: hint } });
+    fake.answers.snapshot = snapshot({ phase: { kind: 'joining', joinLabel: 'h:1', hint: hint } });
     await act(async () => fake.change(appView()));
     expect(screen.getByText(hint)).toBeDefined();
     await press('Cancel joining');
@@ -198,19 +207,30 @@ test.each([
   ['silent', /when Ada is online, on the same Wi-Fi/],
   ['no-peer', /leads to another program\. Ask whoever invited you/],
   ['joining', /Somebody else is waiting there, too/],
-  ['itself', /^This one works only on the same Wi-Fi.*Ask for a new one/],
-  ['others', /^Needs a new invitation/],
+  ['own-address', /^This one works only on the same Wi-Fi.*Ask for a new one/],
+  ['other-group', /^Needs a new invitation/],
 ] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {
   const invited = { by: 'Ada', to: '' };
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, hint: 'words', joinFailure, invited } as const;
+  const phase = {
+    kind: 'joining',
+    joinLabel: target,
+    hint: 'words',
+    joinFailure,
+    invited,
+  } as const;
   show({ snapshot: snapshot({ phase }) });
   expect(await screen.findByText(words, { selector: '.joining-card *' })).toBeDefined();
 });
 
 test('joining by address reports on the address and mentions no invite', async () => {
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, hint: 'words', joinFailure: 'others' } as const;
+  const phase = {
+    kind: 'joining',
+    joinLabel: target,
+    hint: 'words',
+    joinFailure: 'other-group',
+  } as const;
   show({ snapshot: snapshot({ phase }) });
   await screen.findByText(/^Here this address leads to another computer/);
   expect(document.body.textContent).not.toMatch(/another invitation|new invitation/);
@@ -218,7 +238,7 @@ test('joining by address reports on the address and mentions no invite', async (
 
 test('joining offers no reminder while this computer is offline', async () => {
   const hint = 'This computer is offline.';
-  const phase = { kind: 'joining', target: 'a.example:1', hint, isLocalProblem: true } as const;
+  const phase = { kind: 'joining', joinLabel: 'a.example:1', hint, isLocalProblem: true } as const;
   show({ snapshot: snapshot({ phase }) });
   expect((await screen.findByText(hint)).closest('[role=status]')).not.toBeNull();
   expect(screen.queryByRole('button', { name: /^Copy/ })).toBeNull();
@@ -226,7 +246,7 @@ test('joining offers no reminder while this computer is offline', async () => {
 
 test('joining names the inviter, and offers a reminder to copy', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
-  const phase = { kind: 'joining', target: 'a.example:1', hint: 'words', invited } as const;
+  const phase = { kind: 'joining', joinLabel: 'a.example:1', hint: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   await screen.findByRole('heading', { name: 'Waiting to join' });
   screen.getByText(/Your invitation works until .*2099/);
@@ -240,14 +260,16 @@ test('joining names the inviter, and offers a reminder to copy', async () => {
 });
 
 test('a joining user can queue messages and delete them', async () => {
-  const phase = { kind: 'joining', target: 'a.example:1', hint: 'words' } as const;
+  const phase = { kind: 'joining', joinLabel: 'a.example:1', hint: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase, draft: 'Hel' }) });
   await screen.findByDisplayValue('Hel');
   await userEvent.keyboard('lo{Enter}{Enter}And');
   expect(asked(fake, 'queueEarlyMessage')).toEqual([{ group: 'here', text: 'Hello' }]);
   expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
   act(() =>
-    fake.change(appView({ groups: [groupCard({ early: [{ kind: 'queued', text: 'Hello' }] })] })),
+    fake.change(
+      appView({ groups: [groupCard({ earlyMessages: [{ kind: 'queued', text: 'Hello' }] })] }),
+    ),
   );
   within(screen.getByRole('article')).getByText('Hello');
   screen.getByRole('button', { name: 'Cancel and delete' });
@@ -256,7 +278,7 @@ test('a joining user can queue messages and delete them', async () => {
 });
 
 test('an invite link pasted while joining is opened, not queued as a message', async () => {
-  const phase = { kind: 'joining', target: '10.0.0.2:6001', hint: 'words' } as const;
+  const phase = { kind: 'joining', joinLabel: '10.0.0.2:6001', hint: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   const url = `lockstep://join?group=${'A'.repeat(22)}&invite=${'A'.repeat(184)}&seed=a.example:1`;
   await userEvent.click(await screen.findByRole('textbox'));
@@ -273,7 +295,7 @@ test.each([
 ])(
   'joining says whether the window may be closed (tray: %s, keeps running: %s)',
   async (hasTray, keepRunning, words) => {
-    const phase = { kind: 'joining', target: 'a.example:1', hint: 'words' } as const;
+    const phase = { kind: 'joining', joinLabel: 'a.example:1', hint: 'words' } as const;
     const app = appView({ settings: settings({ keepRunning }) });
     show({ app, hasTray, snapshot: snapshot({ phase }) });
     expect(await screen.findByText(words)).toBeDefined();
@@ -429,7 +451,7 @@ describe('the conversation', () => {
     ]);
     expect((composer as HTMLTextAreaElement).value).toBe('');
     const row = (await screen.findByText(/world/)).closest('article');
-    expect(row?.dataset['state']).toBe('pending');
+    expect(row?.dataset['state']).toBe('in-flight');
     const id = row?.dataset['message'] ?? '';
     const final = textRow(4, { seq: 5, id, author: keyOf(1), text: 'hello\nworld' });
     act(() => fake.emit('rows-changed', changeTo(final)));
@@ -696,9 +718,9 @@ describe('the details panel', () => {
     const alarm = await screen.findByRole('alert');
     expect(alarm.textContent).toMatch(/conversation on this computer differs/);
     await userEvent.click(within(alarm).getByRole('button', { name: 'Join again…' }));
-    expect(asked(fake, 'joinAgain')).toEqual([{ group: 'here' }]);
+    expect(asked(fake, 'prefillRejoin')).toEqual([{ group: 'here' }]);
     const message = screen.getAllByRole('article')[0];
-    expect(message?.dataset['state']).toBe('doubtful');
+    expect(message?.dataset['state']).toBe('diverged');
     expect(message?.getAttribute('aria-label')).toMatch(/number 3 here, perhaps not in the group$/);
   });
 
@@ -1098,7 +1120,7 @@ test('a click on a notification jumps to its message, even in another group', as
   await screen.findByText('message 12');
   act(() => {
     fake.change({ ...app, selected: 'b' });
-    fake.emit('message-wanted', 'm9');
+    fake.emit('notification-clicked', 'm9');
   });
   await waitFor(() => {
     const sought = document.querySelector('[data-sought]');

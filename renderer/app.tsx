@@ -14,7 +14,7 @@ import type { StartFormValues } from './features/onboarding/start-form.ts';
 import { RestoreRefusedNotice } from './features/recovery/recovery-banners.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DamageNotice } from './features/shell/damage-notice.tsx';
-import { DialogHost } from './features/shell/dialog-host.tsx';
+import { DialogOutlet } from './features/shell/dialog-outlet.tsx';
 import {
   EndedCard,
   ErrorFallbackCard,
@@ -87,7 +87,7 @@ function Layout() {
           <Screen sides={sides} />
         </ErrorBoundary>
       </div>
-      <DialogHost />
+      <DialogOutlet />
       <DeviceDialogs />
     </div>
   );

@@ -3,7 +3,7 @@ import { FEATURE, hasFeature } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
 import {
   isCurrentMember,
-  isMember,
+  isAuthorised,
   type MemberDevice,
   type MemberPerson,
   type PersonKey,
@@ -16,7 +16,9 @@ export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
 ): MemberPerson | null {
   const self = personKeyOf(chat);
-  return personsOf(chat.members).find((person) => person.key !== self && isMember(person)) ?? null;
+  return (
+    personsOf(chat.members).find((person) => person.key !== self && isAuthorised(person)) ?? null
+  );
 }
 
 export function currentDevicesOf(

@@ -131,7 +131,7 @@ export interface Hiding {
 export type Role = 'leader' | 'follower' | 'candidate' | 'joining';
 
 /** A remote peer, as this peer sees it. */
-export interface PeerView {
+export interface RemotePeerStatus {
   readonly id: PeerId;
   /** The public key of the peer that currently uses this id. */
   readonly key: PeerKey;
@@ -219,8 +219,8 @@ export interface MemberPerson extends Omit<
 
 type Standing = Pick<MemberDevice, 'departed' | 'removed' | 'uninvited'>;
 
-/** Whether the device was admitted and has not been removed, like `Roster.isMember`. It may have left. */
-export function isMember({ removed, uninvited }: Standing): boolean {
+/** Whether the device may connect and write: it was admitted, and is neither removed nor retired. One that has left may return. */
+export function isAuthorised({ removed, uninvited }: Standing): boolean {
   return removed !== true && uninvited !== true;
 }
 
@@ -230,11 +230,11 @@ export function hasLeftOrWasRemoved({ departed, removed }: Standing): boolean {
 
 /** Whether the member was admitted, and has neither left nor been removed. */
 export function isCurrentMember(member: Standing): boolean {
-  return isMember(member) && !hasLeftOrWasRemoved(member);
+  return isAuthorised(member) && !hasLeftOrWasRemoved(member);
 }
 
 /** Whether a peer is connected, and the failure detector does not suspect it. */
-export function isLive(peer: Pick<PeerView, 'connected' | 'suspected'>): boolean {
+export function isLive(peer: Pick<RemotePeerStatus, 'connected' | 'suspected'>): boolean {
   return peer.connected && !peer.suspected;
 }
 
@@ -263,7 +263,7 @@ export interface ReplicaStatus {
   readonly hash: string;
   /** Number of messages held that are not final, including those in the log's tail. */
   readonly pendingCount: number;
-  readonly peers: readonly PeerView[];
+  readonly peers: readonly RemotePeerStatus[];
   /** All admitted members, sorted by id. */
   readonly members: readonly MemberDevice[];
   /** This peer's final history differs from the group's, and it has stopped. */
@@ -391,9 +391,9 @@ export type JoinFailureCause =
   /** The peer at that address is itself still joining. */
   | 'joining'
   /** The address is this computer's own. An invitee may have the same address as the inviter has on another network. */
-  | 'itself'
+  | 'own-address'
   /** A peer answers, but does not prove that it belongs to the group. */
-  | 'others';
+  | 'other-group';
 
 /** An error with an actionable message for the user. */
 export interface PeerError {
@@ -430,7 +430,7 @@ export type RejectionReason =
   | 'needed-for-quorum';
 
 /** Why a command or an option is rejected. */
-export type Rejection = Pick<PeerError, 'message' | 'reason'>;
+export type CommandRejection = Pick<PeerError, 'message' | 'reason'>;
 
 const INVALID_INVITE_CODES: readonly string[] = [
   'INVITE_EXPIRED',

@@ -17,7 +17,7 @@ export function personKeyOf({ key, person }: Pick<MemberDevice, 'key' | 'person'
 }
 
 /** This peer's own entry in the member list; null before its admission. */
-export function ownMemberOf(
+export function selfMemberOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,
 ): MemberDevice | null {
   return status?.members.find(({ key }) => key === status.key) ?? null;

@@ -1,11 +1,11 @@
 /** Which absent voters the UI names, checked against a brute-force search of all subsets. */
-import type { PeerId, PeerView } from './model.ts';
+import type { PeerId, RemotePeerStatus } from './model.ts';
 import { statusQuorumOf } from './quorum-view.ts';
 import { expect, test } from 'vitest';
 
 /** What peer 1 sees while these others are connected. */
 function viewOf(voterSets: readonly (readonly PeerId[])[], connected: readonly PeerId[]) {
-  const peers = connected.map((id): PeerView => {
+  const peers = connected.map((id): RemotePeerStatus => {
     const seen = { connected: true, suspected: false, phi: 0.2, rttMs: 2, commit: 41 };
     return { id, key: String(id), ...seen };
   });

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { withTimeout } from '../../main/util/with-timeout.ts';
+import { waitAtMost } from '../../main/util/wait-at-most.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
 import { percentilesOf, textOf, timeEach } from '../measure.ts';
 import type { Contender, Send, ReplicaTrio } from './contender.ts';
@@ -48,7 +48,7 @@ export async function compareWith(
       const trio = await start();
       const measured = measure(trio, messages).then((figures) => turns.push(figures));
       try {
-        await withTimeout(measured, ROUND_TIMEOUT_MS);
+        await waitAtMost(measured, ROUND_TIMEOUT_MS);
       } finally {
         await trio.close();
       }

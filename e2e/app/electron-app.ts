@@ -331,7 +331,7 @@ export class AppDriver {
 
   /** Texts of the messages in this state, from top to bottom. */
   async messages(
-    state: 'final' | 'doubtful' | 'awaiting-quorum' | 'pending' | 'written-alone',
+    state: 'final' | 'diverged' | 'awaiting-quorum' | 'in-flight' | 'written-alone',
   ): Promise<readonly string[]> {
     const rows = await this.rows();
     return rows.filter((row) => row.kind === 'message' && row.state === state).map((r) => r.text);

@@ -24,7 +24,7 @@ interface Reply {
 }
 
 interface Element {
-  readonly sharedId: string;
+  readonly crossDeviceId: string;
 }
 
 export class Firefox {
@@ -124,7 +124,7 @@ export class Firefox {
       return ([found] = (reply as { nodes: Element[] }).nodes)[0];
     };
     await expect.poll(look, { message: JSON.stringify(locator) }).toBeDefined();
-    return { sharedId: must(found, 'it was found').sharedId };
+    return { crossDeviceId: must(found, 'it was found').crossDeviceId };
   }
 
   async #perform(type: 'key' | 'pointer', actions: readonly object[]): Promise<void> {

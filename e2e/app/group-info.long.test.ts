@@ -160,7 +160,7 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   expect(await looksOf(ben.page.getByRole('banner'))).toBe('512 blue blue');
   await expect.poll(blobs).toEqual([expect.not.stringContaining(first!)]);
   await ada.page.getByRole('checkbox', { name: t.groupInfo.restrict }).click();
-  await ada.page.getByText(t.groupInfo.adminsMay).waitFor();
+  await ada.page.getByText(t.groupInfo.adminsOnly).waitFor();
   await ada.saveScreenshots('info');
   await ada.page.keyboard.press('Escape');
 
@@ -197,7 +197,7 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   await ada.page.getByText(german.pins.by('Ada')).first().waitFor();
   await ada.saveScreenshots('pins-german');
   await ada.page.getByText('Class trip').click();
-  await ada.page.getByText(german.groupInfo.adminsMay).waitFor();
+  await ada.page.getByText(german.groupInfo.adminsOnly).waitFor();
   await ada.saveScreenshots('info-german');
   expect([...ada.complaints, ...ben.complaints]).toEqual([]);
 });

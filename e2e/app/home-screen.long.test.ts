@@ -2,7 +2,10 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { linkOf, SILENT } from '../../main/peer/testing/peers.ts';
-import { createWebRtcAnswerer, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
+import {
+  createWebRtcAnswerer,
+  forkWebRtcProcess,
+} from '../../main/platform/webrtc/webrtc-runner.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
@@ -19,7 +22,7 @@ const { betterPlace } = english;
 
 function forkForTest(program, args, handlers) {
   onTestFinished(() => handlers.onExit());
-  return forkHostProcess(program, args, handlers);
+  return forkWebRtcProcess(program, args, handlers);
 }
 
 /** Opens the page anew, as after the other one of the two was in front. */

@@ -15,7 +15,7 @@ const RECORD_HIGHLIGHT = `new MutationObserver(() => {
 
 test('a tap shows the message in its topic, on a closed page and on an open one', async () => {
   const { ada, site, url } = await groupOnSite(launcher);
-  const topic = (await ada.topics.openTopic({ name: 'Food' })).value;
+  const topic = (await ada.topics.getOrCreateTopic({ name: 'Food' })).value;
   const { app } = await joinOnSite(launcher, url);
   const { page } = app;
   const group = await page.evaluate<string>('lockstep.getApp({}).then((app) => app.selected)');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import { verifyFile } from '../../main/cli/commands/verify.ts';
-import { bodyOf, textOf } from '../../main/view/stored-row.ts';
+import { typeAndContentOf, textOf } from '../../main/view/stored-row.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';
@@ -26,7 +26,7 @@ beforeAll(async () => {
   const store = await makeAppData(data, MESSAGES, await freePort());
   const [old] = await store.readEntries({ from: OLD, to: OLD, bytesMax: 1 });
   await store.close();
-  text = textOf(old === undefined ? new Uint8Array(0) : bodyOf(old.body));
+  text = textOf(old === undefined ? new Uint8Array(0) : typeAndContentOf(old.body));
   app = await launcher.open({ data });
   await app.untilOpen();
 });

@@ -303,7 +303,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await expect
     .poll(() => again.page.getByRole('banner').innerText())
     .toContain(t.health.diverged.label);
-  await expect.poll(() => again.messages('doubtful')).toEqual(['We meet at nine.']);
+  await expect.poll(() => again.messages('diverged')).toEqual(['We meet at nine.']);
   expect(await again.messages('final')).toEqual([]);
   await again.say('Did you not get this?');
   await again.page.locator('article[data-state=unsendable]').waitFor();
@@ -315,7 +315,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
     await peer.until('the others go on', () => peer.texts().includes('Noon it is.'));
     expect(peer.texts()).not.toContain('Did you not get this?');
   }
-  expect(await again.messages('doubtful')).toEqual(['We meet at nine.']);
+  expect(await again.messages('diverged')).toEqual(['We meet at nine.']);
   expect(await again.leader()).toBeNull();
   await again.page.getByRole('tab', { name: t.protocolPanel.title }).click();
   const hood = again.page.getByRole('tabpanel', { name: t.protocolPanel.title });
@@ -324,7 +324,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await hood.waitFor();
   expect(await hood.getByRole('region', { name: t.protocolPanel.quorum }).count()).toBe(0);
 
-  await alarm.getByRole('button', { name: t.cards.joinAgain }).click();
+  await alarm.getByRole('button', { name: t.cards.prefillRejoin }).click();
   await again.page.getByRole('button', { name: t.start.invite.button, exact: true }).click();
   await again.untilOpen();
   await expect.poll(() => again.messages('final')).toEqual(['We meet at noon.', 'Noon it is.']);

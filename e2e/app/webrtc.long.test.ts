@@ -7,8 +7,8 @@ import { sendFileAt } from '../../main/cli/files.ts';
 import { SILENT } from '../../main/peer/testing/peers.ts';
 import {
   createWebRtcAnswerer,
-  type StartHostProcess,
-} from '../../main/platform/webrtc/webrtc-host.ts';
+  type StartWebRtcProcess,
+} from '../../main/platform/webrtc/webrtc-runner.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
@@ -85,7 +85,7 @@ test.runIf(hasInterface)(
 
 describe.runIf(internet !== null)('across routers', () => {
   /** Only the process with the peer connections is in the other home, since the relays carry everything else. */
-  const startAtHome: StartHostProcess = (program, args, { onEvent, onExit }) => {
+  const startAtHome: StartWebRtcProcess = (program, args, { onEvent, onExit }) => {
     const child = fork(program, args, {
       execPath: 'ip',
       execArgv: internet?.computer,

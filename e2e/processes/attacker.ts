@@ -27,8 +27,8 @@ import type { GroupRoots } from '../../main/peer/keys/group-id.ts';
 import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
-import { decodeMessage, encodeVoters } from '../../shared/protocol/wire/codec.ts';
-import type { Heartbeat, ProtocolFrame } from '../../shared/protocol/messages.ts';
+import { decodeProtocolFrame, encodeVoters } from '../../shared/protocol/wire/codec.ts';
+import type { Heartbeat, ProtocolFrame } from '../../shared/protocol/frames.ts';
 import {
   type Entry,
   type Message,
@@ -158,7 +158,7 @@ export function startConnectionFlood(port: number, callsASecond: number): () => 
 export async function fetchPendingMessage(link: RawPeer, id: string): Promise<Message> {
   link.send({ kind: 'want', ids: [id] });
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
-    const decoded = decodeMessage(frame);
+    const decoded = decodeProtocolFrame(frame);
     if (!decoded.ok) continue;
     const { value } = decoded;
     const messages = value.kind === 'submit' || value.kind === 'tentative' ? value.messages : [];
@@ -196,7 +196,7 @@ async function nextOf<Kind extends ProtocolFrame['kind']>(
   const isIt = (message: ProtocolFrame): message is Extract<ProtocolFrame, { kind: Kind }> =>
     message.kind === kind;
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
-    const decoded = decodeMessage(frame);
+    const decoded = decodeProtocolFrame(frame);
     if (decoded.ok && isIt(decoded.value)) return decoded.value;
   }
   throw new Error(`the link ended before ${kind} came`);

@@ -8,7 +8,7 @@ import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connectio
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { encodeEphemeral } from '../../shared/protocol/ephemeral.ts';
-import type { ProtocolFrame } from '../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import {
   acknowledged,

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
-import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
+import { encodeProtocolFrame } from '../../shared/protocol/wire/codec.ts';
 import type { Entry, Epoch } from '../../shared/protocol/types.ts';
 import { appendForgedText, forgedText, hasRead, heartbeat, connectAttacker } from './attacker.ts';
 import { sharedTrial } from './shared-trial.ts';
@@ -23,7 +23,9 @@ import {
 
 /** A decrypted ACK frame. */
 function ackOf(epoch: Epoch): Buffer {
-  return Buffer.from(sealFrame(encodeMessage({ kind: 'ack', epoch, seq: 1 }, FRAME_HEADER_BYTES)));
+  return Buffer.from(
+    sealFrame(encodeProtocolFrame({ kind: 'ack', epoch, seq: 1 }, FRAME_HEADER_BYTES)),
+  );
 }
 
 describe('on the network path', () => {

@@ -9,8 +9,8 @@ import { secureRandomBytes, sha256 } from '../../main/peer/keys/identity.ts';
 import type { Credentials } from '../../main/peer/network/connection/credentials.ts';
 import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
-import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
-import type { ProtocolFrame } from '../../shared/protocol/messages.ts';
+import { encodeProtocolFrame } from '../../shared/protocol/wire/codec.ts';
+import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
 import type { Message, PeerKey } from '../../shared/protocol/types.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import {
@@ -101,7 +101,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
         if (peer.waitingBytes < WAITING_BYTES_MAX) {
           const piece: Uint8Array[] = [];
           for (let bytes = 0; bytes < PIECE_BYTES; sent++) {
-            const frame = sealFrame(encodeMessage(next(), FRAME_HEADER_BYTES));
+            const frame = sealFrame(encodeProtocolFrame(next(), FRAME_HEADER_BYTES));
             piece.push(frame);
             bytes += frame.length;
           }

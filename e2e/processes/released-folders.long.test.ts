@@ -125,7 +125,7 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
     const words = readFileSync(frozen('apps', 'words.txt'), 'utf8');
     const read = valueOf(await fresh.recovery.readRecoveryFile({ file, words }));
     expect(read?.opens.toSorted()).toEqual(['Ben', 'Choir', 'Diary']);
-    valueOf(await fresh.recovery.restoreFromFile({ file, words, retires: true }));
+    valueOf(await fresh.recovery.restoreFromFile({ file, words, retiresOthers: true }));
     await until(() => {
       expect([fresh.texts('Choir'), fresh.texts('Ben')]).toEqual([CHOIR, [LIFT]]);
       const own = fresh.status('Choir');

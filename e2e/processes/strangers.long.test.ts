@@ -6,13 +6,13 @@ import type { Channel } from '../../main/peer/network/transport.ts';
 import { FrameDecoder } from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
-import type { RefusalCode } from '../../main/peer/network/connections.ts';
+import type { ConnectionRefusalCode } from '../../main/peer/network/connections.ts';
 import { TlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { PeerProcess } from './peer-process.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
 
-test.each<RefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])(
+test.each<ConnectionRefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])(
   'who says %s at an address in a link ends no joining, and is not quoted',
   async (code) => {
     await withTrial({ ids: [1], wiring: plainNetwork }, async (group) => {

@@ -20,7 +20,7 @@ import {
   withLearners,
   withMail,
 } from '../../shared/sim/options.ts';
-import { type RunSettings, type RunOutcome, runSchedule } from '../../shared/sim/simulator.ts';
+import { type RunOverrides, type RunOutcome, runSchedule } from '../../shared/sim/simulator.ts';
 import { mutants } from '../../shared/sim/mutants/index.ts';
 import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
@@ -137,7 +137,7 @@ function runOne(seed: number): number {
 }
 
 /** Runs a schedule with the requested output options. */
-function show(name: string, options: SimOptions, settings: RunSettings): number {
+function show(name: string, options: SimOptions, settings: RunOverrides): number {
   const facts: TraceEvent[] = [];
   const watching = flags.open ? { onTrace: (fact: TraceEvent): void => void facts.push(fact) } : {};
   const outcome = runSchedule(core, options, { ...settings, ...printing(), ...watching });

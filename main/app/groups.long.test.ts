@@ -12,7 +12,7 @@ import {
   DELETION,
   TOPIC_ASSIGNMENT,
   GROUP_NAME,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
 } from '../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
@@ -53,7 +53,7 @@ const record: GroupSettings = {
 };
 
 let root: string;
-let store: SettingsStore;
+let settingsStore: SettingsStore;
 let sent: RendererEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
@@ -70,7 +70,7 @@ let controller: WindowController;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
-  store = openSettingsStore(root, logger);
+  settingsStore = openSettingsStore(root, logger);
   sent = [];
   forgotten = [];
   news = [];
@@ -83,13 +83,13 @@ beforeEach(() => {
 afterEach(async () => {
   vi.useRealTimers();
   await manager.shutDown();
-  store.flush();
+  settingsStore.flush();
   rmSync(root, { recursive: true });
 });
 
 /** Starts an app on the stored settings. */
 function begin(): void {
-  ({ manager, user, controller } = createGroupFixture(fakePeer.open, store, {
+  ({ manager, user, controller } = createGroupFixture(fakePeer.open, settingsStore, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
@@ -106,12 +106,15 @@ function begin(): void {
 /** Runs the startup action with these arguments. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
-  return runStartupAction({ manager, controller, store, readClipboard }, readCommandLine(words));
+  return runStartupAction(
+    { manager, controller, settingsStore, readClipboard },
+    readCommandLine(words),
+  );
 }
 
 /** Starts an app with these stored groups. */
 function know(...records: readonly Partial<GroupSettings>[]): void {
-  for (const one of records) store.saveGroup({ ...record, ...one });
+  for (const one of records) settingsStore.saveGroup({ ...record, ...one });
   begin();
 }
 
@@ -157,8 +160,8 @@ describe('starting', () => {
     const ref = await openGroup();
     const { origin, key } = ready;
     expect(shown()).toEqual({ kind: 'open', self: ada, key, origin });
-    expect(store.groups()).toMatchObject([{ ...ada, origin, ref }]);
-    expect(fakePeer.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
+    expect(settingsStore.groups()).toMatchObject([{ ...ada, origin, ref }]);
+    expect(fakePeer.options).toMatchObject({ data: settingsStore.folderOf(ref), groupName: 'Lab' });
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
     expect(controller.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
@@ -214,11 +217,11 @@ describe('stored groups', () => {
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     const { host } = ada;
     expect(fakePeer.opened).toMatchObject([
-      { data: store.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
+      { data: settingsStore.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
       // The stored name and port, or a free port.
-      { data: store.folderOf('other'), id: 9, name: null, host, port: 0 },
+      { data: settingsStore.folderOf('other'), id: 9, name: null, host, port: 0 },
     ]);
-    expect(store.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
+    expect(settingsStore.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
   });
 
   test('open concurrently', async () => {
@@ -258,18 +261,18 @@ describe('stored groups', () => {
     expect(shown()).toMatchObject({ kind: 'open' });
     await user.leaveGroup({ group: 'damaged' });
     expect(controller.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
-    expect(existsSync(store.folderOf('damaged'))).toBe(false);
-    expect(store.group('damaged')).toBeNull();
+    expect(existsSync(settingsStore.folderOf('damaged'))).toBe(false);
+    expect(settingsStore.group('damaged')).toBeNull();
     expect(forgotten).toEqual(['bb']);
   });
 
   test('the data of a permanently left group is gone after the next start, even after an interruption', async () => {
     know({});
-    mkdirSync(store.folderOf('left'), { recursive: true });
-    await markFolderForDeletion(store.folderOf('left'));
+    mkdirSync(settingsStore.folderOf('left'), { recursive: true });
+    await markFolderForDeletion(settingsStore.folderOf('left'));
     fakePeer.startupEvents = [ready];
     await manager.openAll();
-    expect(readdirSync(store.folder)).toEqual(['known']);
+    expect(readdirSync(settingsStore.folder)).toEqual(['known']);
   });
 
   test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
@@ -277,7 +280,7 @@ describe('stored groups', () => {
     fakePeer.startupEvents = [{ ...ready, origin: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
-    expect(store.group('known')).toMatchObject({ origin: 'aa' });
+    expect(settingsStore.group('known')).toMatchObject({ origin: 'aa' });
     expect(fakePeer.closed).toBe(1);
   });
 
@@ -318,7 +321,7 @@ test('two windows can select different groups', async () => {
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: RendererEvent[] = [];
-  const second = openSession(manager, store, {
+  const second = openSession(manager, settingsStore, {
     drafts: controller.drafts,
     user,
     send: (event) => void heard.push(event),
@@ -407,9 +410,9 @@ test('a reply that is deleted during the lookup of its parent does not notify', 
   const answer = encodeText({ replyTo: entryAt(1).id, text: 'no' });
   fakePeer.finalise([
     entryAt(1),
-    entryAt(2, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
+    entryAt(2, { ...ben, body: unsigned(TEXT_WITH_REFERENCES, answer) }),
     entryAt(3, { ...ben, body: unsigned(DELETION, encodeDeletion(id)) }),
-    entryAt(4, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
+    entryAt(4, { ...ben, body: unsigned(TEXT_WITH_REFERENCES, answer) }),
   ]);
   await vi.waitFor(() => expect(news).toMatchObject([{ message: entryAt(4).id }]));
   expect(corrections).toEqual([{ kind: 'deletion', message: id, author: keyOf(2) }]);
@@ -420,7 +423,7 @@ describe('joining', () => {
 
   test('reports an unreachable address, keeps retrying, and opens when it answers', async () => {
     expect(await controller.startScreen.joinGroup(form)).toEqual(ok(null));
-    expect(shown()).toEqual({ kind: 'joining', target: form.seed, hint: null });
+    expect(shown()).toEqual({ kind: 'joining', joinLabel: form.seed, hint: null });
     const error = { ...noAnswer, about: 'home:6001' };
     fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({
@@ -450,7 +453,7 @@ describe('joining', () => {
     const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
-    const card = { name: 'Old friends', sharedId: '01'.repeat(16), problem: null };
+    const card = { name: 'Old friends', crossDeviceId: '01'.repeat(16), problem: null };
     expect(controller.view().groups).toMatchObject([card]);
   });
 
@@ -510,13 +513,13 @@ describe('joining', () => {
     await controller.startScreen.joinGroup(form);
     const lead = (about: string, joinFailure: JoinFailureCause): void =>
       fakePeer.emit({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
-    lead('10.0.0.2:6001', 'itself');
+    lead('10.0.0.2:6001', 'own-address');
     expect(shown()).toMatchObject({
       hint: '10.0.0.2:6001 is this computer; still trying.',
-      joinFailure: 'itself',
+      joinFailure: 'own-address',
     });
     lead('10.0.0.3:6001', 'silent');
-    lead('172.17.0.1:6001', 'others');
+    lead('172.17.0.1:6001', 'other-group');
     const hint = '10.0.0.3:6001 does not answer; still trying.';
     expect(shown()).toMatchObject({ hint, joinFailure: 'silent' });
   });
@@ -525,7 +528,7 @@ describe('joining', () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { groupId: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
     await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
-    const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
+    const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'own-address' } as const;
     fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', hint: null });
   });
@@ -560,7 +563,7 @@ describe('joining', () => {
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
     await manager.shutDown();
-    store = openSettingsStore(root, logger);
+    settingsStore = openSettingsStore(root, logger);
     begin();
     await showFirst();
   }
@@ -568,7 +571,7 @@ describe('joining', () => {
   test('resumes at the next start, and its record is removed once the group opens', async () => {
     await controller.startScreen.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
-    await showWhenAvailable({ kind: 'joining', target: form.seed });
+    await showWhenAvailable({ kind: 'joining', joinLabel: form.seed });
     const { host, name } = ada;
     expect(fakePeer.opened).toHaveLength(2);
     // The stored port, or a free one.
@@ -590,7 +593,7 @@ describe('joining', () => {
     await controller.startScreen.joinGroup(form);
     fakePeer.portInUse = form.port;
     await restart();
-    await showWhenAvailable({ kind: 'joining', target: form.seed });
+    await showWhenAvailable({ kind: 'joining', joinLabel: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
@@ -614,7 +617,7 @@ describe('joining', () => {
     };
 
     function filesWith(text: string): readonly string[] {
-      store.flush();
+      settingsStore.flush();
       const files = readdirSync(root).filter((name) => name.endsWith('.json'));
       return files.filter((name) => readFileSync(join(root, name), 'utf8').includes(text));
     }
@@ -627,7 +630,7 @@ describe('joining', () => {
       await restart();
       await showWhenAvailable({ kind: 'joining' });
       expect(controller.view().groups).toMatchObject([
-        { early: [{ text: 'Hello' }, { text: 'I am Tess' }] },
+        { earlyMessages: [{ text: 'Hello' }, { text: 'I am Tess' }] },
       ]);
       fakePeer.emit(ready);
       await showWhenAvailable({ kind: 'open' });
@@ -665,7 +668,7 @@ describe('joining', () => {
     for (const invite of [old, newer])
       await controller.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
     expect(controller.view().groups).toHaveLength(1);
-    expect(store.joins()).toMatchObject([{ invite: newer }]);
+    expect(settingsStore.joins()).toMatchObject([{ invite: newer }]);
   });
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
@@ -929,12 +932,12 @@ describe('an open group', () => {
       replyTo: null,
     });
     controller.drafts.saveDraft({ group: ref, text: '' });
-    store.flush();
+    settingsStore.flush();
     expect(openSettingsStore(root, logger).draft(ref)).toBe('hello');
     expect((await controller.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
-    store.flush();
+    settingsStore.flush();
     expect(openSettingsStore(root, logger).draft(ref)).toBe('');
   });
 
@@ -954,7 +957,7 @@ describe('an open group', () => {
     expect(await opening).toEqual(ok(null));
     expect(fakePeer.options).toMatchObject({ host: '0.0.0.0', id: 7 });
     await showWhenAvailable({ self: { host: '0.0.0.0' } });
-    expect(store.groups()).toMatchObject([{ host: '0.0.0.0' }]);
+    expect(settingsStore.groups()).toMatchObject([{ host: '0.0.0.0' }]);
     expect(phases()).not.toContain('opening');
   });
 
@@ -978,7 +981,7 @@ describe('an open group', () => {
     // They can already connect.
     await rowIndex('here');
     expect(fakePeer.opened).toHaveLength(3);
-    expect(store.groups()).toMatchObject([{ inviteReach: 'here' }]);
+    expect(settingsStore.groups()).toMatchObject([{ inviteReach: 'here' }]);
   });
 
   test('ignores markRead from the stale view while it is reopened', async () => {
@@ -1004,7 +1007,7 @@ describe('an open group', () => {
     fakePeer.refusal = 'PORT_IN_USE';
     expect((await manager.get(ref)?.reopen())?.ok).toBe(false);
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
-    expect(existsSync(store.folderOf(ref))).toBe(true);
+    expect(existsSync(settingsStore.folderOf(ref))).toBe(true);
   });
 
   test('polls its status while it is selected, since latencies have no event', async () => {
@@ -1071,8 +1074,8 @@ describe('an open group', () => {
   test('a diverged group stays marked as such, and offers an invite to rejoin', async () => {
     const ref = await openGroup();
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), diverged: true } });
-    expect(store.group(ref)).toMatchObject({ diverged: true });
-    controller.startScreen.joinAgain({ group: ref });
+    expect(settingsStore.group(ref)).toMatchObject({ diverged: true });
+    controller.startScreen.prefillRejoin({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(controller.view().groups).toMatchObject([{ problem: 'Stopped here' }]);
@@ -1081,7 +1084,7 @@ describe('an open group', () => {
 
 test('the last event before the first answer is as new as that answer', async () => {
   controller.startScreen.showForm({ name: 'Mia' });
-  await controller.startScreen.propose();
+  await controller.startScreen.refreshDefaults();
   const payload = await controller.getApp();
   expect(payload.start.proposed.name).toBe('Mia');
   expect(sent.at(-1)).toEqual({ kind: 'app-changed', payload });

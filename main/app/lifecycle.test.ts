@@ -55,7 +55,7 @@ function inviteAndOpen(updates: { readonly isQuittingToInstall: boolean }): () =
       shutDown: async () => undefined,
     },
     controller: { setVisible: nothing },
-    store: {
+    settingsStore: {
       joins: () => [],
       settings: () => ({}),
       group: () => known,
@@ -97,7 +97,7 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
   };
   const window = Object.assign(new EventEmitter(), { webContents: page });
   const closing = {
-    store: { flush: () => story.push('write') },
+    settingsStore: { flush: () => story.push('write') },
     suspend: () => story.push('goodbye'),
   };
   hideOrQuitOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);

@@ -19,7 +19,7 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
-import { withTimeout } from '../util/with-timeout.ts';
+import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ViewClient } from '../view/view-client.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
@@ -36,7 +36,7 @@ const SENDING_TIMEOUT_MS = 3_000;
 export interface ShutdownOptions {
   readonly manager: GroupManager;
   readonly controller: WindowController;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly views: Pick<ViewClient, 'close'>;
   readonly tray: Pick<TrayIcon, 'applySettings'>;
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
@@ -65,7 +65,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
     void (async () => {
       const staysInTray = !isQuitRequested && (await options.tray.applySettings());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
-      const isAlwaysOn = !isQuitRequested && options.store.settings().alwaysOn === true;
+      const isAlwaysOn = !isQuitRequested && options.settingsStore.settings().alwaysOn === true;
       const ends =
         !staysInTray && !isAlwaysOn && (await finishSendingOrConfirm(window, sessionEnd));
       if (ends && !sessionEnd.aborted) await options.manager.flushMail();
@@ -82,7 +82,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
       isQuitRequested = false;
       isClosing = false;
       options.updates.cancelInstall();
-      if (staysInTray) await notifyStillRunning(options.store);
+      if (staysInTray) await notifyStillRunning(options.settingsStore);
     })();
   });
   const { controller } = options;
@@ -95,7 +95,10 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
 }
 
 /** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
-function quitOnSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOptions): AbortSignal {
+function quitOnSessionEnd(
+  window: BrowserWindow,
+  { settingsStore, suspend }: ShutdownOptions,
+): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
@@ -109,12 +112,12 @@ function quitOnSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOpt
   // Windows queries all programs first and ends them soon after they answer, so the app suspends and flushes on the
   // query. Electron 33's types lack this event.
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
-    store.flush();
+    settingsStore.flush();
     suspend();
-    void flushRenderer(window).then(() => store.flush());
+    void flushRenderer(window).then(() => settingsStore.flush());
   });
   window.on('session-end', () => {
-    store.flush();
+    settingsStore.flush();
     quit();
   });
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, quit);
@@ -157,16 +160,16 @@ async function confirmQuit(
  */
 async function staysOpenForInvitees(
   window: BrowserWindow,
-  { store, manager, updates }: ShutdownOptions,
+  { settingsStore, manager, updates }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isQuittingToInstall || manager.unreplicated.length > 0)
     return false;
   const unasked = manager.groupsWithoutOtherAdmitter.filter(
-    ({ ref }) => store.group(ref)?.hasSeenQuitWarning !== true,
+    ({ ref }) => settingsStore.group(ref)?.hasSeenQuitWarning !== true,
   );
   if (unasked.length === 0) return false;
-  for (const { ref } of unasked) store.updateGroupLater(ref, { hasSeenQuitWarning: true });
+  for (const { ref } of unasked) settingsStore.updateGroupLater(ref, { hasSeenQuitWarning: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((session) => sanitizeLine(session.card().name));
   const question = { message, detail: detail(names), buttons: [keep, close] };
@@ -191,16 +194,18 @@ async function confirm(
 }
 
 async function shutDownAndQuit(window: BrowserWindow, options: ShutdownOptions): Promise<void> {
-  const { store, manager, discovery, notifications, updates, views } = options;
+  const { settingsStore, manager, discovery, notifications, updates, views } = options;
   window.hide();
   discovery.hideAll();
   notifications.hideAll();
-  const explained = manager.isAnyOpen ? explainClosingOnce(store, t.notifications.isAway) : null;
+  const explained = manager.isAnyOpen
+    ? explainClosingOnce(settingsStore, t.notifications.isAway)
+    : null;
   // Notify the renderer first, so that it does not take a closing group for a failed send.
   await Promise.all([flushRenderer(window), manager.shutDown(), explained]);
-  store.flush();
+  settingsStore.flush();
   // Electron can crash if it exits while a worker is still running.
-  await withTimeout(views.close(), SHUTDOWN_STEP_MS);
+  await waitAtMost(views.close(), SHUTDOWN_STEP_MS);
   window.destroy();
   // The updated app may start before this one has exited.
   app.releaseSingleInstanceLock();
@@ -236,7 +241,7 @@ async function dispatchInRenderer(
     }`)
     .catch(() => undefined)
     .then(() => (isSettled = true));
-  await withTimeout(answered, timeoutMs);
+  await waitAtMost(answered, timeoutMs);
   return isSettled;
 }
 
@@ -266,7 +271,7 @@ async function showNotification(text: NotificationText, onShown?: () => void): P
     notification.once('show', () => resolve(onShown?.()));
   });
   notification.show();
-  await withTimeout(shown, SHUTDOWN_STEP_MS);
+  await waitAtMost(shown, SHUTDOWN_STEP_MS);
 }
 
 /** Focuses the window when a second instance starts, and handles invite links from the operating system. */

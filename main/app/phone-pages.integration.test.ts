@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { err, ok } from '../../shared/util/result.ts';
-import { DamageReports } from '../groups/settings/damage-reports.ts';
+import { DamageWarnings } from '../groups/settings/damage-warnings.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';
@@ -21,7 +21,7 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
       start: async ({ port }) =>
         taken.has(port) ? err({ kind: 'port-in-use', why: '' }) : (ports.push(port), ok(port)),
     },
-    store: { folder, damage: new DamageReports(), folderOf: (ref) => join(folder, ref) },
+    settingsStore: { folder, damage: new DamageWarnings(), folderOf: (ref) => join(folder, ref) },
     membersOf: () => members as unknown as PeerStatus['members'],
     logger: SILENT,
   });

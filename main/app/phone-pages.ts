@@ -32,7 +32,7 @@ type Stored = v.InferOutput<typeof storedSchema>;
 
 export interface PhonePagesDeps {
   readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
-  readonly store: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
+  readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
   /** Empty while the group is not open. */
   readonly membersOf: (group: GroupRef) => PeerStatus['members'];
   readonly logger: Logger;
@@ -48,7 +48,7 @@ export class PhonePages implements GroupListener {
 
   constructor(deps: PhonePagesDeps) {
     this.#deps = deps;
-    const { damage, folder } = deps.store;
+    const { damage, folder } = deps.settingsStore;
     const none: Stored = { port: FIRST_PORT, groups: [] };
     const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger };
     this.#stored = new JsonDocument({ ...file, empty: none, failSafe: () => none, damage });
@@ -56,8 +56,9 @@ export class PhonePages implements GroupListener {
 
   /** `PeerOptions.pages` for the peer with this data folder. */
   attachFor(data: string): AttachEndpoint {
-    const { host, store } = this.#deps;
-    const isServed = (): boolean => [...this.#served].some((ref) => store.folderOf(ref) === data);
+    const { host, settingsStore } = this.#deps;
+    const isServed = (): boolean =>
+      [...this.#served].some((ref) => settingsStore.folderOf(ref) === data);
     return (endpoint) =>
       host.attach({ ...endpoint, keys: async () => (isServed() ? endpoint.keys() : []) });
   }

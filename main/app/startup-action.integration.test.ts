@@ -21,7 +21,7 @@ const link = 'lockstep://join/x';
 const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
 let root: string;
-let store: SettingsStore;
+let settingsStore: SettingsStore;
 let fakePeer: FakePeer;
 let manager: GroupManager;
 let controller: WindowController;
@@ -31,7 +31,7 @@ let timesRead: number;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
-  store = openSettingsStore(root, logger);
+  settingsStore = openSettingsStore(root, logger);
   fakePeer = new FakePeer();
   copied = '';
   timesRead = 0;
@@ -39,7 +39,7 @@ beforeEach(() => {
 
 afterEach(async () => {
   await manager.shutDown();
-  store.flush();
+  settingsStore.flush();
   rmSync(root, { recursive: true });
 });
 
@@ -56,7 +56,15 @@ function know(...known: { readonly id: number; readonly ref: string; readonly at
       verifiedKeys: [],
       diverged: false,
     };
-    store.saveGroup({ ...ada, port: 6001, id, ref, origin: ready.origin, title: '', ...seen });
+    settingsStore.saveGroup({
+      ...ada,
+      port: 6001,
+      id,
+      ref,
+      origin: ready.origin,
+      title: '',
+      ...seen,
+    });
   }
 }
 
@@ -66,10 +74,10 @@ async function start(...words: string[]): Promise<void> {
     timesRead += 1;
     return Promise.resolve(copied);
   };
-  ({ manager, controller } = createGroupFixture(fakePeer.open, store, {
+  ({ manager, controller } = createGroupFixture(fakePeer.open, settingsStore, {
     prefill: prefillFrom(line),
   }));
-  await runStartupAction({ manager, controller, store, readClipboard }, line);
+  await runStartupAction({ manager, controller, settingsStore, readClipboard }, line);
 }
 
 test('a default port is replaced if another app takes it first', async () => {
@@ -98,9 +106,13 @@ test.each<[string, object]>([
   fakePeer.startupEvents = [ready];
   await start(...words.split(' '));
   expect(controller.view().selected).toBe('aa');
-  expect(fakePeer.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });
+  expect(fakePeer.opened[0]).toMatchObject({ ...options, data: settingsStore.folderOf('aa') });
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
-  expect(fakePeer.opened[1]).toMatchObject({ ...asItWas, id: 5, data: store.folderOf('bb') });
+  expect(fakePeer.opened[1]).toMatchObject({
+    ...asItWas,
+    id: 5,
+    data: settingsStore.folderOf('bb'),
+  });
 });
 
 test.each<[string, object]>([
@@ -112,7 +124,7 @@ test.each<[string, object]>([
   know({ id: 7, ref: 'aa', at: 1 });
   await start('--id', '8', ...words.split(' '));
   expect(fakePeer.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
-  expect(fakePeer.opened[0]?.data).not.toBe(store.folderOf('aa'));
+  expect(fakePeer.opened[0]?.data).not.toBe(settingsStore.folderOf('aa'));
   expect(controller.view().groups).toHaveLength(2);
 });
 
@@ -166,7 +178,7 @@ describe('an invite on the clipboard', () => {
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
     await manager.shutDown();
-    store = openSettingsStore(root, logger);
+    settingsStore = openSettingsStore(root, logger);
     await start();
   }
 
@@ -179,11 +191,11 @@ describe('an invite on the clipboard', () => {
     await start();
     expect(controller.view()).toMatchObject({
       selected: null,
-      start: { invite: invitation, isCopied: true },
+      start: { invite: invitation, isFromClipboard: true },
     });
     expect(JSON.stringify(controller.view())).not.toContain('PIN');
     await startAgain();
-    expect(controller.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(controller.view().start).toMatchObject({ invite: '', isFromClipboard: false });
     expect(timesRead).toBe(1);
     const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
     expect(kept).not.toMatch(/lockstep:|PIN/);
@@ -202,6 +214,6 @@ describe('an invite on the clipboard', () => {
   test('other clipboard text is ignored', async () => {
     copied = 'The chat is called lockstep://';
     await start();
-    expect(controller.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(controller.view().start).toMatchObject({ invite: '', isFromClipboard: false });
   });
 });

@@ -14,8 +14,8 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
 import { accountName } from '../platform/account-name.ts';
-import { joinRouteOf } from '../groups/attempt/join-route.ts';
-import type { Prefill } from '../groups/attempt/onboarding-defaults.ts';
+import { joinRouteOf } from '../groups/opening-attempt/join-route.ts';
+import type { Prefill } from '../groups/opening-attempt/onboarding-defaults.ts';
 
 /** Form values from the command line. */
 export function prefillFrom(line: AppCommandLine): Prefill {
@@ -31,7 +31,7 @@ export function prefillFrom(line: AppCommandLine): Prefill {
 export interface StartupActionOptions {
   readonly manager: GroupManager;
   readonly controller: WindowController;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly readClipboard: () => Promise<string>;
 }
 
@@ -48,15 +48,15 @@ export async function runStartupAction(
 }
 
 async function showFirstScreen(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
-  const { store, manager, controller } = options;
-  const isFirstStart = store.takeFirstStart();
+  const { settingsStore, manager, controller } = options;
+  const isFirstStart = settingsStore.takeFirstStart();
   const [problem] = line.problems;
   if (problem !== undefined) {
     controller.startScreen.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
   if (line.link !== null) return controller.startScreen.showInvite(line.link);
-  const known = store.groups();
+  const known = settingsStore.groups();
   const requested = known.find(({ id }) => line.id === null || line.id === id);
   const { id: _own, invite: _offered, ...overrides } = prefillFrom(line);
   if (requested !== undefined) {
@@ -65,7 +65,7 @@ async function showFirstScreen(options: StartupActionOptions, line: AppCommandLi
     return;
   }
   const outcome = startsOrJoins(line) ? await startOrJoin(controller, line) : null;
-  const [joining] = store.joins();
+  const [joining] = settingsStore.joins();
   if (outcome?.ok === true) return;
   if (outcome !== null) controller.startScreen.showForm({}, outcome.error);
   else if (joining !== undefined) controller.select(joining.ref);
@@ -75,7 +75,7 @@ async function showFirstScreen(options: StartupActionOptions, line: AppCommandLi
 /** The invite link on the clipboard, without the surrounding text. */
 async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Prefill> {
   const found = parseInvite(await readClipboard().catch(() => ''));
-  return found.ok ? { invite: formatInvite(found.value), isCopied: true } : {};
+  return found.ok ? { invite: formatInvite(found.value), isFromClipboard: true } : {};
 }
 
 /** Starts or joins a group as the command line says, without the form. */
@@ -83,7 +83,7 @@ async function startOrJoin(
   controller: WindowController,
   line: AppCommandLine,
 ): Promise<Result<null, FormError>> {
-  const proposal = await controller.startScreen.propose();
+  const proposal = await controller.startScreen.refreshDefaults();
   // There is no form to ask for a name, so even a generic login name will do.
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup)

@@ -16,7 +16,7 @@ import {
   createAttachmentHandlers,
 } from './files/attachment-requests.ts';
 import { saveFile, writeTo } from './files/save-dialog.ts';
-import { createDraftFiles } from '../groups/drafts/draft-files.ts';
+import { createDraftFiles } from '../groups/group-drafts/draft-files.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
 import type { PhonePages } from './phone-pages.ts';
@@ -25,7 +25,7 @@ import { groupTitleOf } from '../groups/group-title.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly controller: Pick<WindowController, 'startScreen'>;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly pages: Pick<PhonePages, 'serve'>;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
@@ -46,28 +46,29 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
 export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Handlers<typeof SYSTEM_REQUESTS> {
-  const { applySettings, askExportPath, askSavePath, store, manager, getLinkPreview } = options;
+  const { applySettings, askExportPath, askSavePath, settingsStore, manager, getLinkPreview } =
+    options;
   const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let lastSavedPath: string | null = null;
   return {
-    exportConversation: async ({ form, group }) => {
+    exportConversation: async ({ format, group }) => {
       const session = manager.get(group);
       if (!session?.openGroup) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
       const { status } = session.snapshot();
       const title = (status && groupTitleOf(status)) || session.card().name;
       const source = await session.openGroup.queries.exportSource(title, showProgress);
       if (!source.ok) return source;
-      const path = await askExportPath(source.value.title, form);
+      const path = await askExportPath(source.value.title, format);
       if (path === null) return ok(null);
-      const written = await writeTo(path, EXPORT_FORMATS[form].write(source.value));
+      const written = await writeTo(path, EXPORT_FORMATS[format].write(source.value));
       showProgress(null);
       if (!written.ok) return written;
       lastSavedPath = path;
       return ok(path);
     },
     ...createAttachmentHandlers(options, (path) => (lastSavedPath = path)),
-    ...createDraftFiles(store),
+    ...createDraftFiles(settingsStore),
     saveRecoveryFile: async ({ text }) => {
       const path = await askSavePath(RECOVERY_FILE_NAME);
       return path === null ? ok(false) : saveFile(path, [text]);
@@ -85,8 +86,8 @@ export function createSystemHandlers(
       return null;
     },
     saveSettings: (settings) => {
-      const before = store.settings();
-      store.saveSettings(settings);
+      const before = settingsStore.settings();
+      settingsStore.saveSettings(settings);
       applySettings(settings, before);
       return null;
     },
@@ -104,7 +105,8 @@ export function createSystemHandlers(
       await clipboard.writeText(text);
       return true;
     },
-    getLinkPreview: ({ url }) => (store.settings().linkPreviews ? getLinkPreview(url) : null),
+    getLinkPreview: ({ url }) =>
+      settingsStore.settings().linkPreviews ? getLinkPreview(url) : null,
     openLink: async ({ url }) => {
       await (isInviteLink(url) ? controller.startScreen.showInvite(url) : openLink(url));
       return null;

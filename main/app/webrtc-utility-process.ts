@@ -1,8 +1,8 @@
 /** Starts the process for WebRTC. The packaged app cannot run as plain Node, so this is an Electron utility process. */
 import { utilityProcess } from 'electron';
-import type { StartHostProcess } from '../platform/webrtc/webrtc-host.ts';
+import type { StartWebRtcProcess } from '../platform/webrtc/webrtc-runner.ts';
 
-export const startWebRtcUtility: StartHostProcess = (program, args, { onEvent, onExit }) => {
+export const startWebRtcUtility: StartWebRtcProcess = (program, args, { onEvent, onExit }) => {
   const child = utilityProcess.fork(program, [...args], {
     stdio: 'ignore',
     serviceName: 'Lockstep WebRTC',

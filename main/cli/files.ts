@@ -1,7 +1,7 @@
 /** Sends a file from a local path, and saves a message's file to a local path. */
 import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
+import { concatParts, type ByteSource, readRange } from '../../shared/files/bytes.ts';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { sanitizeFileName } from '../../shared/files/names.ts';
 import { probe } from '../../shared/files/probe.ts';
@@ -65,7 +65,7 @@ async function sendCopy(
       if (isStrict) return warning;
       onWarning?.(warning);
     }
-    const sent = assemble(original, parts);
+    const sent = concatParts(original, parts);
     for (let at = 0; at < sent.size; at += FILE_CHUNK_BYTES) {
       if (!(await fileImport.add(await readRange(sent, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }

@@ -110,7 +110,7 @@ export class HeadlessPeer {
     }
     this.#peer = opened.value;
     onOpened?.(this.#peer);
-    if (facts) this.#peer.setTraceListener((events) => this.#interface?.showFacts?.(events));
+    if (facts) this.#peer.setTraceListener((events) => this.#interface?.showTraceEvents?.(events));
     return null;
   }
 

@@ -22,7 +22,7 @@ export interface HeadlessInterface {
   /** Shows an error that is not an event of the peer. */
   readonly showError: (error: PeerError) => void;
   /** Shows trace events; JSON interface only. */
-  readonly showFacts?: (events: readonly ReportedTraceEvent[]) => void;
+  readonly showTraceEvents?: (events: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */
   readonly flush?: () => void;
   readonly handleLine: (line: string) => void;

@@ -8,7 +8,7 @@ import {
   EDIT,
   LIST,
   MEMBER_NAME,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../shared/record/record.ts';
@@ -117,7 +117,7 @@ test('a JSON export has no raw control character, and each field round-trips', a
   const log = [
     { ...honest[0], body: voters },
     ben.write(TEXT, Buffer.from(text)),
-    ben.write(REFERRING_TEXT, encodeText({ text, replyTo: typo.id })),
+    ben.write(TEXT_WITH_REFERENCES, encodeText({ text, replyTo: typo.id })),
     ben.write(EDIT, encodeEdit({ text, message: typo.id })),
     ben.write(LIST, encodeList({ text }, { style: 'poll', isSingle: true, options })),
   ];

@@ -1,5 +1,5 @@
 /** The composition root of a user's groups, for the desktop app and for a browser's worker. */
-import { DraftManager } from './composer/draft-manager.ts';
+import { DraftManager } from './draft-manager/draft-manager.ts';
 import { GroupManager, type GroupManagerDeps } from './group-manager.ts';
 import { UserServices, type UserServicesDeps } from './user-services.ts';
 
@@ -14,7 +14,7 @@ export function assembleGroups(
   deps: GroupManagerDeps & Omit<UserServicesDeps, 'drafts' | 'manager'>,
 ): AssembledGroups {
   const manager = new GroupManager(deps);
-  const drafts = new DraftManager({ manager, store: deps.store });
+  const drafts = new DraftManager({ manager, settingsStore: deps.settingsStore });
   const user = new UserServices({ ...deps, drafts, manager });
   manager.subscribe(user);
   drafts.subscribe(user);

@@ -58,7 +58,7 @@ export class AppDiscovery {
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
   /** By id, the oldest first. */
   readonly #inviteRequests = new Map<number, PendingInviteRequest>();
-  #ownRequest: NearbyView['asked'] = null;
+  #ownRequest: NearbyView['outgoingRequest'] = null;
   #abort = new AbortController();
   #discovery: LocalDiscovery | null = null;
   #isNeeded: boolean;
@@ -126,8 +126,8 @@ export class AppDiscovery {
     return {
       groups: groups.map(({ id, name }) => ({ id, name: sanitizeLine(name) })),
       search: this.#searchState,
-      asked: this.#ownRequest,
-      visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
+      outgoingRequest: this.#ownRequest,
+      advertised: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
       incomingRequest: first?.view ?? null,
     };
   }

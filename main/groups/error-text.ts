@@ -2,7 +2,7 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
-import { groupEndingText } from '../../shared/i18n/endings.ts';
+import { groupEndingText } from '../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
 import { PINS_MAX } from '../../shared/record/group-info-limits.ts';
@@ -39,7 +39,7 @@ export function warningText(error: PeerError): string {
 
 function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): string {
   return hasDhtAddress(about)
-    ? t.errors.nobodyElsewhere
+    ? t.errors.noAnswerOverInternet
     : t.errors.joinFailures[joinFailure](about);
 }
 
@@ -47,9 +47,9 @@ function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): str
 const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
   'joining',
   'silent',
-  'others',
+  'other-group',
   'no-peer',
-  'itself',
+  'own-address',
 ];
 
 /**
@@ -96,7 +96,7 @@ export function reasonText(reason: RejectionReason): string {
     'message-deleted': t.errors.messageDeleted,
     'not-admin': t.errors.notAdmin,
     'earlier-admin': t.errors.earlierAdmin,
-    'info-restricted': t.groupInfo.adminsMay,
+    'info-restricted': t.groupInfo.adminsOnly,
     'too-many-pins': t.pins.tooMany(PINS_MAX),
     'first-release': t.groupInfo.firstRelease,
     'still-joining': t.errors.stillJoining,

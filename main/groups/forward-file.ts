@@ -3,13 +3,13 @@
  * in another group. If blobs were shared across groups, a member who knows a digest could obtain the file by naming that digest.
  */
 import { t } from '../../shared/i18n/texts.ts';
-import { type Answer, type Args, REQUESTS } from '../../shared/ipc/requests.ts';
+import { type ResponseTo, type Args, REQUESTS } from '../../shared/ipc/requests.ts';
 import type { GroupManager } from './group-manager.ts';
 
 export async function forwardFile(
   manager: Pick<GroupManager, 'get'>,
   { from, message, text, to }: Args<'forwardFile'>,
-): Promise<Answer<'forwardFile'>> {
+): Promise<ResponseTo<'forwardFile'>> {
   const source = manager.get(from)?.openGroup ?? null;
   const target = manager.get(to)?.openGroup ?? null;
   if (source === null || target === null) return REQUESTS.forwardFile.fallback(t.errors.notOpen);

@@ -8,9 +8,9 @@ import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { StopMode } from '../peer/assembly/peer.ts';
 import { isLoopbackHost } from '../util/addresses.ts';
-import { withTimeout } from '../util/with-timeout.ts';
-import { joinRouteOf } from './attempt/join-route.ts';
-import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
+import { waitAtMost } from '../util/wait-at-most.ts';
+import { joinRouteOf } from './opening-attempt/join-route.ts';
+import { type OpenParams, reopenParams, resumeJoinParams } from './opening-attempt/open-params.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { compareInGroupList } from './session/group-list-preferences.ts';
@@ -57,8 +57,8 @@ export class GroupManager {
 
   constructor(deps: GroupManagerDeps) {
     this.#deps = deps;
-    const { store } = deps;
-    for (const { ref } of [...store.groups(), ...store.joins()]) {
+    const { settingsStore } = deps;
+    for (const { ref } of [...settingsStore.groups(), ...settingsStore.joins()]) {
       this.#listed.set(ref, this.#createSession(ref));
     }
   }
@@ -98,7 +98,7 @@ export class GroupManager {
 
   /** Whether any pending join has no request in a mailbox. Such a join makes progress only while the app runs. */
   get hasUnpostedJoin(): boolean {
-    return this.#deps.store.joins().some(({ ref }) => {
+    return this.#deps.settingsStore.joins().some(({ ref }) => {
       const phase = this.get(ref)?.phase;
       return phase?.kind !== 'joining' || (phase.mail !== 'posted' && phase.mail !== 'checking');
     });
@@ -116,21 +116,22 @@ export class GroupManager {
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
   async openAll(): Promise<void> {
-    const { store, logger } = this.#deps;
-    const waiting = store.groups().values();
+    const { settingsStore, logger } = this.#deps;
+    const waiting = settingsStore.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
       for (const stored of waiting) await this.#openIfIdle(stored.ref, reopenParams(stored));
     };
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
-    for (const join of store.joins()) await this.#openIfIdle(join.ref, resumeJoinParams(join));
-    if (!this.#isShutDown) await removeMarkedFolders(store.folder, logger);
+    for (const join of settingsStore.joins())
+      await this.#openIfIdle(join.ref, resumeJoinParams(join));
+    if (!this.#isShutDown) await removeMarkedFolders(settingsStore.folder, logger);
   }
 
   async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const session = this.#listed.get(ref);
     if (!this.#isShutDown && session?.isIdle === true)
-      await withTimeout(session.open(opening), OPEN_SLOT_MS);
+      await waitAtMost(session.open(opening), OPEN_SLOT_MS);
   }
 
   /**
@@ -165,7 +166,7 @@ export class GroupManager {
     if (session?.phase.kind !== 'joining') return null;
     return session.stopPeer().then(() => {
       if (this.#isShutDown || this.get(join.ref) === null) return ok(null);
-      this.#deps.store.saveJoin(join);
+      this.#deps.settingsStore.saveJoin(join);
       return session.open(resumeJoinParams(join));
     });
   }
@@ -177,7 +178,7 @@ export class GroupManager {
     // After a fork, a group's invites carry a different id.
     const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>
       origin === groupId || this.get(ref)?.lastStatus?.groupId === groupId;
-    const known = this.#deps.store
+    const known = this.#deps.settingsStore
       .groups()
       .filter(hasGroupId)
       .map(({ ref }) => this.get(ref));
@@ -186,7 +187,7 @@ export class GroupManager {
 
   /** Removes a group from the list and stops its peer. */
   async removeAndStop(session: GroupSession, mode?: StopMode): Promise<void> {
-    this.#deps.store.forgetJoin(session.ref);
+    this.#deps.settingsStore.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
@@ -196,15 +197,15 @@ export class GroupManager {
 
   /** Leaves the group permanently and deletes all its local data. */
   async leavePermanently(session: GroupSession): Promise<void> {
-    const { forgetInvite, store, logger } = this.#deps;
+    const { forgetInvite, settingsStore, logger } = this.#deps;
     const { ref } = session;
     await this.removeAndStop(session, 'depart');
-    const origin = store.group(ref)?.origin;
-    const markedFolder = await markFolderForDeletion(store.folderOf(ref));
-    store.forgetGroup(ref);
+    const origin = settingsStore.group(ref)?.origin;
+    const markedFolder = await markFolderForDeletion(settingsStore.folderOf(ref));
+    settingsStore.forgetGroup(ref);
     await removeFolder(markedFolder, logger);
     // If the user has rejoined the same group, that membership still needs the invite.
-    const hasRejoined = store.groups().some((other) => other.origin === origin);
+    const hasRejoined = settingsStore.groups().some((other) => other.origin === origin);
     if (origin !== undefined && !hasRejoined) await forgetInvite(origin);
   }
 
@@ -228,7 +229,7 @@ export class GroupManager {
     this.#isShutDown = true;
     this.#deps.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
-    if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
+    if (writing.length > 0) await waitAtMost(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
     await Promise.all(all.map((session) => session.stopPeer()));
   }
@@ -241,7 +242,7 @@ export class GroupManager {
       },
       onCardChanged: () => this.notifyChanged(),
       onOpenFailed: () => {
-        this.#deps.store.forgetJoin(ref);
+        this.#deps.settingsStore.forgetJoin(ref);
         for (const listener of this.#listeners) listener.onOpenFailed?.(session);
         this.notifyChanged();
       },

@@ -4,15 +4,20 @@
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
-import { isByMail, type JoinRoute, joinRouteOf, storedRouteOf } from './attempt/join-route.ts';
-import { joinParams } from './attempt/open-params.ts';
+import {
+  isByMail,
+  type JoinRoute,
+  joinRouteOf,
+  storedRouteOf,
+} from './opening-attempt/join-route.ts';
+import { joinParams } from './opening-attempt/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
 import type { StoredJoin } from './settings/settings-schema.ts';
 import type { SettingsStore } from './settings/settings-store.ts';
 
 export interface JoinsDeps {
   readonly manager: Pick<GroupManager, 'addAndOpen' | 'get' | 'removeAndStop' | 'renewJoin'>;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
 }
 
 export interface NewJoin {
@@ -24,9 +29,12 @@ export interface NewJoin {
 type Outcome = Promise<Result<null, FormError>>;
 
 /** The unfinished joins to the group of this route's link. */
-export function joinsTo(store: SettingsStore, { groupId }: JoinRoute): readonly StoredJoin[] {
+export function joinsTo(
+  settingsStore: SettingsStore,
+  { groupId }: JoinRoute,
+): readonly StoredJoin[] {
   if (groupId === null) return [];
-  return store.joins().filter((join) => joinRouteOf(join).groupId === groupId);
+  return settingsStore.joins().filter((join) => joinRouteOf(join).groupId === groupId);
 }
 
 function isOwnMailJoin(join: StoredJoin): boolean {
@@ -34,18 +42,18 @@ function isOwnMailJoin(join: StoredJoin): boolean {
 }
 
 /** The unfinished join whose request with this route's invite may be in the mailbox; null if there is none. */
-export function mailJoinWith(store: SettingsStore, route: JoinRoute): GroupRef | null {
+export function mailJoinWith(settingsStore: SettingsStore, route: JoinRoute): GroupRef | null {
   const key = route.link?.ticket.invite.key;
   const isSame = (join: StoredJoin): boolean => joinRouteOf(join).link?.ticket.invite.key === key;
-  return store.joins().filter(isOwnMailJoin).find(isSame)?.ref ?? null;
+  return settingsStore.joins().filter(isOwnMailJoin).find(isSame)?.ref ?? null;
 }
 
 /** Continues an unfinished join by mail with another invite to its group; null if there is no such join. */
 export function renewMailJoin(
-  { manager, store }: JoinsDeps,
+  { manager, settingsStore }: JoinsDeps,
   { requested, route }: Omit<NewJoin, 'ref'>,
 ): { readonly ref: GroupRef; readonly outcome: Outcome } | null {
-  const waiting = joinsTo(store, route)
+  const waiting = joinsTo(settingsStore, route)
     .filter(isOwnMailJoin)
     .find(({ id }) => (requested.id ?? id) === id);
   if (waiting === undefined) return null;
@@ -58,21 +66,21 @@ export function renewMailJoin(
  * sees, leaves nothing to resume. With `mayUseOtherPort`, a free port replaces one that is in use.
  */
 export async function beginJoin(
-  { manager, store }: JoinsDeps,
+  { manager, settingsStore }: JoinsDeps,
   { ref, requested, route }: NewJoin,
   mayUseOtherPort: boolean,
 ): Outcome {
   const opening = joinParams(requested, route);
   const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
-  for (const older of joinsTo(store, route)) {
+  for (const older of joinsTo(settingsStore, route)) {
     const session = manager.get(older.ref);
     if (session !== null) void manager.removeAndStop(session);
   }
   // A join request in the mailbox names the id, so a resumed join must keep it.
   const picked = isByMail(route) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
-    store.saveJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
+    settingsStore.saveJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
   return opened;
 }
 
@@ -81,10 +89,15 @@ export async function beginJoin(
  * failure. Returns the function that starts its peer.
  */
 export function storeJoin(
-  { manager, store }: JoinsDeps,
+  { manager, settingsStore }: JoinsDeps,
   { ref, requested, route }: NewJoin,
 ): () => Outcome {
   const opening = joinParams(requested, route);
-  store.saveJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
+  settingsStore.saveJoin({
+    ref,
+    ...requested,
+    ...storedRouteOf(route),
+    pickedId: opening.profile.id,
+  });
   return () => manager.addAndOpen(ref, opening, true);
 }

@@ -2,7 +2,7 @@
 import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
 import { isLive, type PersonKey } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { OpeningAttempt } from './attempt/attempt.ts';
+import type { OpeningAttempt } from './opening-attempt/attempt.ts';
 import type { Conversation } from './conversation/conversation.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
 import type { PeerHandle } from './peer-handle/peer-handle.ts';
@@ -10,7 +10,7 @@ import type { GroupSettings } from './settings/settings-schema.ts';
 import type { GroupChange, SettingsStore } from './settings/settings-store.ts';
 
 export interface SessionContextDeps {
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   /** Emits an event to the windows. */
   readonly emit: (event: GroupEvent) => void;
   /** The group's entry in the group list may have changed. */
@@ -19,7 +19,7 @@ export interface SessionContextDeps {
 
 export class SessionContext {
   readonly ref: GroupRef;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly emit: SessionContextDeps['emit'];
   readonly onCardChanged: SessionContextDeps['onCardChanged'];
   readonly phase: GroupPhase = { kind: 'opening' };
@@ -28,34 +28,34 @@ export class SessionContext {
   /** The key that identifies the user across their devices; null until a peer has been ready. */
   readonly selfPerson: PersonKey | null = null;
   #lastStatus: PeerStatus | null = null;
-  #isBehind = true;
+  #mayBeBehind = true;
 
-  constructor(ref: GroupRef, { emit, onCardChanged, store }: SessionContextDeps) {
+  constructor(ref: GroupRef, { emit, onCardChanged, settingsStore }: SessionContextDeps) {
     this.ref = ref;
-    this.store = store;
+    this.settingsStore = settingsStore;
     this.emit = emit;
     this.onCardChanged = onCardChanged;
   }
 
   /** Null until the group has been open once. */
-  get settings(): GroupSettings | null {
-    return this.store.group(this.ref);
+  get groupSettings(): GroupSettings | null {
+    return this.settingsStore.group(this.ref);
   }
 
   /** See `GroupCard.readAsGuestUntil`. It is stored with the pending join, and then with the group. */
   get readAsGuestUntil(): number | undefined {
-    return (this.settings ?? this.store.join(this.ref))?.readAsGuestUntil;
+    return (this.groupSettings ?? this.settingsStore.join(this.ref))?.readAsGuestUntil;
   }
 
   /** For the user's choices and other rare changes: writes at once, and updates the group's card. */
   updateSettingsNow(change: GroupChange): void {
-    this.store.updateGroupNow(this.ref, change);
+    this.settingsStore.updateGroupNow(this.ref, change);
     this.onCardChanged();
   }
 
   /** For what may change with every message: writes later, so a crash may lose the change, and does not refresh the card. */
   updateSettingsLater(change: GroupChange): void {
-    this.store.updateGroupLater(this.ref, change);
+    this.settingsStore.updateGroupLater(this.ref, change);
   }
 
   /** The current peer, also while it is still joining. */
@@ -79,29 +79,29 @@ export class SessionContext {
   }
 
   /** Others may have final messages that this peer lacks. */
-  get isBehind(): boolean {
-    return this.#isBehind;
+  get mayBeBehind(): boolean {
+    return this.#mayBeBehind;
   }
 
   setStatus(status: PeerStatus): void {
     this.#lastStatus = status;
-    this.#isBehind = isBehind(status);
+    this.#mayBeBehind = mayBeBehind(status);
   }
 
-  /** Updates {@link isBehind}. Call when entries have become final, because the peer emits no status event when it has caught up. */
+  /** Updates {@link mayBeBehind}. Call when entries have become final, because the peer emits no status event when it has caught up. */
   trackCatchUp(): void {
-    if (this.peerHandle !== null) this.#isBehind &&= isBehind(this.peerHandle.status());
+    if (this.peerHandle !== null) this.#mayBeBehind &&= mayBeBehind(this.peerHandle.status());
   }
 }
 
 /** The writable context, for `GroupOpener` only: no other class may write these fields. */
-export interface WritableContext extends SessionContext {
+export interface WritableSessionContext extends SessionContext {
   phase: GroupPhase;
   attempt: OpeningAttempt | null;
   selfPerson: PersonKey | null;
 }
 
-function isBehind({ commit, peers, progress }: PeerStatus): boolean {
+function mayBeBehind({ commit, peers, progress }: PeerStatus): boolean {
   const others = peers.filter(isLive);
   return progress !== null || others.length === 0 || others.some((peer) => peer.commit > commit);
 }

@@ -3,12 +3,12 @@
  * built on user/. This class loads the services lazily, and triggers their reconciliation.
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
-import { type Answer, type Args, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
+import { type ResponseTo, type Args, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep } from '../util/clock.ts';
-import { withTimeout } from '../util/with-timeout.ts';
+import { waitAtMost } from '../util/wait-at-most.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectServiceDeps } from './direct/direct-service.ts';
@@ -18,7 +18,7 @@ import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
 import { forward, type Forwarded, LazyService } from './user/lazy-service.ts';
-import type { DraftListener } from './composer/draft-manager.ts';
+import type { DraftListener } from './draft-manager/draft-manager.ts';
 import { Windows } from './user/windows.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
@@ -43,7 +43,7 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #summaries = new WeakMap<Peer, string>();
 
   constructor(deps: UserServicesDeps) {
-    const { logger, manager, pages, store: settingsStore } = deps;
+    const { logger, manager, pages, settingsStore } = deps;
     const devices = new LazyDeviceService({
       ...deps,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
@@ -85,12 +85,12 @@ export class UserServices implements GroupListener, DraftListener {
     if (session === null) return null;
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
     const toPartner = this.#direct.announceLeaving(session);
-    await withTimeout(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
+    await waitAtMost(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
     return null;
   }
 
-  forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
+  forwardFile(args: Args<'forwardFile'>): Promise<ResponseTo<'forwardFile'>> {
     return forwardFile(this.#manager, args);
   }
 
@@ -101,7 +101,7 @@ export class UserServices implements GroupListener, DraftListener {
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.#direct.onGroupEvent(ref, event);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#manager.get(ref)?.peerHandle?.latestInstance;
+    const peer = this.#manager.get(ref)?.peerHandle?.peerEvenIfClosed;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;

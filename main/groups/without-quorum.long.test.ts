@@ -2,7 +2,7 @@
 import { must } from '../../shared/util/assert.ts';
 import { exportAs } from '../cli/commands/export.ts';
 import { plainTextOf } from '../export/plain-text.ts';
-import { openPeer, type Peer } from '../peer/assembly/peer.ts';
+import { openPeer } from '../peer/assembly/peer.ts';
 import {
   finalAt,
   joinPeer,

@@ -8,7 +8,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LabAction, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
-import type { TraceEvent, CheckerVerdict, ReportedTraceEvent } from '../../shared/trace/events.ts';
+import type { TraceEvent, CheckResult, ReportedTraceEvent } from '../../shared/trace/events.ts';
 import { LineSplitter } from '../platform/line-splitter.ts';
 import { monotonicNow } from '../util/clock.ts';
 import { isDeepEqual } from '../util/deep-equal.ts';
@@ -91,7 +91,7 @@ export class Lab {
   readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
   readonly #checker = new HistoryChecker();
-  #verdict: CheckerVerdict = { final: 0, open: 0, broken: null };
+  #verdict: CheckResult = { final: 0, open: 0, broken: null };
   /** The first violation. */
   #broken: string | null = null;
   #checkTimer: NodeJS.Timeout | null = null;

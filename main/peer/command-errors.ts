@@ -1,5 +1,5 @@
 /** The errors with which commands are rejected. */
-import type { PeerError, Rejection, SendOutcome } from '../../shared/model.ts';
+import type { PeerError, CommandRejection, SendOutcome } from '../../shared/model.ts';
 import { err, type Result } from '../../shared/util/result.ts';
 
 /** The rejection for a request that arrives while the peer is closing. */
@@ -9,7 +9,7 @@ export const CLOSED_BEFORE_STORED: PeerError = {
   fatal: false,
 };
 
-export function badCommand(why: string | Rejection): Result<never, PeerError> {
+export function badCommand(why: string | CommandRejection): Result<never, PeerError> {
   const rejection = typeof why === 'string' ? { message: why } : why;
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }

@@ -10,7 +10,7 @@ import {
   PEER_ID_MAX,
   type PeerError,
   type PeerId,
-  type Rejection,
+  type CommandRejection,
   type Seq,
 } from '../../shared/model.ts';
 import {
@@ -35,7 +35,7 @@ import type { Relays } from './network/nostr-relays.ts';
 import type { AttachEndpoint } from './network/pages/group-endpoint.ts';
 import type { Transport } from './network/transport.ts';
 import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
-import type { StoreOpener } from './storage/log-store.ts';
+import type { LogStoreOpener } from './storage/log-store.ts';
 
 export interface PeerOptions {
   /** The data folder; created if it is missing. */
@@ -65,7 +65,7 @@ export interface PeerOptions {
   /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
   readonly deviceLink?: string | null;
   /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
-  readonly early?: EarlyMessageStore | undefined;
+  readonly earlyMessages?: EarlyMessageStore | undefined;
   /** A one-time join code, valid at the peer that made it. */
   readonly code: string | null;
   /** Display name; null: the folder's, or `peer_ID`. */
@@ -94,12 +94,12 @@ export interface PeerOptions {
   /** The features to announce; those of this build unless a test overrides them. */
   readonly features?: Features;
   /** Opens the data folder; SQLite unless a test passes another store. */
-  readonly openStore?: StoreOpener;
+  readonly openStore?: LogStoreOpener;
   /**
    * Stay open read-only after a removal, and rejoin after a departure. Without it a removed peer closes, and a departed
    * one does not start.
    */
-  readonly staysReadable?: boolean;
+  readonly staysOpenAfterRemoval?: boolean;
   /**
    * This peer is a learner: it never asks to become a voter, which suits a browser. If it founds or forks a group, it is the only voter
    * until another peer can take over.
@@ -109,7 +109,7 @@ export interface PeerOptions {
    * Called before each batch of a catch-up. The batch waits for the returned promise; null means no wait. With this option the
    * first batch also waits for the recent messages: in a browser, the history would compete with them for the only thread.
    */
-  readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
+  readonly delayCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without these options the peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
   /** The Web Push transport; the platform's if left out. With null this peer sends no pushes, and leaves that to the other members. */
@@ -214,7 +214,12 @@ function inviteLinkIn({
     : err('a device link goes with no invite link and no code');
 }
 
-function idPortOrNameError({ id, port, name, groupName = null }: PeerOptions): Rejection | null {
+function idPortOrNameError({
+  id,
+  port,
+  name,
+  groupName = null,
+}: PeerOptions): CommandRejection | null {
   if (id !== null && !(Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX)) {
     return { message: `the id must be a whole number from 1 to ${PEER_ID_MAX}` };
   }
@@ -226,10 +231,13 @@ function idPortOrNameError({ id, port, name, groupName = null }: PeerOptions): R
   );
 }
 
-export const EMPTY_NAME: Rejection = { message: 'the name is empty', reason: 'name-invalid' };
+export const EMPTY_NAME: CommandRejection = {
+  message: 'the name is empty',
+  reason: 'name-invalid',
+};
 
 /** Validates a member's or a group's name. Null if it is valid. */
-export function nameError(name: string): Rejection | null {
+export function nameError(name: string): CommandRejection | null {
   if (name.trim() === '') return EMPTY_NAME;
   if (/\p{Cc}/u.test(name)) {
     return { message: 'the name has control characters', reason: 'name-invalid' };

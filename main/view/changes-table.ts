@@ -8,8 +8,8 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../shared/record/record-types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
-import type { MessageVersion } from '../../shared/view/results.ts';
-import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
+import type { MessageVersion } from '../../shared/view/query-results.ts';
+import { AUTHOR, typeAndContentOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
 
 /** `type` is the record type. A reaction has an emoji; the others have a body. */
 export const CHANGES_LAYOUT = `
@@ -76,7 +76,7 @@ export class ChangesTable {
     const columns = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
       const [type, kept] = STORED[change.kind];
-      this.#sql.addVersion.run(...columns, type, bodyOf(body));
+      this.#sql.addVersion.run(...columns, type, typeAndContentOf(body));
       this.#sql.pruneVersions.run(message, author, type, message, author, type, kept);
     } else if (change.isOn) this.#sql.react.run(...columns, change.emoji, message, author, message);
     else this.#sql.deleteReaction.run(message, author, change.emoji);

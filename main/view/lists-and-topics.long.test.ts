@@ -15,7 +15,7 @@ import { story } from '../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity, sha256 } from '../peer/keys/identity.ts';
 import { RecordWriter } from '../peer/record/record-writer.ts';
-import { TopicViewFilter } from './topic-filter.ts';
+import { TopicFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -73,10 +73,10 @@ class Author {
   }
 
   picks({ id: message }: Message, option = 1, isOn = true): Message {
-    return this.writes(types.PICK, encodePick({ message, option, isOn }));
+    return this.writes(types.LIST_PICK, encodePick({ message, option, isOn }));
   }
 
-  moves(message: MessageId, topic: TopicId | null, type = types.MOVE): Message {
+  moves(message: MessageId, topic: TopicId | null, type = types.TOPIC_MOVE): Message {
     return this.writes(type, encodeMove({ message, topic }));
   }
 
@@ -146,10 +146,10 @@ test('a removed member loses their seat and cannot pick again, and the next in l
 test("only an admin can close another member's list, and open lists exclude closed ones", () => {
   const [first, second] = [ann.lists('First'), ann.lists('Second')];
   const closes = ({ id }: Message): Message =>
-    ben.writes(types.ADMIN_CLOSING, encodeClosing({ message: id }));
+    ben.writes(types.ADMIN_LIST_CLOSING, encodeClosing({ message: id }));
   const view = viewOf([first, second, closes(first), closes(second)], {
     ...VERDICTS,
-    byAdmins: new Set([5]),
+    adminRecordSeqs: new Set([5]),
   });
   expect(textsOf(view.openLists(10))).toEqual(['2 First']);
 });
@@ -157,7 +157,7 @@ test("only an admin can close another member's list, and open lists exclude clos
 test('search finds a list by its options, and deleting the list leaves nothing of it', () => {
   const list = ann.lists('Who drives?');
   const added = ann.writes(
-    types.OPTION,
+    types.LIST_OPTION,
     encodeOption({ message: list.id, option: 3, label: 'Bicycle', seats: 0 }),
   );
   const found = (view: ViewDatabase): readonly number[] =>
@@ -182,7 +182,7 @@ test('a topic numbers its own rows, across blocks and after moves', () => {
     ann.moves(idOf('m1'), TRIP),
     ann.moves(idOf('m1020'), FOOD),
     ben.moves(idOf('m5'), null),
-    ben.moves(idOf('m10'), null, types.ADMIN_MOVE),
+    ben.moves(idOf('m10'), null, types.ADMIN_TOPIC_MOVE),
   ]);
   expect([view.countIn(TRIP), view.countIn(FOOD)]).toEqual([500, 1]);
   expect(textsOf(view.rowsIn(TRIP, 1, 4))).toEqual(['1 m0', '2 m1', '3 m5', '4 m10']);
@@ -214,7 +214,7 @@ test('a topic has its own unread count and search filter, and a muted topic is n
 test('a move does not mark a message as read, and a mention counts even in a muted topic', () => {
   const assignment = ann.writes(types.TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: FOOD }));
   const call = ann.writes(
-    types.REFERRING_TEXT,
+    types.TEXT_WITH_REFERENCES,
     encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
   );
   const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
@@ -236,7 +236,7 @@ test('deleting a pick or the closing does not change a closed result', () => {
   const list = ann.lists('Who drives?');
   const [pick, closing] = [
     ben.picks(list),
-    ann.writes(types.CLOSING, encodeClosing({ message: list.id })),
+    ann.writes(types.LIST_CLOSING, encodeClosing({ message: list.id })),
   ];
   const view = viewOf(
     [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
@@ -254,7 +254,7 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
     ...ann.says(['four', FOOD], ['five', TRIP]),
     ann.moves(first[2]?.id ?? '', TRIP),
   );
-  const [view, lens] = [viewOf(first), new TopicViewFilter(TRIP, 200)];
+  const [view, lens] = [viewOf(first), new TopicFilter(TRIP, 200)];
   const after = (entries: readonly Entry[]) => {
     const { isRenumbered, isShifted, rows } = lens.changeOf(
       view,
@@ -284,12 +284,15 @@ function randomAct(author: Author, kind: number, about: Message, n: number): rea
     () => [author.moves(message, topic)],
     () => [author.deletes(about)],
     () => [
-      author.writes(types.OPTION, encodeOption({ message, option: 3, label: 'Boat', seats: 1 })),
+      author.writes(
+        types.LIST_OPTION,
+        encodeOption({ message, option: 3, label: 'Boat', seats: 1 }),
+      ),
     ],
-    () => [author.writes(types.CLOSING, encodeClosing({ message }))],
+    () => [author.writes(types.LIST_CLOSING, encodeClosing({ message }))],
     () => [author.writes(types.DEPARTURE, new Uint8Array(0))],
-    () => [author.writes(types.ADMIN_CLOSING, encodeClosing({ message }))],
-    () => [author.moves(message, topic, types.ADMIN_MOVE)],
+    () => [author.writes(types.ADMIN_LIST_CLOSING, encodeClosing({ message }))],
+    () => [author.moves(message, topic, types.ADMIN_TOPIC_MOVE)],
   ];
   return acts[kind]?.() ?? [author.picks(about, 1 + (n % 3), n % 4 > 0)];
 }
@@ -315,8 +318,10 @@ test('an incrementally built view has the same rows as one rebuilt from the log 
         return body === undefined ? message : { ...message, body };
       });
       // Ben is an admin. The first entry is the voter set.
-      const byAdmins = new Set(log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])));
-      const verdicts = { ...VERDICTS, byAdmins };
+      const adminRecordSeqs = new Set(
+        log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])),
+      );
+      const verdicts = { ...VERDICTS, adminRecordSeqs };
       const [live, afresh] = [viewOf(log, verdicts, piece), viewOf(left, verdicts)];
       expect(afresh.rows(1, 99)).toEqual(live.rows(1, 99));
       for (const topic of [TRIP, FOOD])

@@ -6,7 +6,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
-import type { ListChange, ListStep } from '../../shared/view/seats.ts';
+import type { ListChange, ListEvent } from '../../shared/view/seats.ts';
 import { AUTHOR, idBytes, keyBytes } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */
@@ -45,14 +45,14 @@ export class ListsTable {
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
   trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
-    this.#sql.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
+    this.#sql.addGone.run(seq, JSON.stringify({ kind: 'member-left', author } satisfies ListEvent));
     return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
-  of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListStep[] {
+  of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListEvent[] {
     const steps = this.#sql.of.all(idBytes(id), upTo, seq, upTo) as string[];
-    return steps.map((step) => JSON.parse(step) as ListStep);
+    return steps.map((step) => JSON.parse(step) as ListEvent);
   }
 
   /** The row indexes of all lists that are neither deleted nor hidden, the newest first. */

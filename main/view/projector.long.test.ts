@@ -20,12 +20,12 @@ import {
   HIDING,
   LINK_PREVIEW,
   REACTION,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../shared/record/record.ts';
 import { EMPTY_FOLD_STATE, NO_VERDICTS } from '../../shared/view/fold.ts';
-import type { MessageDetails, SearchResult } from '../../shared/view/results.ts';
+import type { MessageDetails, SearchResult } from '../../shared/view/query-results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { says, story } from '../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../shared/view/testing/search-cases.ts';
@@ -142,12 +142,12 @@ class Author {
   }
 
   answers({ id }: Message, text: string): Message {
-    return this.#write(REFERRING_TEXT, encodeText({ replyTo: id, text }));
+    return this.#write(TEXT_WITH_REFERENCES, encodeText({ replyTo: id, text }));
   }
 
   calls(name: string, who: PeerKey | null): Message {
     const mentions = [{ name, who }];
-    return this.#write(REFERRING_TEXT, encodeText({ text: `@${name}!`, mentions }));
+    return this.#write(TEXT_WITH_REFERENCES, encodeText({ text: `@${name}!`, mentions }));
   }
 
   edits({ id }: Message, text: string): Message {
@@ -354,7 +354,7 @@ test('a hidden message is absent from rows and search until it is unhidden, even
     ben.edits(rude, 'Sorry'),
     ben.deletes(rude),
   );
-  const verdicts = { ...NO_VERDICTS, byAdmins: new Set([2, 5, 6, 7]) };
+  const verdicts = { ...NO_VERDICTS, adminRecordSeqs: new Set([2, 5, 6, 7]) };
   let length = 6;
   const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, verdicts);
   await reader.read(length);

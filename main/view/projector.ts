@@ -8,12 +8,12 @@ import type { PeerError, Seq } from '../../shared/model.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import { foldStateAfter } from '../../shared/view/fold.ts';
-import type { ListNotice, Unread } from '../../shared/view/results.ts';
+import type { ListNotice, Unread } from '../../shared/view/query-results.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { Alarm, wallNow } from '../util/clock.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 import { PendingDeletions } from './pending-deletions.ts';
-import { TopicViewFilter } from './topic-filter.ts';
+import { TopicFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
 import type {
@@ -82,7 +82,7 @@ export class Projector {
   /** See {@link LogChunk.readTo}. */
   #readTo: Seq = 0;
   /** Null while no topic is shown. */
-  #topicFilter: TopicViewFilter | null = null;
+  #topicFilter: TopicFilter | null = null;
   readonly #deletions = new PendingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
@@ -296,7 +296,7 @@ export class Projector {
         return view.unreadIn(query.topics, query);
       case 'show':
         this.#topicFilter =
-          query.topic === null ? null : new TopicViewFilter(query.topic, EMITTED_ROWS_MAX);
+          query.topic === null ? null : new TopicFilter(query.topic, EMITTED_ROWS_MAX);
         this.#emit(this.#shown ?? view, []);
         return null;
       case 'lists':

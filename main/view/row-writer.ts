@@ -4,8 +4,8 @@ import { firstDeviceOf, type PersonKey, type Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
 import type { FoldChange } from '../../shared/view/fold.ts';
-import { type ArrivalContext, finalArrival } from '../../shared/view/late-arrival.ts';
-import { leaverIn, type RowIndex, type Row } from '../../shared/view/row.ts';
+import { type ArrivalInfo, finalArrival } from '../../shared/view/late-arrival.ts';
+import { formerMemberIn, type RowIndex, type Row } from '../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
@@ -32,7 +32,7 @@ export interface CommitTiming {
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
-  readonly arrivals?: ArrivalContext | undefined;
+  readonly arrivals?: ArrivalInfo | undefined;
 }
 
 export interface Tables {
@@ -99,7 +99,7 @@ export class RowWriter {
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
-    const leaver = leaverIn(row);
+    const leaver = formerMemberIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackDeparture(leaver, row.seq);
   }
 

@@ -28,7 +28,7 @@ export type StoredRow = [
   author: Uint8Array,
   /** By the author's clock. */
   sentAt: number,
-  /** Only for texts: see {@link bodyOf}. */
+  /** Only for texts: see {@link typeAndContentOf}. */
   body: Uint8Array | null,
   /** 1 if the author's signature is valid, 0 if not; null until it is verified (proofs-table.ts). */
   hasValidSignature: number | null,
@@ -45,10 +45,10 @@ export function isBy(key: string): string {
   return `rows.author_number IS (SELECT number FROM authors WHERE key = ${key})`;
 }
 
-const IS_SIGNED =
+const HAS_VALID_SIGNATURE =
   'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
-export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${IS_SIGNED}, more, topic`;
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic`;
 
 /**
  * Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages.
@@ -111,9 +111,9 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?:
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
   };
   return {
-    id: entry.kind === 'message' ? id : numberedId(id, row.seq),
+    id: entry.kind === 'message' ? id : idWithSeq(id, row.seq),
     kind: KINDS.indexOf(row.kind),
-    body: isText ? bodyOf(entry.body) : null,
+    body: isText ? typeAndContentOf(entry.body) : null,
     more: jsonOf(more),
   };
 }
@@ -146,7 +146,7 @@ export function rowOf(stored: StoredRow): Row {
 }
 
 /** What the view stores of a well-formed record: its type in one byte, and its content. */
-export function bodyOf(record: Uint8Array): Uint8Array {
+export function typeAndContentOf(record: Uint8Array): Uint8Array {
   const { content, type } = must(decodeRecord(record), 'the record of a folded row is valid');
   const body = runtime.allocUnsafe(1 + content.length);
   body[0] = type;
@@ -161,7 +161,7 @@ const NO_PROOF = {
   signature: new Uint8Array(SIGNATURE_BYTES),
 };
 
-/** Decodes the result of {@link bodyOf}. */
+/** Decodes the result of {@link typeAndContentOf}. */
 export function payloadIn(body: Uint8Array): Payload {
   const record = { type: body[0] ?? 0, salt: NO_SALT, content: body.subarray(1) };
   return payloadOf(encodeRecord(record, NO_PROOF, runtime.allocUnsafe));
@@ -205,7 +205,7 @@ export function keyBytes(key: DeviceOrPersonKey): Uint8Array {
 }
 
 /** A malicious leader can give non-message entries any id, so the seq is appended to make it unique. */
-function numberedId(id: Uint8Array, seq: number): Uint8Array {
+function idWithSeq(id: Uint8Array, seq: number): Uint8Array {
   const column = new Uint8Array(id.length + 8);
   column.set(id);
   new DataView(column.buffer).setBigUint64(id.length, BigInt(seq));

@@ -7,7 +7,7 @@ import type { RowIndex } from '../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
 import type { TopicChange } from './view-messages.ts';
 
-export class TopicViewFilter {
+export class TopicFilter {
   readonly #topic: TopicId;
   readonly #rowsMax: number;
   /** The state at the last emitted change; null before the first. */

@@ -2,7 +2,7 @@
  * The client of the view server, which all groups share. It feeds the server log entries, and forwards queries and
  * changes.
  */
-import { type ViewPort, workers } from '#platform/workers';
+import { type ViewWorkerPort, workers } from '#platform/workers';
 import type { PeerError, Seq } from '../../shared/model.ts';
 import { assertNever } from '../../shared/util/assert.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
@@ -30,7 +30,7 @@ export interface ViewOptions extends ViewSource {
 /** All views of the app. */
 export class ViewClient {
   readonly #logger: Logger;
-  readonly #port: ViewPort;
+  readonly #port: ViewWorkerPort;
   readonly #open = new Map<number, ViewOptions>();
   readonly #answers = new Map<number, (answer: never) => void>();
   /** One counter for view numbers and request tokens. */

@@ -21,7 +21,7 @@ import type {
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../shared/view/results.ts';
+} from '../../shared/view/query-results.ts';
 import {
   type RowIndex,
   type ProtocolSummary,

@@ -10,14 +10,14 @@ import type {
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Verdicts } from '../../shared/record/roster/roster.ts';
 import type { Deletion, PendingHidings } from '../../shared/view/changes.ts';
-import type { ArrivalContext } from '../../shared/view/late-arrival.ts';
+import type { ArrivalInfo } from '../../shared/view/late-arrival.ts';
 import type {
   SearchResult,
   ListNotice,
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../shared/view/results.ts';
+} from '../../shared/view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 
@@ -40,7 +40,7 @@ export interface LogChunk {
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
-  readonly arrivals?: ArrivalContext;
+  readonly arrivals?: ArrivalInfo;
   /** Messages up to this seq are not new to the user, so `ViewChange.skipped` does not count them. */
   readonly readTo?: Seq;
 }

@@ -117,7 +117,7 @@ function createActions(requests: IpcRequests, store: StateStore) {
     },
     markUnread: (args) => {
       const { app, attention } = store.getState();
-      // The renderer keeps the selected group's unread count itself. Reset it by simulating a brief view of the conversation's end.
+      // The renderer keeps the selected group's unread count itself. Reset it as if the user had scrolled to the bottom.
       if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.isViewingEnd) {
         store.apply({ kind: 'attention-changed', isViewingEnd: true });
         store.apply({ kind: 'attention-changed', isViewingEnd: false });
@@ -137,7 +137,8 @@ function createActions(requests: IpcRequests, store: StateStore) {
       const unread = await reportReadUpTo(requests, store, rowIndex);
       if (unread !== null) store.apply({ kind: 'partly-read', unread });
     },
-    setPresent: (isPresent) => store.apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
+    setConversationVisible: (isPresent) =>
+      store.apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
     openDialog: (dialog) => store.setFields({ dialog }),
     showWarning: store.showWarning,
     dismissWarning: () => store.setFields({ warning: null }),

@@ -8,7 +8,7 @@ import {
   authorName,
   avatarColourOf,
   describeTyping,
-  deviceName,
+  deviceOwnerLabel,
   isOnlyAdmin,
   peopleOf,
 } from './selectors.ts';
@@ -81,7 +81,7 @@ test('copies and votes are those of devices', () => {
     t.people.withDevices('Ben', 2),
     t.common.you,
   ]);
-  expect([ann, ben].map((key) => deviceName(now, key))).toEqual([
+  expect([ann, ben].map((key) => deviceOwnerLabel(now, key))).toEqual([
     t.people.ownDevice,
     t.people.deviceOf('Ben'),
   ]);

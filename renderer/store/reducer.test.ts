@@ -74,7 +74,7 @@ test('a snapshot replaces the state', () => {
 test('an own message is pending, then handed on, then final, and appears once', () => {
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-durable', payload: mine });
-  expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
+  expect(texts(accepted)).toEqual(['final message 1', 'in-flight hello']);
   const ordered = applyEvent(accepted, {
     kind: 'message-pending',
     payload: [{ ...mine, provisionalSeq: 1 }],

@@ -18,7 +18,7 @@ import {
 } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import { isLive, type MessageId, type PersonKey, type Seq } from '../../shared/model.ts';
-import { ownMemberOf, personKeyOf } from '../../shared/persons.ts';
+import { selfMemberOf, personKeyOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -34,7 +34,7 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
-import { isAlone, isOwnPerson, selectedGroup } from './selectors.ts';
+import { isAlone, isSelfPerson, selectedGroup } from './selectors.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 
@@ -140,7 +140,7 @@ export const INITIAL_STATE: ChatState = {
     start: {
       proposed: { id: null, name: '', host: '', port: 0 },
       invite: '',
-      isCopied: false,
+      isFromClipboard: false,
       error: null,
       version: '',
     },
@@ -178,7 +178,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, listNotice: event.payload };
     case 'bookmarks-changed':
       return { ...state, bookmarks: new Set(event.payload) };
-    case 'message-wanted':
+    case 'notification-clicked':
       return applyJumpToMessage(state, event.payload);
     case 'fields-set': {
       const { kind: _, ...fields } = event;
@@ -338,7 +338,7 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
 /** While no other member is online, the user's pending messages count as written while alone. */
 function writtenWhileAloneIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
   if (status === null || !isAlone(status)) return NO_MESSAGE_IDS;
-  const own = pending.filter(({ author }) => isOwnPerson(status, author));
+  const own = pending.filter(({ author }) => isSelfPerson(status, author));
   return new Set(own.map(({ id }) => id));
 }
 
@@ -478,7 +478,7 @@ function predatesAdmission(
   { isDetached, writtenAt }: PendingMessageRow,
 ): boolean {
   if (!attention.isFirstVisit) return false;
-  const self = ownMemberOf(status);
+  const self = selfMemberOf(status);
   // Pending messages follow a final admission in the log. Detached ones have no position.
   if (self?.admissionSeq !== undefined && isDetached !== true) return false;
   return writtenAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
@@ -524,7 +524,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const selfPerson = selfPersonIn(state.phase);
-  const joined = ownMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
+  const joined = selfMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
     (row) => (!attention.isFirstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
   );

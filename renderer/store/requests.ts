@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import {
-  type Answer,
+  type ResponseTo,
   type Args,
   type LockstepBridge,
   REQUEST_NAMES,
@@ -29,7 +29,7 @@ type RequestArgs<Name extends RequestName> =
       : [args: Args<Name>];
 
 export type IpcRequests = {
-  readonly [Name in RequestName]: (...args: RequestArgs<Name>) => Promise<Answer<Name>>;
+  readonly [Name in RequestName]: (...args: RequestArgs<Name>) => Promise<ResponseTo<Name>>;
 };
 
 /** Binds the requests to a bridge; `selected` returns the selected group. */

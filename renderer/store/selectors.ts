@@ -19,7 +19,7 @@ import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../sh
 import {
   devicesOf,
   memberWithId,
-  ownMemberOf,
+  selfMemberOf,
   personKeyOf,
   personOf,
   personsOf,
@@ -66,7 +66,7 @@ export function avatarColourOf(status: PeerStatus | null, who: PersonKey): numbe
 export function shownColourOf({ app, status }: ChatState, who: PersonKey): number {
   const colours = status?.direct === undefined ? undefined : selectedGroup(app)?.colours;
   if (colours === undefined) return avatarColourOf(status, who);
-  return isOwnPerson(status, who) ? colours.own : colours.partner;
+  return isSelfPerson(status, who) ? colours.own : colours.partner;
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
@@ -93,7 +93,7 @@ export interface Person {
 /** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeTyping({ presence, status }: ChatState): string {
   const devices = status?.members.filter(({ key }) => presence.typing.includes(key)) ?? [];
-  const people = [...new Set(devices.map(personKeyOf))].filter((who) => !isOwnPerson(status, who));
+  const people = [...new Set(devices.map(personKeyOf))].filter((who) => !isSelfPerson(status, who));
   return people.length === 0
     ? ''
     : t.composer.writing(people.map((who) => authorName(status, who)));
@@ -126,8 +126,8 @@ export function personEntryOf(
 }
 
 /** The name for one device: its owner's, or “your other device”. */
-export function deviceName(status: PeerStatus, key: PeerKey): string {
-  if (isOwnPerson(status, key) && key !== status.key) return t.people.ownDevice;
+export function deviceOwnerLabel(status: PeerStatus, key: PeerKey): string {
+  if (isSelfPerson(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
   const hasOthers =
     devicesOf(personOf(key, status.members), status.members).filter(
@@ -181,7 +181,7 @@ export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf 
 }
 
 /** Whether this is the app's user. */
-export function isOwnPerson(
+export function isSelfPerson(
   status: PeerStatus | null,
   who: DeviceOrPersonKey | null | undefined,
 ): boolean {
@@ -200,13 +200,13 @@ export function isLearner(status: PeerStatus | null, who: DeviceOrPersonKey): bo
 /** Whether the user may remove members and appoint admins. */
 export function isAdmin(status: PeerStatus | null): boolean {
   return (
-    status?.members.some(({ admin, key }) => admin === true && isOwnPerson(status, key)) === true
+    status?.members.some(({ admin, key }) => admin === true && isSelfPerson(status, key)) === true
   );
 }
 
 /** The admin who removed the user from the group; null if the user was not removed. */
 export function removerName(status: PeerStatus | null): string | null {
-  const self = ownMemberOf(status);
+  const self = selfMemberOf(status);
   return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
 }
 
@@ -278,7 +278,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
           key,
           id,
           name: authorName(status, key),
-          isSelf: isOwnPerson(status, key),
+          isSelf: isSelfPerson(status, key),
           isLeader: false,
           isOnline: false,
           isAdmin: false,
@@ -305,7 +305,7 @@ export function awaitedVoters(status: PeerStatus): string {
   const voters = status.members.filter(
     (member) => anyOneOf.includes(member.id) && !hasLeftOrWasRemoved(member),
   );
-  const names = new Set(voters.map(({ key }) => deviceName(status, key)));
+  const names = new Set(voters.map(({ key }) => deviceOwnerLabel(status, key)));
   return t.or([...names].toSorted(t.compare));
 }
 
@@ -330,7 +330,7 @@ export function lostVoters(
   const { absent, isQuorum } = statusQuorumOf(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
-  const names = [...new Set(lost.map(({ key }) => deviceName(status, key)))];
+  const names = [...new Set(lost.map(({ key }) => deviceOwnerLabel(status, key)))];
   if (status.mailbox?.state === 'on')
     return now - (status.mailbox.withoutQuorumSince ?? now) >= QUORUM_LOST_AFTER_MS ? names : [];
   // This peer cannot know about absences from before it joined.
@@ -356,7 +356,7 @@ export function isOnlyAdmin(status: PeerStatus): boolean {
   const admins = status.members.filter(
     ({ admin, departed }) => admin === true && departed !== true,
   );
-  return admins.length > 0 && admins.every(({ key }) => isOwnPerson(status, key));
+  return admins.length > 0 && admins.every(({ key }) => isSelfPerson(status, key));
 }
 
 /** The leader, possibly reachable only through another peer; null if there is none. */
@@ -390,7 +390,8 @@ export function otherGroups({ app }: ChatState): readonly GroupCard[] {
 
 /** Group colours. All members see the same one, unless it collides with another of their groups. */
 export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef, number> {
-  const idOf = ({ sharedId, ref }: GroupCard): string => (sharedId === '' ? ref : sharedId);
+  const idOf = ({ crossDeviceId, ref }: GroupCard): string =>
+    crossDeviceId === '' ? ref : crossDeviceId;
   const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
   const colours = coloursOf([...new Set(byAge.map(idOf))]);
   return new Map(

@@ -3,7 +3,7 @@ import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
-import { canSendToGroup, isAdmin, isOwnPerson, selectedGroup } from './selectors.ts';
+import { canSendToGroup, isAdmin, isSelfPerson, selectedGroup } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const NO_TOPICS: readonly TopicView[] = [];
@@ -81,5 +81,5 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
 
 /** Whether the user may change something that `maker` created: its creator and admins may. */
 export function mayManage(status: PeerStatus | null, maker: string): boolean {
-  return canSendToGroup(status) && (isOwnPerson(status, maker) || isAdmin(status));
+  return canSendToGroup(status) && (isSelfPerson(status, maker) || isAdmin(status));
 }

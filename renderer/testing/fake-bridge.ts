@@ -100,7 +100,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       name: 'Lake weekend',
       by: 'Ben',
       seeds: ['192.168.1.20:6001'],
-      known: null,
+      existingGroup: null,
     }),
     invites: [inviteView()],
     code: safetyNumber(),

@@ -17,8 +17,7 @@ import type {
   InviteView,
   Member,
   PeerId,
-  PeerKey,
-  PeerView,
+  RemotePeerStatus,
 } from '../../shared/model.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
@@ -39,7 +38,7 @@ export function member(id: PeerId): Member {
   return { id, key: keyOf(id), name, address: `192.168.1.${id + 10}:6001` };
 }
 
-export function peer(id: PeerId, part: Partial<PeerView> = {}): PeerView {
+export function peer(id: PeerId, part: Partial<RemotePeerStatus> = {}): RemotePeerStatus {
   const seen = { connected: true, suspected: false, phi: 0.2, rttMs: 2 + id, commit: 41 };
   return { id, key: keyOf(id), ...seen, ...part };
 }
@@ -203,7 +202,7 @@ export function startView(part: Partial<StartView> = {}): StartView {
   return {
     proposed: { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 },
     invite: '',
-    isCopied: false,
+    isFromClipboard: false,
     error: null,
     version: '0.1.0',
     ...part,
@@ -213,7 +212,7 @@ export function startView(part: Partial<StartView> = {}): StartView {
 export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
   return {
     ref: 'here',
-    sharedId: 'c0ffee00c0ffee00',
+    crossDeviceId: 'c0ffee00c0ffee00',
     name: 'Ben Okafor and Chiara',
     phase: 'open',
     problem: null,

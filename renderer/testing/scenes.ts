@@ -127,7 +127,7 @@ const five = {
 function joining(joinFailure: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
   const hint = t.errors.joinFailures[joinFailure](target);
-  const phase = { kind: 'joining', target, hint, joinFailure, ...more } as const;
+  const phase = { kind: 'joining', joinLabel: target, hint, joinFailure, ...more } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
 
@@ -136,8 +136,8 @@ function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
   const invited = { by, to: 'Lake weekend' };
   const phase = {
     kind: 'joining',
-    target: FAR,
-    hint: t.errors.nobodyElsewhere,
+    joinLabel: FAR,
+    hint: t.errors.noAnswerOverInternet,
     invited,
   } as const;
   const groups = [groupCard({ name: invited.to, phase: 'joining', ...card })];
@@ -534,13 +534,24 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   },
   invited: () => ({ app: firstView({ invite: inviteView().link ?? '' }) }),
   'invited-elsewhere': () => ({
-    app: firstView({ invite: inviteView().link ?? '', isCopied: true }),
-    invite: ok({ groupId: 'c0ffee', name: 'Lake weekend', by: 'Ben', seeds: [FAR], known: null }),
+    app: firstView({ invite: inviteView().link ?? '', isFromClipboard: true }),
+    invite: ok({
+      groupId: 'c0ffee',
+      name: 'Lake weekend',
+      by: 'Ben',
+      seeds: [FAR],
+      existingGroup: null,
+    }),
   }),
   nearby: () => ({ app: { ...firstView(), nearby: NEAR } }),
   'nearby-asked': () => {
-    const asked = { id: 'a1', name: 'Lake weekend', number: '4711', state: 'waiting' } as const;
-    return { app: { ...firstView(), nearby: { ...NEAR, asked } } };
+    const outgoingRequest = {
+      id: 'a1',
+      name: 'Lake weekend',
+      number: '4711',
+      state: 'waiting',
+    } as const;
+    return { app: { ...firstView(), nearby: { ...NEAR, outgoingRequest } } };
   },
   'start-form': () => ({ app: firstView(), clicks: { names: [t.start.start.door] } }),
   'address-form': () => ({ app: firstView(), clicks: { names: [t.start.address.door] } }),
@@ -559,7 +570,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'joining-invited': () => waitingFor('Ben'),
   'joining-written': () => ({
     ...waitingFor('Ben', {
-      early: [
+      earlyMessages: [
         {
           kind: 'greeting',
           text: 'Hello everybody, this is Ann!',
@@ -576,10 +587,10 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const invited = { by: 'Ben', to: 'Lake weekend' };
     const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
     const preview = { description: 'Two days at the lake, in June.', pins };
-    const phase = { kind: 'joining', target: FAR, hint: null, mail: 'posted' } as const;
+    const phase = { kind: 'joining', joinLabel: FAR, hint: null, mail: 'posted' } as const;
     const hello = { text: 'Hello everybody!', sentAt: Date.now(), salt: '', isPosted: true };
     return {
-      ...waitingFor('Ben', { early: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
+      ...waitingFor('Ben', { earlyMessages: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
       snapshot: snapshot({ status: null, phase: { ...phase, invited, preview } }),
     };
   },
@@ -598,8 +609,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
   'joining-near': () => joining('silent', { invited: { by: 'Ben', to: 'Lake weekend' } }),
-  'joining-too-far': () => joining('itself', { invited: { by: 'Ben', to: 'Lake weekend' } }),
-  'joining-strangers': () => joining('others'),
+  'joining-too-far': () => joining('own-address', { invited: { by: 'Ben', to: 'Lake weekend' } }),
+  'joining-strangers': () => joining('other-group'),
   'turned-away': () => {
     const turnedAway = ['Mia', 'Maximilian'].map(
       (name, at) => ({ invite: keyOf(50), why: 'used', who: keyOf(60 + at), name }) as const,

@@ -1,6 +1,6 @@
 /** The result of reading an export, before the user has confirmed it. */
 import type { Archive } from './archive.ts';
-import type { TimestampReading } from './readings.ts';
+import type { TimestampReading } from './date-readings.ts';
 
 export interface ImportedChat {
   readonly archive: Archive;

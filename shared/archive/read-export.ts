@@ -7,7 +7,7 @@ import {
   type ArchiveSource,
   chunksOf,
   linesOf,
-  type ReaderHost,
+  type ReaderDeps,
   archiveErrorOf,
   textOf,
 } from './streams.ts';
@@ -37,7 +37,7 @@ export interface ReadOptions {
 /** Reads a WhatsApp or Telegram export, plain or zipped. The content decides the format, not the name. */
 export function readExport(
   file: ExportFile,
-  host: ReaderHost,
+  host: ReaderDeps,
   options: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
   return read(file, host, options).catch(archiveErrorOf);
@@ -45,7 +45,7 @@ export function readExport(
 
 async function read(
   file: ExportFile,
-  host: ReaderHost,
+  host: ReaderDeps,
   { chat = '', latestDay }: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
   const entry = isZip(await file.read(0, 4))
@@ -90,7 +90,7 @@ async function startOf(chunks: AsyncIterable<string>): Promise<string> {
 
 export async function readArchiveFile(
   file: ArchiveSource,
-  host: ReaderHost,
+  host: ReaderDeps,
 ): Promise<Result<Archive, ArchiveError>> {
   if (file.size > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });
   return readArchive(linesOf(textOf(chunksOf(file), host))).catch(archiveErrorOf);

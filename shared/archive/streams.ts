@@ -8,7 +8,7 @@ export interface ArchiveSource {
   readonly read: (from: number, length: number) => Promise<Uint8Array>;
 }
 
-export interface ReaderHost {
+export interface ReaderDeps {
   /** Raw DEFLATE. Throws if the data is damaged. */
   readonly inflate: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
   /** A `TextDecoder`. */
@@ -20,7 +20,7 @@ export interface ReaderHost {
 }
 
 /** Thrown to abort a stream; {@link archiveErrorOf} converts it back into an error value. */
-export class StreamRefusal extends Error {
+export class StreamAbort extends Error {
   readonly reason: ArchiveError;
 
   constructor(reason: ArchiveError) {
@@ -29,9 +29,9 @@ export class StreamRefusal extends Error {
   }
 }
 
-/** Converts a {@link StreamRefusal} into an error value. Rethrows any other error. */
+/** Converts a {@link StreamAbort} into an error value. Rethrows any other error. */
 export function archiveErrorOf(error: unknown): Result<never, ArchiveError> {
-  if (error instanceof StreamRefusal) return err(error.reason);
+  if (error instanceof StreamAbort) return err(error.reason);
   throw error;
 }
 
@@ -45,7 +45,7 @@ export async function* chunksOf(
 ): AsyncGenerator<Uint8Array> {
   for (let at = from; at < to;) {
     const bytes = await source.read(at, Math.min(16 * STEP_BYTES, to - at));
-    if (bytes.length === 0) throw new StreamRefusal({ kind: 'damaged' });
+    if (bytes.length === 0) throw new StreamAbort({ kind: 'damaged' });
     at += bytes.length;
     for (let step = 0; step < bytes.length; step += STEP_BYTES)
       yield bytes.subarray(step, step + STEP_BYTES);
@@ -55,9 +55,9 @@ export async function* chunksOf(
 /** UTF-8, or UTF-16 after its byte order mark. The mark is dropped, and invalid bytes become U+FFFD. */
 export async function* textOf(
   chunks: AsyncIterable<Uint8Array>,
-  host: ReaderHost,
+  host: ReaderDeps,
 ): AsyncGenerator<string> {
-  let decoder: ReturnType<ReaderHost['decoder']> | undefined;
+  let decoder: ReturnType<ReaderDeps['decoder']> | undefined;
   for await (const bytes of chunks) {
     decoder ??= host.decoder(encodingOf(bytes));
     await host.pause();
@@ -90,7 +90,7 @@ export async function* linesOf(
     count += lines.length;
     yield lines;
     if (partialLine.length > LINE_LENGTH_MAX)
-      throw new StreamRefusal({ kind: 'too-long', line: count + 1 });
+      throw new StreamAbort({ kind: 'too-long', line: count + 1 });
   }
   if (partialLine !== '') yield [partialLine.replace(/\r{1,2}$/, '')];
 }

@@ -1,6 +1,6 @@
 /**
  * Splits the timestamp off a line of a WhatsApp export. The phone writes it in its own locale, so this only takes it
- * apart; what the numbers mean is decided for the whole file (readings.ts). Pure.
+ * apart; what the numbers mean is decided for the whole file (date-readings.ts). Pure.
  */
 
 export interface Timestamp {

@@ -9,7 +9,7 @@ import {
 } from './archive.ts';
 import type { LocalDay, LocalTime } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';
-import { type TimestampReading, readingsOf } from './readings.ts';
+import { type TimestampReading, readingsOf } from './date-readings.ts';
 import { splitTimestamp, type Timestamp } from './timestamp.ts';
 import { WhatsAppAuthors } from './whatsapp-authors.ts';
 import { type RawMessage, startsWithMark, WhatsAppMessages } from './whatsapp-message.ts';

@@ -4,7 +4,7 @@
  */
 import { viewOf } from '../files/bytes.ts';
 import { crc32 } from '../files/crc32.ts';
-import { type ArchiveSource, chunksOf, type ReaderHost, StreamRefusal } from './streams.ts';
+import { type ArchiveSource, chunksOf, type ReaderDeps, StreamAbort } from './streams.ts';
 
 export interface ZipEntry {
   /** Without its folders. */
@@ -41,12 +41,12 @@ export function isZip(head: Uint8Array): boolean {
 export async function findChat(
   source: ArchiveSource,
   zipName: string,
-  host: ReaderHost,
+  host: ReaderDeps,
   isChat: (entry: ZipEntry) => Promise<boolean>,
 ): Promise<ZipEntry> {
   const entries = await textEntries(source, host).catch((error: unknown) => {
     // A `DataView` throws this for an offset beyond its bytes.
-    throw error instanceof RangeError ? new StreamRefusal({ kind: 'damaged' }) : error;
+    throw error instanceof RangeError ? new StreamAbort({ kind: 'damaged' }) : error;
   });
   const stem = zipName.replace(/(?: \(\d+\))?\.zip$/i, '');
   const ranked = entries
@@ -56,10 +56,10 @@ export async function findChat(
   for (const candidate of ranked) {
     if (found !== undefined && candidate.rank > found.rank) break;
     if (ranked.length > 1 && !(await isChat(candidate.entry))) continue;
-    if (found !== undefined) throw new StreamRefusal({ kind: 'several-chats' });
+    if (found !== undefined) throw new StreamAbort({ kind: 'several-chats' });
     found = candidate;
   }
-  if (found === undefined) throw new StreamRefusal({ kind: 'no-chat' });
+  if (found === undefined) throw new StreamAbort({ kind: 'no-chat' });
   return found.entry;
 }
 
@@ -72,7 +72,7 @@ function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
   return /^(?:_chat\.txt|result\.json|(?!\d{8}-).*whatsapp.*\.txt)$/i.test(name) ? 1 : 2;
 }
 
-async function textEntries(source: ArchiveSource, host: ReaderHost): Promise<readonly ZipEntry[]> {
+async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<readonly ZipEntry[]> {
   const bytes = await centralDirectory(source);
   const [view, decoder] = [viewOf(bytes), host.decoder('utf-8')];
   const u16 = (at: number): number => view.getUint16(at, true);
@@ -80,7 +80,7 @@ async function textEntries(source: ArchiveSource, host: ReaderHost): Promise<rea
   const entries: ZipEntry[] = [];
   for (let [at, count] = [0, 1]; at < bytes.length; count++) {
     if (count % 5_000 === 0) await host.pause();
-    if (u32(at) !== SIGNATURE.listed) throw new StreamRefusal({ kind: 'damaged' });
+    if (u32(at) !== SIGNATURE.listed) throw new StreamAbort({ kind: 'damaged' });
     const extraAt = at + 46 + u16(at + 28);
     const extraEnd = extraAt + u16(at + 30);
     const folders = decoder.decode(bytes.subarray(at + 46, extraAt)).split(/[/\\]/);
@@ -109,8 +109,8 @@ async function centralDirectory(source: ArchiveSource): Promise<Uint8Array> {
     const end64 = viewOf(await source.read(Math.min(u64(tail, end - 12), source.size), 56));
     [length, at] = [u64(end64, 40), u64(end64, 48)];
   }
-  if (at + length > source.size) throw new StreamRefusal({ kind: 'damaged' });
-  if (length > DIRECTORY_BYTES_MAX) throw new StreamRefusal({ kind: 'too-large' });
+  if (at + length > source.size) throw new StreamAbort({ kind: 'damaged' });
+  if (length > DIRECTORY_BYTES_MAX) throw new StreamAbort({ kind: 'too-large' });
   return source.read(at, length);
 }
 
@@ -132,12 +132,12 @@ function u64(view: DataView, at: number): number {
 export async function* unpack(
   source: ArchiveSource,
   entry: ZipEntry,
-  host: ReaderHost,
+  host: ReaderDeps,
 ): AsyncGenerator<Uint8Array> {
   const { crc, flags, headerAt, method, packedSize, size } = entry;
-  const damaged = new StreamRefusal({ kind: 'damaged' });
-  if ((flags & 1) !== 0) throw new StreamRefusal({ kind: 'encrypted' });
-  if (size > packedSize * RATIO_MAX) throw new StreamRefusal({ kind: 'too-large' });
+  const damaged = new StreamAbort({ kind: 'damaged' });
+  if ((flags & 1) !== 0) throw new StreamAbort({ kind: 'encrypted' });
+  if (size > packedSize * RATIO_MAX) throw new StreamAbort({ kind: 'too-large' });
   if (headerAt + 30 > source.size || (method !== STORED && method !== DEFLATED)) throw damaged;
   const header = viewOf(await source.read(headerAt, 30));
   const from = headerAt + 30 + header.getUint16(26, true) + header.getUint16(28, true);

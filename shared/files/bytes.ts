@@ -15,7 +15,7 @@ export function lengthOf(part: FilePart): number {
 }
 
 /** A virtual file: the concatenation of these parts of `source`. */
-export function assemble(source: ByteSource, parts: readonly FilePart[]): ByteSource {
+export function concatParts(source: ByteSource, parts: readonly FilePart[]): ByteSource {
   let size = 0;
   const ends = parts.map((part) => (size += lengthOf(part)));
   const read: ByteSource['read'] = async (from, length) => {

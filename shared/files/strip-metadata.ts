@@ -4,7 +4,7 @@
  */
 import { brandsOf, isBoxed } from './boxes.ts';
 import {
-  assemble,
+  concatParts,
   type ByteSource,
   type FilePart,
   hasSignature,
@@ -54,7 +54,7 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
     if (boxes === null) return unchanged('kept');
     // Motion JPEG frames and audio cover art are pictures with metadata of their own.
     const hasPictures =
-      !isHeif && (await endsOf(assemble(source, boxes.parts))).some(embedsCameraMetadata);
+      !isHeif && (await endsOf(concatParts(source, boxes.parts))).some(embedsCameraMetadata);
     return { metadata: boxes.isComplete && !hasPictures ? 'stripped' : 'kept', parts: boxes.parts };
   }
   const hasTags = TAGGED.some((signature) => hasSignature(head, 0, signature));

@@ -9,7 +9,7 @@ export function isTiff(head: Uint8Array): boolean {
 const SUB_IFDS = 330;
 /** Pointers to the Exif, GPS and interoperability directories. */
 const POINTERS = new Set([34665, 34853, 40965]);
-/** Make, model, date, artist, computer, XMP, IPTC, Photoshop, Windows' five texts, serial number. */
+/** Make, model, date, artist, computer, XMP, IPTC, Photoshop, the five Windows XP tags (title to subject), serial number. */
 const STRIPPED = new Set([
   271, 272, 306, 315, 316, 700, 33723, 34377, 40091, 40092, 40093, 40094, 40095, 50735,
 ]);

@@ -15,10 +15,10 @@ import { GroupInfo } from './group-info.ts';
 import { describe, expect, test } from 'vitest';
 
 const [ADMIN, BEN, CLEO, BENS_PHONE, STRANGER] = [1, 2, 3, 4, 9];
-const isMember = (key: string): boolean => key !== keyOf(STRANGER);
+const isAuthorised = (key: string): boolean => key !== keyOf(STRANGER);
 const rights = {
-  isMember,
-  isFinalMember: isMember,
+  isAuthorised,
+  isFinallyAuthorised: isAuthorised,
   admins: new Set([keyOf(ADMIN)]),
   isFinalAdmin: (key: string) => key === keyOf(ADMIN),
   personOf: (key: string) => (key === keyOf(BENS_PHONE) ? keyOf(BEN) : key),

@@ -56,7 +56,10 @@ interface Step {
   readonly hasValidSignature: () => boolean;
 }
 
-type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'>;
+type Rights = Pick<
+  Roster,
+  'admins' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised' | 'personOf'
+>;
 
 /** The info at one point of the log. */
 class InfoState {
@@ -155,7 +158,8 @@ export class GroupInfo {
     const { author, id, seq } = message;
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;
-    if (step.payload.kind === 'deletion' || rights.isFinalMember(author)) this.#final.apply(step);
+    if (step.payload.kind === 'deletion' || rights.isFinallyAuthorised(author))
+      this.#final.apply(step);
     this.#pending.delete(id);
     this.#withPending = null;
     return this.#mayChange(step);
@@ -165,7 +169,7 @@ export class GroupInfo {
   applyPending(message: Message, rights: Rights): boolean {
     const { author, id } = message;
     const step = this.#stepOf(message, rights, () => rights.admins.has(author));
-    if (step === null || this.#pending.has(id) || !rights.isMember(author)) return false;
+    if (step === null || this.#pending.has(id) || !rights.isAuthorised(author)) return false;
     this.#pending.set(id, step);
     this.#withPending?.apply(step);
     return this.#mayChange(step);

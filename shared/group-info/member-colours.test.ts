@@ -3,8 +3,8 @@ import { MEMBER_COLOURS } from '../record/group-info-limits.ts';
 import { memberColoursOf } from './member-colours.ts';
 import { expect, test } from 'vitest';
 
-const final = (id: number, seq: number) => [keyOf(id), { seq, voucher: null }] as const;
-const pending = (id: number) => [keyOf(id), { seq: null, voucher: messageOf(id, 1) }] as const;
+const final = (id: number, seq: number) => [keyOf(id), { seq, record: null }] as const;
+const pending = (id: number) => [keyOf(id), { seq: null, record: messageOf(id, 1) }] as const;
 const coloursOf = (
   admittedDevices: (ReturnType<typeof final> | ReturnType<typeof pending>)[],
   personOf = (key: string) => key,

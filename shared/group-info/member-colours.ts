@@ -10,7 +10,7 @@ export function memberColoursOf(
   const inOrder = [...roster.admittedDevices].toSorted(
     ([, a], [, b]) =>
       (a.seq ?? Number.MAX_SAFE_INTEGER) - (b.seq ?? Number.MAX_SAFE_INTEGER) ||
-      ((a.voucher?.id ?? '') < (b.voucher?.id ?? '') ? -1 : 1),
+      ((a.record?.id ?? '') < (b.record?.id ?? '') ? -1 : 1),
   );
   const people = new Set(inOrder.map(([key]) => roster.personOf(key)));
   return new Map([...people].map((who, index) => [who, index % MEMBER_COLOURS]));

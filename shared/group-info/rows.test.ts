@@ -29,7 +29,9 @@ test('a change gets a row only if it counts', () => {
   const { changes } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, {
     ...NO_VERDICTS,
     members: new Map([1, 2].map((id) => [keyOf(id), [0, Infinity]])),
-    byAdmins: new Set(entries.filter(({ author }) => author === keyOf(1)).map(({ seq }) => seq)),
+    adminRecordSeqs: new Set(
+      entries.filter(({ author }) => author === keyOf(1)).map(({ seq }) => seq),
+    ),
   });
   const called = (who: string): string => (who === keyOf(1) ? 'Ada' : 'Ben');
   expect(changes.map((change) => change.kind === 'added' && rowAsText(change.row, called))).toEqual(

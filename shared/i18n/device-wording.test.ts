@@ -27,6 +27,6 @@ test('German articles and pronouns follow the noun', () => {
 });
 
 test('a function’s text is reworded, but never a name in it', () => {
-  expect(en.states.doubtful.long(7)).toContain('this device');
+  expect(en.states.diverged.long(7)).toContain('this device');
   expect(en.composer.writeTo('Fix this computer')).toContain('Fix this computer');
 });

@@ -21,14 +21,14 @@ import type { FileState, PeerStatus } from '../status/peer.ts';
 import type { TurnedAway } from '../status/turned-away.ts';
 import type { UiCommand } from '../ui-commands.ts';
 import type { Inferred } from '../util/inferred.ts';
-import type { ListNotice, SkippedRows, Unread } from '../view/results.ts';
+import type { ListNotice, SkippedRows, Unread } from '../view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
 import type { draftTarget, joinForm, requestedProfile, settings, startForm } from './schemas.ts';
 
-export type * from '../view/results.ts';
+export type * from '../view/query-results.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -80,7 +80,7 @@ export interface StartView {
   /** Invite that came from outside the app (a `lockstep://` link); empty if none. */
   readonly invite: string;
   /** The invite was found on the clipboard at the app's first start. */
-  readonly isCopied: boolean;
+  readonly isFromClipboard: boolean;
   /** Why the last attempt failed. */
   readonly error: FormError | null;
   readonly version: string;
@@ -93,7 +93,7 @@ export type InviteReach = 'here' | 'elsewhere';
 export interface GroupCard {
   readonly ref: GroupRef;
   /** The id by which other devices name the group, hex: its origin or, while joining, the invite's group id. Empty before either is known. */
-  readonly sharedId: string;
+  readonly crossDeviceId: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
   /** For the search in the group list; absent if there is none. */
@@ -132,7 +132,7 @@ export interface GroupCard {
   /** The selected topic; absent for the all-topics view. */
   readonly shownTopic?: TopicId;
   /** Messages queued until the user is admitted; absent if there are none. */
-  readonly early?: readonly EarlyMessage[];
+  readonly earlyMessages?: readonly EarlyMessage[];
   /** The name with which the user joins; only with `early`. */
   readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
@@ -186,14 +186,14 @@ export interface NearbyView {
    * The user's latest outgoing invite request. `number` is a confirmation number that the member's screen shows too; it
    * is empty until a member responds.
    */
-  readonly asked: {
+  readonly outgoingRequest: {
     readonly id: string;
     readonly name: string;
     readonly number: string;
     readonly state: 'waiting' | 'refused' | 'no-answer';
   } | null;
   /** The groups that this app advertises, and until when, milliseconds since 1970. */
-  readonly visible: readonly { readonly group: GroupRef; readonly until: number }[];
+  readonly advertised: readonly { readonly group: GroupRef; readonly until: number }[];
   /** An incoming invite request for an advertised group. */
   readonly incomingRequest: {
     readonly id: number;
@@ -206,8 +206,8 @@ export interface NearbyView {
 export const NOBODY_NEARBY: NearbyView = {
   groups: [],
   search: null,
-  asked: null,
-  visible: [],
+  outgoingRequest: null,
+  advertised: [],
   incomingRequest: null,
 };
 
@@ -299,7 +299,7 @@ export interface InviteLinkInfo {
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
-  readonly known: GroupRef | null;
+  readonly existingGroup: GroupRef | null;
 }
 
 /** A group's lifecycle phase. */
@@ -308,7 +308,7 @@ export type GroupPhase =
   | {
       /** The peer is dialling a seed address; `hint` tells the user what does not respond. The user can cancel. */
       readonly kind: 'joining';
-      readonly target: string;
+      readonly joinLabel: string;
       /**
        * The inviter and the group name from the invite, each possibly empty. It expires at `until`, or never if that is
        * 0.
@@ -354,7 +354,7 @@ export type JoiningPhase = Extract<GroupPhase, { readonly kind: 'joining' }>;
 
 /** Whether an address leads to this computer or to an unrelated peer. Private addresses repeat across networks. */
 export function leadsToWrongHost(joinFailure: JoinFailureCause | undefined): boolean {
-  return joinFailure === 'itself' || joinFailure === 'others';
+  return joinFailure === 'own-address' || joinFailure === 'other-group';
 }
 
 /** Whether an invite is for a different network than this computer's. */
@@ -538,7 +538,7 @@ interface GroupEvents {
   'bookmarks-changed': readonly MessageId[];
   'error-reported': PeerError;
   /** The user has clicked this message's notification. */
-  'message-wanted': MessageId;
+  'notification-clicked': MessageId;
 }
 
 /** Something that happened in one group. */

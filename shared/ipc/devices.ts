@@ -50,9 +50,9 @@ export interface DeviceLinks {
 }
 
 /** The state of linking on the existing device, which shows the pairing link. */
-export type LinkOfferView = { readonly route: LinkRoute } & LinkOfferStep;
+export type PairingInitiatorView = { readonly route: LinkRoute } & PairingInitiatorStep;
 
-export type LinkOfferStep =
+export type PairingInitiatorStep =
   | { readonly kind: 'preparing' }
   /** `until`: milliseconds since 1970. */
   | { readonly kind: 'waiting'; readonly link: string; readonly until: number }
@@ -61,7 +61,7 @@ export type LinkOfferStep =
   | { readonly kind: 'failed'; readonly message: string };
 
 /** Linking, on the new device. */
-export type LinkRequestView =
+export type PairingResponderView =
   /** A pairing link or device links were opened, and the user must confirm. Nothing has been contacted yet. */
   | { readonly kind: 'question'; readonly usesInternet: boolean }
   /** `number`, which the user compares, is null until the other device responds. `isSilent`: that device seems unreachable. */
@@ -78,8 +78,8 @@ export interface DevicesView {
   readonly leftOut: readonly LeftOutGroup[];
   /** The names of the groups that the user has chosen not to share with their other devices. */
   readonly withheld: readonly string[];
-  readonly offer: LinkOfferView | null;
-  readonly request: LinkRequestView | null;
+  readonly offer: PairingInitiatorView | null;
+  readonly request: PairingResponderView | null;
   /** While this device retires: the names of the groups that no other device has caught up with. */
   readonly retiringFrom: readonly string[] | null;
 }

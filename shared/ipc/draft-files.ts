@@ -1,7 +1,7 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { integer, line, listOf, message, positiveInteger, text, topic } from './schemas.ts';
+import { integer, shortString, listOf, message, positiveInteger, text, topic } from './schemas.ts';
 import * as v from 'valibot';
 
 /**
@@ -31,8 +31,8 @@ export const draftFile = {
   /** Chosen by the renderer. Later files have higher keys. */
   key: positiveInteger,
   topic: v.optional(topic),
-  name: line,
-  type: line,
+  name: shortString,
+  type: shortString,
   size: integer(0, FILE_BYTES_MAX),
   isUnchanged: v.boolean(),
   sending: v.optional(sending),

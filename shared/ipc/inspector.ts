@@ -52,7 +52,7 @@ export interface InspectorBridge {
   readonly save: () => Promise<void>;
   /** Lets the user pick a recording, and opens it in a new window. */
   readonly open: () => Promise<void>;
-  readonly onFacts: (listener: (facts: readonly TraceEvent[]) => void) => void;
+  readonly onTraceEvents: (listener: (facts: readonly TraceEvent[]) => void) => void;
   /** Subscribes to the user's requests to follow a message. */
   readonly onMessage: (listener: (message: MessageId) => void) => void;
 }

@@ -51,7 +51,7 @@ import {
   integer,
   joinForm,
   key,
-  line,
+  shortString,
   link,
   linkPreview,
   listOf,
@@ -80,31 +80,31 @@ interface Request<Args, Answer> {
   readonly fallback: (why: string) => Answer;
 }
 
-function ask<Fields extends v.ObjectEntries, Answer>(
+function appRequest<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
   fallback: (why: string) => Answer,
 ): Request<v.InferOutput<v.StrictObjectSchema<Fields, undefined>>, Answer> {
   return { args: v.strictObject(fields), isInGroup: false, fallback };
 }
 
-function inGroup<Fields extends v.ObjectEntries, Answer>(
+function groupRequest<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
   fallback: (why: string) => Answer,
 ) {
-  return { ...ask({ group, ...fields }, fallback), isInGroup: true };
+  return { ...appRequest({ group, ...fields }, fallback), isInGroup: true };
 }
 
 // An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
 /* oxlint-disable typescript/no-unnecessary-type-parameters */
 /** The fallback of a request without a result. */
-const done = (): null => null;
+const noResult = (): null => null;
 const orNull = <Answer>(): Answer | null => null;
-const orNone = <Item>(): readonly Item[] => [];
+const orEmpty = <Item>(): readonly Item[] => [];
 /** A value, or an error worded for the user. */
-const outcome = <Value>(why: string): Result<Value, PeerError> =>
+const orError = <Value>(why: string): Result<Value, PeerError> =>
   err({ code: 'NOT_READY', message: why, fatal: false });
-/** Like `outcome`, for a form, which shows the error at a field. */
-const formOutcome = <Value>(why: string): Result<Value, FormError> =>
+/** Like `orError`, for a form, which shows the error at a field. */
+const orFormError = <Value>(why: string): Result<Value, FormError> =>
   err({ field: null, code: 'NOT_READY', message: why });
 /** The fallback for answers that the renderer cannot do without: it shows the error and offers a retry. */
 const orThrow = <Answer>(why: string): Answer => {
@@ -112,85 +112,88 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** Handled by main/groups/opening/reachability.ts. */
+/** Handled by main/groups/opener/reachability.ts. */
 export const REACHABILITY_REQUESTS = {
   /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
-  setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
+  setInviteReach: groupRequest({ reach: inviteReach }, orFormError<null>),
   /** Reopens the group listening on all interfaces. The choice persists. */
-  listenOnAllInterfaces: inGroup({}, formOutcome<null>),
+  listenOnAllInterfaces: groupRequest({}, orFormError<null>),
   /** Reopens the group with access over the internet on or off. The choice persists. */
-  setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
+  setNatTraversal: groupRequest({ isOn: v.boolean() }, orFormError<null>),
 };
 
 /** Handled by main/groups/session/turned-away.ts. */
 export const TURNED_AWAY_REQUESTS = {
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
-  dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
+  dismissTurnedAway: groupRequest({ state: v.picklist(['answered', 'muted']) }, noResult),
 };
 
 /** Requests about a group, open or not; handled by main/groups/session/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
-  reopenGroup: inGroup({}, formOutcome<null>),
+  reopenGroup: groupRequest({}, orFormError<null>),
   /** Restricts the conversation to one topic; null shows all. */
-  showTopic: inGroup({ topic: v.nullable(topic) }, done),
+  showTopic: groupRequest({ topic: v.nullable(topic) }, noResult),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
-  setNotificationLevel: inGroup(
+  setNotificationLevel: groupRequest(
     {
       notificationLevel: v.nullable(notificationLevel),
       mutedUntil: v.optional(integer(0, TIME_MAX)),
     },
-    done,
+    noResult,
   ),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
-  runDiagnostics: inGroup({}, orNone<Finding>),
+  runDiagnostics: groupRequest({}, orEmpty<Finding>),
   /**
    * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
    * group.
    */
-  forkGroup: inGroup({ how: v.picklist(['create', 'follow']) }, formOutcome<null>),
+  forkGroup: groupRequest({ how: v.picklist(['create', 'follow']) }, orFormError<null>),
 };
 
 /** Read state of a group; handled by main/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
-  markRead: inGroup({ seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) }, done),
+  markRead: groupRequest(
+    { seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) },
+    noResult,
+  ),
   /** Marks everything up to `seq`, and the pending messages up to `pending`, as read. Answers how many stay unread. */
-  markPartlyRead: inGroup(
+  markPartlyRead: groupRequest(
     { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
     orNull<number>,
   ),
   /** While joining: the user has read the other guests' greetings up to the time `until`. */
-  markGreetingsRead: inGroup({ until: integer(0, Number.MAX_SAFE_INTEGER) }, done),
-  muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
+  markGreetingsRead: groupRequest({ until: integer(0, Number.MAX_SAFE_INTEGER) }, noResult),
+  muteTopic: groupRequest({ topic, isMuted: v.boolean() }, noResult),
 };
 
 /** Handled by main/groups/session/group-list-preferences.ts. */
 export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
-  pinGroup: inGroup({ isOn: v.boolean() }, done),
+  pinGroup: groupRequest({ isOn: v.boolean() }, noResult),
   /** Archiving a group unpins it. */
-  archiveGroup: inGroup({ isOn: v.boolean() }, done),
+  archiveGroup: groupRequest({ isOn: v.boolean() }, noResult),
   /** With `isOn`, marks the group as unread; without, marks all of it as read. */
-  markUnread: inGroup({ isOn: v.boolean() }, done),
+  markUnread: groupRequest({ isOn: v.boolean() }, noResult),
 };
 
 /** Handled by main/groups/session/bookmarks.ts. */
 export const BOOKMARK_REQUESTS = {
   /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
-  bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
+  bookmarkMessage: groupRequest({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
 /** Direct chats; handled by main/groups/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. */
-  openDirectChat: inGroup({ who: key }, outcome<null>),
+  openDirectChat: groupRequest({ who: key }, orError<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
-  answerChatInvitation: ask(
-    { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
-    outcome<null>,
+  answerChatInvitation: appRequest(
+    { chat: shortString, answer: v.picklist(['accept', 'ignore', 'block']) },
+    orError<null>,
   ),
-  unblock: inGroup({ who: key }, outcome<null>),
+  unblock: groupRequest({ who: key }, orError<null>),
 };
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
@@ -198,55 +201,61 @@ const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 /** The recovery file; handled by main/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Recomputes `AppView.recovery`. */
-  checkRecovery: ask({}, done),
-  makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
+  checkRecovery: appRequest({}, noResult),
+  makeRecoveryFile: appRequest({}, orError<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
-  keepRecoveryFile: ask({ isKept: v.boolean() }, done),
+  finishRecoveryFile: appRequest({ wasSaved: v.boolean() }, noResult),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
-  revokeRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
-  dismissRecoveryNotice: ask({ notice: v.picklist(['offer', 'refused']) }, done),
+  revokeRecoveryFiles: appRequest({ keepsOwn: v.boolean() }, noResult),
+  dismissRecoveryNotice: appRequest({ notice: v.picklist(['offer', 'refused']) }, noResult),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
-  readRecoveryFile: ask(
-    { file: recoveryFile, words: v.nullable(line) },
-    outcome<RecoveryPreview | null>,
+  readRecoveryFile: appRequest(
+    { file: recoveryFile, words: v.nullable(shortString) },
+    orError<RecoveryPreview | null>,
   ),
-  /** Joins the file's groups in the background. With `retires` it retires the user's other devices there. */
-  restoreFromFile: ask({ file: recoveryFile, words: line, retires: v.boolean() }, outcome<null>),
+  /** Joins the file's groups in the background. With `retiresOthers` it retires the user's other devices there. */
+  restoreFromFile: appRequest(
+    { file: recoveryFile, words: shortString, retiresOthers: v.boolean() },
+    orError<null>,
+  ),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
-  reopenAsNewDevice: inGroup({}, outcome<null>),
+  reopenAsNewDevice: groupRequest({}, orError<null>),
 };
 
 /** The user's own devices; handled by main/groups/devices/device-service.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  offerPairingLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
+  createPairingLink: appRequest({ route: v.picklist(LINK_ROUTES) }, noResult),
   /** Confirms the device that shows this number, which then gets the user's groups. */
-  confirmDevice: ask({ number: line }, done),
+  confirmDevice: appRequest({ number: shortString }, noResult),
   /**
    * Opens a pairing link or device links, and asks the user to confirm that they come from a device of their own. Makes
    * no connection.
    */
-  beginLinking: ask({ link }, formOutcome<null>),
+  beginLinking: appRequest({ link }, orFormError<null>),
   /** Accepts the link that `beginLinking` has shown, and names this device. */
-  acceptLinking: ask({ name: line }, done),
+  acceptLinking: appRequest({ name: shortString }, noResult),
   /** Cancels the linking in progress, or dismisses its result, on either device. */
-  endLinking: ask({}, done),
+  endLinking: appRequest({}, noResult),
   /** Gives the user's other devices the groups that this one had before it was linked. */
-  shareGroups: ask({}, done),
-  renameDevice: ask({ name: line }, done),
+  shareGroups: appRequest({}, noResult),
+  renameDevice: appRequest({ name: shortString }, noResult),
   /** Retires other devices of the user in all groups. */
-  retireDevices: ask({ ids: listOf(line, 256) }, outcome<null>),
+  retireDevices: appRequest({ ids: listOf(shortString, 256) }, orError<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
-  retireSelf: ask({ isOn: v.boolean() }, done),
+  retireSelf: appRequest({ isOn: v.boolean() }, noResult),
 };
 
 /** Queries across all groups; handled by main/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
-  getBookmarks: ask({ limit: integer(1, BOOKMARKS_MAX) }, (): MessageListing => EMPTY_LISTING),
+  getBookmarks: appRequest(
+    { limit: integer(1, BOOKMARKS_MAX) },
+    (): MessageListing => EMPTY_LISTING,
+  ),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
-  searchAllGroups: ask(
-    { query: line, limit: integer(1, GROUP_HITS_MAX) },
+  searchAllGroups: appRequest(
+    { query: shortString, limit: integer(1, GROUP_HITS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
 };
@@ -254,33 +263,33 @@ export const LISTING_REQUESTS = {
 /** A group's mailbox; handled by main/groups/mailbox/mailbox-setup.ts. */
 export const MAILBOX_REQUESTS = {
   /**
-   * Probes relays, and sets those that pass as the group's relays, which switches the mailbox on. `own`: addresses as
+   * Probes relays, and sets those that pass as the group's relays, which switches the mailbox on. `customUrls`: addresses as
    * the user typed them, all of which must pass; null for the app's default candidates. Admins only. Takes several
    * seconds.
    */
-  chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
+  chooseRelays: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
   /** Switches the mailbox off for all members, and withdraws its file servers. Admins only. */
-  switchMailboxOff: inGroup({}, outcome<null>),
+  switchMailboxOff: groupRequest({}, orError<null>),
   /**
-   * Probes file servers and sets them as the group's: the addresses in `own`, or for null the app's default candidates.
+   * Probes file servers and sets them as the group's: the addresses in `customUrls`, or for null the app's default candidates.
    * Admins only, while the mailbox is on.
    */
-  chooseFileServers: inGroup({ own: v.nullable(line) }, outcome<null>),
+  chooseFileServers: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
-  switchFileServersOff: inGroup({}, outcome<null>),
+  switchFileServersOff: groupRequest({}, orError<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
-  setMailboxOptOut: inGroup({ isOut: v.boolean() }, outcome<null>),
-  dismissMailboxPrompt: inGroup({}, done),
+  setMailboxOptOut: groupRequest({ isOptedOut: v.boolean() }, orError<null>),
+  dismissMailboxPrompt: groupRequest({}, noResult),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
-  probeRelays: inGroup({}, orNone<ServerProbe>),
+  probeRelays: groupRequest({}, orEmpty<ServerProbe>),
 };
 
 /** Message commands in an open group; handled by main/peer/commands/message-commands.ts. */
 export const MESSAGE_REQUESTS = {
   /** Forwards a text from another group. Names in it do not become mentions. */
-  forwardText: inGroup({ text }, outcome<MessageId>),
+  forwardText: groupRequest({ text }, orError<MessageId>),
   /** Sends a list; the text is its question. */
-  sendList: inGroup(
+  sendList: groupRequest(
     {
       text,
       style: v.picklist(LIST_STYLES),
@@ -288,223 +297,232 @@ export const MESSAGE_REQUESTS = {
       options: listOf(v.strictObject(newOption), OPTIONS_MAX),
       topic: v.optional(topic),
     },
-    outcome<MessageId>,
+    orError<MessageId>,
   ),
   /** Edits one of the user's messages. */
-  editMessage: inGroup({ message, text }, outcome<MessageId>),
+  editMessage: groupRequest({ message, text }, orError<MessageId>),
   /** Adds a link preview to one of the user's messages. */
-  addLinkPreview: inGroup({ message, preview: linkPreview }, outcome<MessageId>),
+  addLinkPreview: groupRequest({ message, preview: linkPreview }, orError<MessageId>),
   /** Adds or removes an emoji reaction. */
-  react: inGroup({ message, emoji: line, isOn: v.boolean() }, outcome<MessageId>),
+  react: groupRequest({ message, emoji: shortString, isOn: v.boolean() }, orError<MessageId>),
   /** Deletes one of the user's messages for all members. */
-  deleteMessage: inGroup({ message }, outcome<MessageId>),
+  deleteMessage: groupRequest({ message }, orError<MessageId>),
   /** Hides or unhides a message for all members. Admins only. */
-  hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
+  hideMessage: groupRequest({ message, isHidden: v.boolean() }, orError<MessageId>),
 };
 
 /** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
-  pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
+  pick: groupRequest({ message, option, isOn: v.boolean() }, orError<MessageId>),
   /** Adds an option to one of the user's lists. */
-  addOption: inGroup({ message, ...newOption }, outcome<MessageId>),
+  addOption: groupRequest({ message, ...newOption }, orError<MessageId>),
   /** Closes a list. Its author or an admin only. */
-  closeList: inGroup({ message }, outcome<MessageId>),
+  closeList: groupRequest({ message }, orError<MessageId>),
 };
 
 /** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */
 export const TOPIC_REQUESTS = {
   /** Returns the topic with this name, creating it if necessary. */
-  openTopic: inGroup({ name: line }, outcome<TopicId>),
+  getOrCreateTopic: groupRequest({ name: shortString }, orError<TopicId>),
   /** Renaming and closing are for admins and the topic's creator only. */
-  renameTopic: inGroup({ topic, name: line }, outcome<MessageId>),
-  closeTopic: inGroup({ topic, isClosed: v.boolean() }, outcome<MessageId>),
+  renameTopic: groupRequest({ topic, name: shortString }, orError<MessageId>),
+  closeTopic: groupRequest({ topic, isClosed: v.boolean() }, orError<MessageId>),
   /** Moves a message to a topic, or out of any for null. Its author or an admin only. */
-  moveMessage: inGroup({ message, topic: v.nullable(topic) }, outcome<MessageId>),
+  moveMessage: groupRequest({ message, topic: v.nullable(topic) }, orError<MessageId>),
 };
 
 /** Pins, the description and pictures in an open group; handled by main/peer/group-info/info-commands.ts. */
 export const GROUP_INFO_REQUESTS = {
   /** Renames the group for all members. */
-  renameGroup: inGroup({ name: line }, outcome<MessageId>),
+  renameGroup: groupRequest({ name: shortString }, orError<MessageId>),
   /** Changes the user's name in the group. */
-  renameSelf: inGroup({ name: line }, outcome<MessageId>),
-  pinMessage: inGroup({ message, isOn: v.boolean() }, outcome<MessageId>),
+  renameSelf: groupRequest({ name: shortString }, orError<MessageId>),
+  pinMessage: groupRequest({ message, isOn: v.boolean() }, orError<MessageId>),
   /** An empty text removes the description. */
-  setGroupDescription: inGroup({ text }, outcome<MessageId>),
+  setGroupDescription: groupRequest({ text }, orError<MessageId>),
   /** Replaces the user's or the group's picture; null removes it. */
-  setPicture: inGroup(
+  setPicture: groupRequest(
     { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
-    outcome<MessageId>,
+    orError<MessageId>,
   ),
   /** Restricts pins, the description and the group's picture to admins, or lifts that restriction. Admins only. */
-  restrictInfo: inGroup({ isOn: v.boolean() }, outcome<MessageId>),
+  restrictInfo: groupRequest({ isOn: v.boolean() }, orError<MessageId>),
 };
 
 /** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
-  revokeInvite: inGroup({ invite: key }, outcome<MessageId>),
+  revokeInvite: groupRequest({ invite: key }, orError<MessageId>),
   /** Creates a single-use join code, which is used together with this computer's address. */
-  makeJoinCode: inGroup({}, outcome<JoinCode>),
+  makeJoinCode: groupRequest({}, orError<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites, since the member may
    * hold any of them; otherwise only the one that they joined with.
    */
-  removeMember: inGroup({ who: key, revokesInvites: v.optional(v.boolean()) }, outcome<MessageId>),
+  removeMember: groupRequest(
+    { who: key, revokesInvites: v.optional(v.boolean()) },
+    orError<MessageId>,
+  ),
   /** Grants or revokes the admin role. Admins only. */
-  setAdmin: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
+  setAdmin: groupRequest({ who: key, isAdmin: v.boolean() }, orError<MessageId>),
   /** Allows or forbids browser members (learners). Admins only. */
-  allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
+  allowBrowsers: groupRequest({ isAllowed: v.boolean() }, orError<MessageId>),
 };
 
 /** Invites to an open group; handled by main/groups/open-group/group-invites.ts. */
 export const INVITE_REQUESTS = {
-  makeInvite: inGroup(
+  makeInvite: groupRequest(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
-    outcome<InviteView>,
+    orError<InviteView>,
   ),
   /** All members' valid invites, oldest first; null while the group is not open. */
-  getInvites: inGroup({}, orNull<readonly InviteView[]>),
+  getInvites: groupRequest({}, orNull<readonly InviteView[]>),
 };
 
 /** Handled by main/groups/open-group/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
-  getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
+  getSafetyNumber: groupRequest({}, orNull<SafetyNumber>),
   /**
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
    * their keys; null if the safety number has changed meanwhile.
    */
-  confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PersonKey[]>),
+  confirmSafetyNumber: groupRequest(
+    { digits: listOf(shortString, 6) },
+    orNull<readonly PersonKey[]>,
+  ),
 };
 
 /** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
-  loadRows: inGroup(
+  loadRows: groupRequest(
     { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
-    orNone<Row>,
+    orEmpty<Row>,
   ),
   /** The newest final lists that are not closed, the newest first. */
-  getLists: inGroup({ limit: integer(1, 100) }, orNone<Row>),
+  getLists: groupRequest({ limit: integer(1, 100) }, orEmpty<Row>),
   /** The rows of these messages; messages that are not final are omitted. */
-  findMessages: inGroup({ messages: listOf(message, 100) }, orNone<Row>),
+  findMessages: groupRequest({ messages: listOf(message, 100) }, orEmpty<Row>),
   /** Null for a message that is not final. */
-  getDetails: inGroup({ message }, orNull<MessageDetails>),
+  getDetails: groupRequest({ message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
-  getSeqGap: inGroup({ from: positiveInteger, to: positiveInteger }, orNull<SeqGap>),
+  getSeqGap: groupRequest({ from: positiveInteger, to: positiveInteger }, orNull<SeqGap>),
   /**
    * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that position.
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
-  search: inGroup(
-    { query: line, before: v.nullable(positiveInteger), limit: integer(1, 200) },
+  search: groupRequest(
+    { query: shortString, before: v.nullable(positiveInteger), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */
-  findRowIndex: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
+  findRowIndex: groupRequest({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
 /** Sending and downloading attachments in an open group; handled by main/groups/open-group/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
-  beginFileImport: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
+  beginFileImport: groupRequest({ size: integer(0, Number.MAX_SAFE_INTEGER) }, orError<null>),
   /** Appends bytes to the import. The renderer sends content, never a path. */
-  appendToFileImport: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
-  discardFileImport: inGroup({}, done),
+  appendToFileImport: groupRequest({ bytes: bytes(FILE_CHUNK_BYTES) }, orError<null>),
+  discardFileImport: groupRequest({}, noResult),
   /** Sends a message with the imported file, as a reply to `replyTo` unless that is null. */
-  sendFile: inGroup(
+  sendFile: groupRequest(
     {
       ...fileMetadataFields,
-      reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
+      reducedPicture: v.optional(bytes(REDUCED_BYTES_MAX)),
       /** For a send that a restart has interrupted: it is not repeated if the user has sent the same message since then. */
       unlessSentSince: v.optional(integer(0, Number.MAX_SAFE_INTEGER)),
       text,
       replyTo: v.nullable(message),
       topic: v.optional(topic),
     },
-    outcome<MessageId>,
+    orError<MessageId>,
   ),
   /** The download state of a message's file; null if it has none. */
-  getFile: inGroup({ message }, orNull<FileState>),
+  getFile: groupRequest({ message }, orNull<FileState>),
   /** Reads a part of a message's file; null unless all of it is downloaded and intact. */
-  readFilePart: inGroup(
+  readFilePart: groupRequest(
     { message, at: integer(0, Number.MAX_SAFE_INTEGER), length: integer(1, FILE_CHUNK_BYTES) },
     orNull<Uint8Array>,
   ),
   /** Starts or stops downloading a message's file from the peers that have it. */
-  setDownloadRequested: inGroup({ message, isOn: v.boolean() }, done),
+  setDownloadRequested: groupRequest({ message, isOn: v.boolean() }, noResult),
   /** Records that the user has played an audio message. This stays local. */
-  markPlayed: inGroup({ message }, done),
+  markPlayed: groupRequest({ message }, noResult),
   /**
    * Deletes the local copy of a message's file until the user requests it again. Without `evenIfLastCopy`, it keeps the file and returns false if
    * no other online peer has a copy, or only recently joined peers do.
    */
-  evictFile: inGroup({ message, evenIfLastCopy: v.boolean() }, (): boolean => true),
+  evictFile: groupRequest({ message, evenIfLastCopy: v.boolean() }, (): boolean => true),
 };
 
-/** Sending and drafts; handled by main/groups/composer/draft-manager.ts. */
+/** Sending and drafts; handled by main/groups/draft-manager/draft-manager.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
-  sendText: inGroup(
+  sendText: groupRequest(
     { text, replyTo: v.nullable(message), topic: v.optional(topic) },
-    outcome<MessageId>,
+    orError<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */
-  queueEarlyMessage: inGroup({ text }, done),
+  queueEarlyMessage: groupRequest({ text }, noResult),
   /** Deletes a queued text by its zero-based index. */
-  deleteEarlyMessage: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
+  deleteEarlyMessage: groupRequest(
+    { index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) },
+    noResult,
+  ),
   /** Each topic has its own draft, and so has the all-topics view. */
-  saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
-  saveDraftTarget: inGroup(
+  saveDraft: groupRequest({ text, topic: v.optional(topic) }, noResult),
+  saveDraftTarget: groupRequest(
     { draftTarget: v.nullable(draftTarget), topic: v.optional(topic) },
-    done,
+    noResult,
   ),
   /** Prepends the caption of unsent files to a draft that is no longer on screen. */
-  returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
+  returnToDraft: groupRequest({ text, topic: v.optional(topic) }, noResult),
 };
 
 /** What the window shows; handled by main/groups/window/window-controller.ts. */
 export const WINDOW_REQUESTS = {
-  getApp: ask({}, orThrow<AppView>),
+  getApp: appRequest({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
-  selectGroup: ask({ group: v.nullable(group) }, done),
+  selectGroup: appRequest({ group: v.nullable(group) }, noResult),
   /** Null for a group that this app is no longer in. */
-  getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
+  getSnapshot: groupRequest({}, orThrow<GroupSnapshot | null>),
   /** Clears `AppView.damage`. */
-  dismissDamage: ask({}, done),
+  dismissDamage: appRequest({}, noResult),
 };
 
 /** What concerns several groups, or the user's other devices; handled by main/groups/user-services.ts. */
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
-  forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
+  forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
   /** Leaves permanently, and deletes the group's local data and keys. */
-  leaveGroup: inGroup({}, done),
+  leaveGroup: groupRequest({}, noResult),
 };
 
 /** Starting and joining; handled by main/groups/window/start-screen.ts. */
 export const START_SCREEN_REQUESTS = {
-  startGroup: ask(startForm.entries, formOutcome<null>),
-  joinGroup: ask(joinForm.entries, formOutcome<null>),
+  startGroup: appRequest(startForm.entries, orFormError<null>),
+  joinGroup: appRequest(joinForm.entries, orFormError<null>),
   /** Cancels an unfinished join and returns to the start screen. */
-  cancelJoin: inGroup({}, done),
+  cancelJoin: groupRequest({}, noResult),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
-  joinAgain: inGroup({}, done),
-  readInvite: ask({ link }, formOutcome<InviteLinkInfo>),
+  prefillRejoin: groupRequest({}, noResult),
+  readInvite: appRequest({ link }, orFormError<InviteLinkInfo>),
 };
 
 /** Groups on the local network; handled by main/groups/discovery.ts. */
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
-  advertiseNearby: inGroup({ isOn: v.boolean() }, done),
+  advertiseNearby: groupRequest({ isOn: v.boolean() }, noResult),
   /** Sends an invite request under this name to a group on the local network; a null `id` cancels it. */
-  askToJoinNearby: ask({ id: v.nullable(line), name: line }, done),
+  askToJoinNearby: appRequest({ id: v.nullable(shortString), name: shortString }, noResult),
   /** Starts local discovery on systems where it only runs on request. */
-  searchNearby: ask({}, done),
+  searchNearby: appRequest({}, noResult),
   /** Accepts or rejects an invite request. */
-  answerInviteRequest: ask({ request: positiveInteger, isAccepted: v.boolean() }, done),
+  answerInviteRequest: appRequest({ request: positiveInteger, isAccepted: v.boolean() }, noResult),
 };
 
 /**
@@ -512,40 +530,40 @@ export const NEARBY_REQUESTS = {
  */
 export const SYSTEM_REQUESTS = {
   /** Exports the whole conversation through a save dialog. Returns the path; null if the user cancels. */
-  exportConversation: inGroup(
-    { form: v.picklist(['page', 'text', 'json']) },
-    outcome<string | null>,
+  exportConversation: groupRequest(
+    { format: v.picklist(['page', 'text', 'json']) },
+    orError<string | null>,
   ),
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
-  saveFile: inGroup({ message }, outcome<string | null>),
+  saveFile: groupRequest({ message }, orError<string | null>),
   /** Saves a new recovery file through a save dialog. False if the user cancels. */
-  saveRecoveryFile: ask(
+  saveRecoveryFile: appRequest(
     { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
-    outcome<boolean>,
+    orError<boolean>,
   ),
   /** Whether a message's file is an animated image. */
-  isAnimated: inGroup({ message }, (): boolean => false),
+  isAnimated: groupRequest({ message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */
-  openFile: inGroup({ message }, outcome<null>),
+  openFile: groupRequest({ message }, orError<null>),
   /** Drags a read-only copy of a message's file out of the window, if the mouse button is still down once it is copied. */
-  dragFile: inGroup({ message }, outcome<null>),
+  dragFile: groupRequest({ message }, orError<null>),
   /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
-  keepDraftFile: inGroup(draftFile, (): boolean => false),
+  saveDraftFile: groupRequest(draftFile, (): boolean => false),
   /** Appends bytes to a draft's attachment. False if they exceed the limit, or the disk is nearly full. */
-  addToDraftFile: inGroup(
+  addToDraftFile: groupRequest(
     { key: positiveInteger, bytes: bytes(FILE_CHUNK_BYTES) },
     (): boolean => false,
   ),
   /** Reads one chunk of a draft's attachment from this offset. */
-  readDraftFile: inGroup(
+  readDraftFile: groupRequest(
     { key: positiveInteger, at: integer(0, Number.MAX_SAFE_INTEGER) },
     orNull<Uint8Array>,
   ),
-  dropDraftFile: inGroup({ key: positiveInteger }, done),
+  dropDraftFile: groupRequest({ key: positiveInteger }, noResult),
   /** The draft attachments of all groups, oldest first. */
-  getDraftFiles: ask({}, orNone<StoredDraftFile>),
+  getDraftFiles: appRequest({}, orEmpty<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
-  copyPicture: ask(
+  copyPicture: appRequest(
     {
       width: integer(1, PIXELS_MAX),
       height: integer(1, PIXELS_MAX),
@@ -554,32 +572,35 @@ export const SYSTEM_REQUESTS = {
     (): boolean => false,
   ),
   /** Shows the file that was saved last, in its folder. */
-  showExportInFolder: ask({}, done),
-  saveSettings: ask(settings.entries, done),
+  showExportInFolder: appRequest({}, noResult),
+  saveSettings: appRequest(settings.entries, noResult),
   /** Installs the available update, or opens its release page. */
-  installUpdate: ask({}, done),
+  installUpdate: appRequest({}, noResult),
   /** The disk usage of all groups' files. */
-  getDiskUsage: ask({}, orNull<FileUsage>),
+  getDiskUsage: appRequest({}, orNull<FileUsage>),
   /** Starts serving the page with which phones join this group. Returns its URL. */
-  servePage: inGroup({}, outcome<string>),
+  servePage: groupRequest({}, orError<string>),
   /** Whether the desktop has a tray. */
-  hasTray: ask({}, orNull<boolean>),
+  hasTray: appRequest({}, orNull<boolean>),
   /** True once the text is on the clipboard. */
-  copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
+  copyText: appRequest(
+    { text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) },
+    (): boolean => false,
+  ),
   /** Opens the inspector for an open group. */
-  openInspector: inGroup({ message: v.nullable(message) }, done),
+  openInspector: groupRequest({ message: v.nullable(message) }, noResult),
   /** Opens the lab: a window with a few real peers to experiment on. */
-  openLab: ask({}, done),
+  openLab: appRequest({}, noResult),
   /**
    * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
    * handled in the app: it selects its group or prefills the start screen.
    */
-  openLink: ask({ url: link }, done),
+  openLink: appRequest({ url: link }, noResult),
   /**
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  getLinkPreview: ask({ url: link }, orNull<LinkPreviewData>),
+  getLinkPreview: appRequest({ url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {
@@ -617,13 +638,13 @@ export const REQUEST_NAMES = Object.keys(REQUESTS) as readonly RequestName[];
 
 export type Args<Name extends RequestName> =
   Requests[Name] extends Request<infer Value, unknown> ? Value : never;
-export type Answer<Name extends RequestName> = ReturnType<Requests[Name]['fallback']>;
+export type ResponseTo<Name extends RequestName> = ReturnType<Requests[Name]['fallback']>;
 
 /** The handler methods for a request table. Expected failures are part of the answer; handlers throw only for bugs. */
 export type Handlers<Table extends Partial<Requests>> = {
   readonly [Name in keyof Table & RequestName]: (
     args: Args<Name>,
-  ) => Answer<Name> | Promise<Answer<Name>>;
+  ) => ResponseTo<Name> | Promise<ResponseTo<Name>>;
 };
 
 /** A request's arguments without `group`, as that group's handler gets them. */
@@ -632,12 +653,12 @@ export type GroupArgs<Name extends RequestName> = Omit<Args<Name>, 'group'>;
 export type HandlersInGroup<Table> = {
   readonly [Name in keyof Table & RequestName]: (
     args: GroupArgs<Name>,
-  ) => Answer<Name> | Promise<Answer<Name>>;
+  ) => ResponseTo<Name> | Promise<ResponseTo<Name>>;
 };
 
 /** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {
-  readonly [Name in RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
+  readonly [Name in RequestName]: (args: Args<Name>) => Promise<ResponseTo<Name>>;
 } & {
   /** Subscribes to events; returns the function that unsubscribes. */
   readonly subscribe: (listener: (event: RendererEvent) => void) => () => void;

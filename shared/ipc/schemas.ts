@@ -22,7 +22,7 @@ export const LINE_LENGTH_MAX = 4096;
 /** Longest URL, or text with an invite link; an invite link lists a group's addresses. */
 const LINK_LENGTH_MAX = 64 * 1024;
 
-export const line = v.pipe(v.string(), v.maxLength(LINE_LENGTH_MAX));
+export const shortString = v.pipe(v.string(), v.maxLength(LINE_LENGTH_MAX));
 export const link = v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX));
 export const text = v.pipe(v.string(), v.maxLength(TEXT_LENGTH_MAX));
 
@@ -44,25 +44,25 @@ export function listOf<Item extends v.GenericSchema>(item: Item, max: number) {
 export const requestedProfile = v.strictObject({
   /** Null lets the app choose the id. */
   id: v.nullable(integer(1, PEER_ID_MAX)),
-  name: line,
-  host: line,
+  name: shortString,
+  host: shortString,
   port: integer(0, 65_535),
 });
 
 export const startForm = v.strictObject({
   ...requestedProfile.entries,
   /** The group's name; empty if it has none yet. */
-  groupName: line,
+  groupName: shortString,
 });
 
 export const joinForm = v.strictObject({
   ...requestedProfile.entries,
   /** `host:port` or `id:host:port`; empty when an invite is given. */
-  seed: line,
+  seed: shortString,
   /** Invite link; empty when a seed is given. */
   invite: link,
   /** A short code that a member has read out; empty if another of the user's peers on this machine is a member. */
-  code: line,
+  code: shortString,
 });
 
 /** A group's folder name. It becomes part of paths, so it must not allow traversal. */
@@ -75,14 +75,14 @@ export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
 /** The number of an option in a list. */
 export const option = integer(1, OPTIONS_MAX);
 
-export const newOption = { label: line, seats: integer(0, SEATS_MAX) };
+export const newOption = { label: shortString, seats: integer(0, SEATS_MAX) };
 
 /** The public key of a member or an invite. */
 export const key = v.pipe(v.string(), v.regex(PEER_KEY));
 
 /** A file's metadata, as the sender states it. */
 export const fileMetadataFields = {
-  name: line,
+  name: shortString,
   media: v.picklist(MEDIA),
   /** Display size in pixels; 0 if unknown. */
   width: integer(0, PIXELS_MAX),
@@ -91,9 +91,9 @@ export const fileMetadataFields = {
 };
 
 export const linkPreview = v.strictObject({
-  address: line,
-  title: line,
-  site: line,
+  address: shortString,
+  title: shortString,
+  site: shortString,
   picture: bytes(THUMBNAIL_BYTES_MAX),
 });
 

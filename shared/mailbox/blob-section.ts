@@ -24,7 +24,7 @@ export interface StoredCheckpoint {
 }
 
 /** Points to a sealed blob with consecutive entries, the last of which is that of the checkpoint. */
-export interface HistoryOffer {
+export interface HistoryPointer {
   /** The devices that it was made for, by `shortKeyOf`. */
   readonly to: readonly number[];
   /** The blob's random key, hex. */
@@ -41,10 +41,10 @@ export interface BlobSection {
   readonly wants: readonly number[];
   /** The last history offer that the sender has loaded or given up, by {@link offerIdOf}; 0 if none. */
   readonly triedOffer: number;
-  readonly offer: HistoryOffer | null;
+  readonly offer: HistoryPointer | null;
 }
 
-export function offerIdOf({ parts: [first = '0'] }: HistoryOffer): number {
+export function offerIdOf({ parts: [first = '0'] }: HistoryPointer): number {
   return shortIdOf(first);
 }
 

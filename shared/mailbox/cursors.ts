@@ -17,7 +17,7 @@ export const EVENT_TIME_RESOLUTION_MS = 1_000;
 const KEY_DIGITS = 8;
 
 /** What to subscribe to: the relays, and the Nostr authors and tags to request from them. */
-export interface WatchedKeys {
+export interface SubscriptionTargets {
   readonly relays: readonly string[];
   readonly authors: readonly string[];
   readonly tags: readonly string[];
@@ -49,13 +49,13 @@ export class Cursors {
   readonly #readings = new Map<string, Reading>();
   /** The events whose letters still lack a fragment: no cursor passes them. */
   readonly #held = new Map<string, StoredEvent>();
-  #watch: WatchedKeys = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
 
   constructor(state: MailState) {
     this.#state = state;
   }
 
-  watch(watch: WatchedKeys): void {
+  watch(watch: SubscriptionTargets): void {
     const before = new Set([...this.#watch.authors, ...this.#watch.tags]);
     this.#watch = watch;
     if ([...watch.authors, ...watch.tags].every((key) => before.has(key))) return;

@@ -10,7 +10,7 @@ const admins = new Set([keyOf(1), keyOf(2)]);
 const rights = {
   mayChooseServers: (key: string) => admins.has(key),
   mayChooseServersAt: (key: string) => admins.has(key),
-  isMember: (key: string) => key !== keyOf(9),
+  isAuthorised: (key: string) => key !== keyOf(9),
 };
 const directory = () =>
   new MailDirectory({
@@ -85,6 +85,6 @@ test('another member can publish a device’s first keys, but neither forge them
 test('removed and departed members have no devices', () => {
   const mail = directory();
   for (const id of [1, 2, 9]) mail.applyFinal(keys(id, id, id), rights);
-  const isCurrentMember = (key) => rights.isMember(key) && key !== keyOf(2);
+  const isCurrentMember = (key) => rights.isAuthorised(key) && key !== keyOf(2);
   expect(mail.devices({ isCurrentMember }).map(({ member }) => member.id)).toEqual([1]);
 });

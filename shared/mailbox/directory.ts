@@ -49,7 +49,7 @@ interface Chosen extends RelayChoice {
   readonly seq: Seq | null;
 }
 
-type Rights = Pick<Roster, 'isMember' | 'mayChooseServers' | 'mayChooseServersAt'>;
+type Rights = Pick<Roster, 'isAuthorised' | 'mayChooseServers' | 'mayChooseServersAt'>;
 
 export class MailDirectory {
   readonly #checks: RosterChecks;

@@ -65,7 +65,7 @@ export interface AckRange {
 }
 
 /** What the sender has stored. */
-export interface Receipt {
+export interface StorageReceipt {
   readonly commit: Seq;
   readonly promised: Epoch;
   /**
@@ -102,7 +102,7 @@ export interface Letter {
   readonly sentAt: number;
   /** The devices that the letter is sealed for, as {@link shortKeyOf} numbers. */
   readonly recipients: readonly number[];
-  readonly receipt: Receipt;
+  readonly receipt: StorageReceipt;
   readonly segment: LogSegment | null;
   readonly checkpoints: readonly SignedCheckpoint[];
   readonly messages: readonly Message[];
@@ -186,7 +186,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }
 
-function writeReceipt(w: ByteWriter, receipt: Receipt): void {
+function writeReceipt(w: ByteWriter, receipt: StorageReceipt): void {
   w.u53(receipt.commit);
   writeEpoch(w, receipt.promised);
   w.u53(receipt.coveredTo);
@@ -201,7 +201,7 @@ function writeReceipt(w: ByteWriter, receipt: Receipt): void {
   w.u53(receipt.readTo);
 }
 
-function readReceipt(r: ByteReader): Receipt {
+function readReceipt(r: ByteReader): StorageReceipt {
   return {
     commit: r.u53(),
     promised: readEpoch(r),

@@ -77,7 +77,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
     post,
     state,
     write,
-    report: () => machine.deliveryReport(machine.group, now.wall),
+    report: () => machine.deliveryStatus(machine.group, now.wall),
   };
 }
 

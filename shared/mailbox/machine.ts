@@ -46,8 +46,8 @@ const LETTER_MISSED_AFTER_MS = 2 * DAY_MS;
 /** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
 /**
- * A new join request shows that a welcome of this age has not arrived. A younger welcome may have been in transit when the request was
- * posted.
+ * A repeated join request gets another welcome only if the last one is older than this. A younger one may have been in transit when
+ * the request was posted.
  */
 const WELCOME_LOST_MS = DAY_MS;
 /** Room for push subscriptions in one letter: about 45. */
@@ -67,7 +67,7 @@ export interface PostedEvent {
   readonly storedAt: readonly string[];
 }
 
-export interface DeliveryReport {
+export interface DeliveryStatus {
   readonly deliveries: readonly MailDelivery[];
   /** See `MailboxStatus.unposted`. */
   readonly unposted: number;
@@ -529,7 +529,7 @@ export class MailMachine {
   }
 
   /** The delivery state of the user's own records, for display. */
-  deliveryReport(group: MailGroup, wall: number): DeliveryReport {
+  deliveryStatus(group: MailGroup, wall: number): DeliveryStatus {
     const { devices, self } = group;
     const needs = new PostingNeeds(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);

@@ -1,6 +1,6 @@
 /** The formats that no protocol script covers. */
 import { describeEntries, describeFrame, describeWriteOp, shortId } from './describe.ts';
-import { arbitraryProtocolMessage } from './testing/arbitrary-messages.ts';
+import { arbitraryProtocolFrame } from './testing/arbitrary-messages.ts';
 import { chain, epoch, idOf, memberOf, messageOf } from './testing/entries.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -43,7 +43,7 @@ test.each([
 
 test('every message is one line that begins with its kind', () => {
   fc.assert(
-    fc.property(arbitraryProtocolMessage, (message) => {
+    fc.property(arbitraryProtocolFrame, (message) => {
       const text = describeFrame(message);
       expect(text.startsWith(message.kind)).toBe(true);
       expect(text).not.toMatch(/\n|undefined|\[object|NaN/);

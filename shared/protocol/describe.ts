@@ -4,7 +4,7 @@
  */
 import type { ReplicaStatus } from '../model.ts';
 import { assertNever } from '../util/assert.ts';
-import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from './messages.ts';
+import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from './frames.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';
 import { decodeVoters } from './wire/codec.ts';

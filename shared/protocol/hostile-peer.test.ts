@@ -2,10 +2,10 @@
 import { VOTERS_MAX } from '../model.ts';
 import { ScriptedCluster } from '../sim/scripted.ts';
 import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
-import type { Heartbeat, ProtocolFrame } from './messages.ts';
+import type { Heartbeat, ProtocolFrame } from './frames.ts';
 import { memberOf, messageOf } from './testing/entries.ts';
 import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
-import { decodeMessage, encodeMessage } from './wire/codec.ts';
+import { decodeProtocolFrame, encodeProtocolFrame } from './wire/codec.ts';
 import { expect, test } from 'vitest';
 
 /** A group of three that 3 leads. */
@@ -115,7 +115,7 @@ test('only the leader that was asked can refuse a JOIN', () => {
 
 test('a frame with an epoch that would exhaust the number range is rejected', () => {
   const epoch = { number: 2 ** 48 + 1, leader: 2 };
-  expect(decodeMessage(encodeMessage({ kind: 'prepare', epoch }))).toEqual({
+  expect(decodeProtocolFrame(encodeProtocolFrame({ kind: 'prepare', epoch }))).toEqual({
     ok: false,
     error: 'epoch number out of range',
   });

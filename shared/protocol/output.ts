@@ -5,7 +5,7 @@
  * This file also enforces persist-before-send: a frame that depends on a promise, on stored entries or on an own
  * message is held until that write is durable (I12).
  */
-import type { ProtocolFrame, ProvisionalRun, Submit, Tentative } from './messages.ts';
+import type { ProtocolFrame, ProvisionalRun, Submit, Tentative } from './frames.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';

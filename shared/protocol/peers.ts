@@ -5,7 +5,7 @@
 import type { TokenBucket } from '../util/token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { FailureDetector } from './election/failure-detector.ts';
-import type { Heartbeat, ProvisionalRun } from './messages.ts';
+import type { Heartbeat, ProvisionalRun } from './frames.ts';
 import type { ConnectedPeer } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';

@@ -9,7 +9,7 @@
  */
 import type { Member, ReplicaStatus } from '../model.ts';
 import type { ProtocolConfig } from './config.ts';
-import type { ProtocolFrame } from './messages.ts';
+import type { ProtocolFrame } from './frames.ts';
 import type { RoleState } from './roles.ts';
 import type {
   ChainHash,

@@ -52,7 +52,7 @@ import {
   onMoved,
   onRename,
 } from './membership/membership.ts';
-import type { ProtocolFrame, Reject } from './messages.ts';
+import type { ProtocolFrame, Reject } from './frames.ts';
 import {
   type AfterWrite,
   afterWrites,

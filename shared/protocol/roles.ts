@@ -2,7 +2,7 @@
  * A replica's replication roles, and the phases of its election attempt. They are separate because a follower keeps
  * following during its pre-vote. Only transitions.ts changes the role.
  */
-import type { LogSummary, ProvisionalRun, Support } from './messages.ts';
+import type { LogSummary, ProvisionalRun, Support } from './frames.ts';
 import type { Epoch, PeerId, Position, Seq } from './types.ts';
 
 /** The leader's replication progress for one follower. */

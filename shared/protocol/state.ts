@@ -11,7 +11,7 @@ import type { ProtocolConfig } from './config.ts';
 import type { Candidacy } from './election/candidacy.ts';
 import { Log } from './log.ts';
 import type { MembershipState } from './membership/membership.ts';
-import type { VoterIds, LogSummary } from './messages.ts';
+import type { VoterIds, LogSummary } from './frames.ts';
 import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
 import { isQuorum } from './quorum.ts';
@@ -19,7 +19,7 @@ import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
 import type { CatchUp } from './replication/catch-up.ts';
 import type { ReplicaMailState } from './replication/mail.ts';
 import { MissingMessages } from './replication/missing-messages.ts';
-import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
+import { type Ordering, allowanceForStrangers } from './replication/ordering-state.ts';
 import { PendingQueue } from './replication/pending.ts';
 import type { ElectionAttempt, RoleState } from './roles.ts';
 import {
@@ -351,13 +351,13 @@ export function heardLeader(s: ReplicaState): PeerId | null {
 }
 
 /** The current wall-clock time, milliseconds since 1970. */
-export function wallNow(s: ReplicaState): number {
+export function wallTimeOf(s: ReplicaState): number {
   return Math.min(Math.max(0, Math.round(s.now + s.wallOffset)), TIME_MAX);
 }
 
 /** An id for an entry of this peer: UUIDv7 by the wall clock and the seeded stream. */
 export function entryId(s: ReplicaState): MessageId {
-  const time = wallNow(s).toString(16).padStart(12, '0').slice(-12);
+  const time = wallTimeOf(s).toString(16).padStart(12, '0').slice(-12);
   const a = hex(s.random.below(0x1000), 3);
   const b = hex(0x8000 + s.random.below(0x4000), 4);
   const c = hex(s.random.uint32(), 8) + hex(s.random.below(0x1_0000), 4);

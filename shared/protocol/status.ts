@@ -1,5 +1,12 @@
 /** Derives a replica's public status, as plain data, from its state on demand. */
-import type { Member, MemberDevice, PeerView, ReplicaStatus, Role, Takeover } from '../model.ts';
+import type {
+  Member,
+  MemberDevice,
+  RemotePeerStatus,
+  ReplicaStatus,
+  Role,
+  Takeover,
+} from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
 import type { PeerState } from './peers.ts';
@@ -10,7 +17,7 @@ import {
   isConnected,
   isQuorumAlone,
   newestVoterSet,
-  wallNow,
+  wallTimeOf,
 } from './state.ts';
 import type { PeerKey } from './types.ts';
 
@@ -59,7 +66,7 @@ function nextTakeover(s: ReplicaState): Takeover | null {
     .sort((a, b) => a.until - b.until || b.id - a.id);
   if (next === undefined) return null;
   // Whole seconds, so that two statuses do not differ by the drift between the two clocks.
-  const at = Math.ceil((wallNow(s) + next.until - s.now) / 1_000) * 1_000;
+  const at = Math.ceil((wallTimeOf(s) + next.until - s.now) / 1_000) * 1_000;
   return { id: next.id, at: Number.isFinite(at) ? at : null };
 }
 
@@ -79,7 +86,7 @@ function uncommittedCount(s: ReplicaState): number {
   return count;
 }
 
-function viewOf(peer: PeerState, now: number): PeerView {
+function viewOf(peer: PeerState, now: number): RemotePeerStatus {
   return {
     id: peer.id,
     key: peer.key,

@@ -19,16 +19,16 @@ import {
   resetEvictionTimers,
   dropMembershipRequests,
 } from './membership/membership.ts';
-import { type ProvisionalRun, sameRun } from './messages.ts';
+import { type ProvisionalRun, sameRun } from './frames.ts';
 import { afterWrites, broadcast, markStatusDirty } from './output.ts';
 import { sendHeartbeatsSoon } from './peers.ts';
 import { appendAsLeader } from './replication/append.ts';
-import { orderHeld } from './replication/order-messages.ts';
-import { clearProvisionalPositions } from './replication/ordering.ts';
+import { orderOwnBacklog } from './replication/order-messages.ts';
+import { clearProvisionalPositions } from './replication/ordering-state.ts';
 import { endStaleness } from './replication/stale.ts';
-import { forgetOrder, resubmit } from './replication/submission.ts';
+import { resetOrdering, resubmit } from './replication/submission.ts';
 import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
-import { type ReplicaState, entryId, wallNow } from './state.ts';
+import { type ReplicaState, entryId, wallTimeOf } from './state.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
 /** Mutable view of the state fields that this file owns. */
@@ -41,7 +41,7 @@ interface Leadership {
 
 function changeRole(s: ReplicaState, role: RoleState): void {
   (s as Leadership).role = role;
-  forgetOrder(s);
+  resetOrdering(s);
   cancelCampaign(s);
   resetRequestTimers(s);
   markStatusDirty(s);
@@ -137,10 +137,10 @@ export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
     id: entryId(s),
     author: s.self.key,
     after: null,
-    sentAt: wallNow(s),
+    sentAt: wallTimeOf(s),
     body: new Uint8Array(0),
   });
-  orderHeld(s);
+  orderOwnBacklog(s);
 }
 
 /** Starts replicating to a peer, from the end of the log until the peer reports its position. */
@@ -168,7 +168,7 @@ export function becomeLeadingProvisionally(s: ReplicaState, resumable: Leading |
   };
   changeRole(s, role);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'provisional', run: role.run } });
-  orderHeld(s);
+  orderOwnBacklog(s);
 }
 
 /** Resumes an epoch after a brief loss of the quorum, during which nothing higher was promised. */
@@ -182,7 +182,7 @@ export function resumeLeading(s: ReplicaState, role: Leading): void {
   afterWrites(s, { kind: 'own-stored', epoch: role.epoch, seq: s.log.last.seq });
   for (const peer of s.peers.values()) if (peer.isTransportOpen) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch: role.epoch } });
-  orderHeld(s);
+  orderOwnBacklog(s);
 }
 
 /**

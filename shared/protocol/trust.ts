@@ -4,14 +4,14 @@
  * old invite therefore cannot lead, stall or split the group. All functions are read-only.
  */
 import { assertNever } from '../util/assert.ts';
-import type { Heartbeat, ProtocolFrame } from './messages.ts';
+import type { Heartbeat, ProtocolFrame } from './frames.ts';
 import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
   isBehindCheckpoint,
   isInVoterSet,
   isQuorumAlone,
-  wallNow,
+  wallTimeOf,
 } from './state.ts';
 import { EPOCH_ZERO, type Epoch, type PeerId, type PeerKey, compareEpochs } from './types.ts';
 import type { Member } from '../model.ts';
@@ -124,7 +124,7 @@ export function isPlausibleEpoch(
 
 /** True if this epoch number is within the limit for trusted peers, which grows with the wall clock. */
 export function isEpochWithinLimit(s: ReplicaState, { number }: Epoch): boolean {
-  return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
+  return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallTimeOf(s) - YEAR_2026;
 }
 
 /** The highest epoch in a message that the recipient would act on. */

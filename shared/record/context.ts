@@ -9,10 +9,10 @@ import { recordTypeOf } from './record.ts';
  * What the records are selected for. A `welcome` needs more of them: a peer admitted by mail may have nothing else for
  * a long time, whereas a peer in `catch-up` soon gets the whole log.
  */
-export type ContextUse = 'catch-up' | 'welcome';
+export type SelectionPurpose = 'catch-up' | 'welcome';
 
 /** The record's deduplication key: a later record with the same key replaces an earlier one. Null if the record is not needed. */
-export function compactionKeyOf(record: Message, use: ContextUse): string | null {
+export function compactionKeyOf(record: Message, use: SelectionPurpose): string | null {
   if (!hasTrait(recordTypeOf(record.body), use)) return null;
   const { kind } = payloadOf(record.body);
   if (kind === 'opaque') return null;

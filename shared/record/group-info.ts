@@ -19,7 +19,7 @@ export interface PictureFile {
   readonly size: number;
 }
 
-/** A change of the group info. group-info.ts has the permissions. */
+/** A change of the group info. {@link isInfoChangePermitted} says who may make it. */
 export type InfoChange =
   /** `author` wrote the pinned message. A peer that keeps no conversation view needs it to recognise the deletion that ends the pin. */
   | { readonly verb: 'pin'; readonly message: MessageId; readonly author: PersonKey }

@@ -116,11 +116,11 @@ export class GroupProfile {
 
   /** The sort key among members with the same name. Falls back to the admission, because a learner may have no vote and no name record. */
   seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'nameSeq'> {
-    const { seq = null, voucher = null } =
+    const { seq = null, record = null } =
       this.#persons().admittedDevices.get(firstDeviceOf(person)) ?? {};
     const nameSeq = this.sinceOf(person) ?? seq;
     if (nameSeq !== null) return { nameSeq };
-    return voucher === null ? {} : { admittedAt: voucher.sentAt };
+    return record === null ? {} : { admittedAt: record.sentAt };
   }
 
   /** The seq of the member's join, regardless of renames; null until that is final. */

@@ -11,13 +11,13 @@ const admission = messageOf(100, ADMITTER);
 let count = 0;
 
 function directory(hasValidSignature = true): LearnerDirectory {
-  const isMember = (key: string): boolean => key !== keyOf(OUTSIDER);
+  const isAuthorised = (key: string): boolean => key !== keyOf(OUTSIDER);
   const rights = {
     admins: new Set([keyOf(ADMIN)]),
-    admittedDevices: new Map([[keyOf(MIA), { admission: null, seq: 2, voucher: admission }]]),
+    admittedDevices: new Map([[keyOf(MIA), { admission: null, seq: 2, record: admission }]]),
     isFinalAdmin: (key: string) => key === keyOf(ADMIN),
-    isFinalMember: isMember,
-    isMember,
+    isFinallyAuthorised: isAuthorised,
+    isAuthorised,
   };
   return new LearnerDirectory(
     () => hasValidSignature,

@@ -10,7 +10,7 @@ import type { Roster } from './roster/roster.ts';
 
 type Rights = Pick<
   Roster,
-  'admins' | 'admittedDevices' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'
+  'admins' | 'admittedDevices' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised'
 >;
 
 /** A statement with its record's author and predecessor, by which it is authorised. */
@@ -45,7 +45,7 @@ export class LearnerDirectory {
     this.#pendingPolicies.delete(id);
     if (payload.kind === 'browsers') {
       if (rights.isFinalAdmin(author, seq)) this.#isForbidden = !payload.isAllowed;
-    } else if (rights.isFinalMember(payload.member.key)) {
+    } else if (rights.isFinallyAuthorised(payload.member.key)) {
       const isRecorded = this.#final.has(payload.member.key);
       if (isAuthorised({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
     }
@@ -86,7 +86,7 @@ export class LearnerDirectory {
     const rights = this.#roster();
     let newest = this.#final.get(key);
     for (const statement of this.#pending.values()) {
-      if (statement.member.key !== key || !rights.isMember(key)) continue;
+      if (statement.member.key !== key || !rights.isAuthorised(key)) continue;
       if (isAuthorised(statement, rights, newest !== undefined)) newest = statement;
     }
     return newest?.isLearner === true ? newest.member : null;
@@ -129,6 +129,6 @@ function isAuthorised(
   isRecorded: boolean,
 ): boolean {
   if (author === member.key) return true;
-  const voucher = rights.admittedDevices.get(member.key)?.voucher;
+  const voucher = rights.admittedDevices.get(member.key)?.record;
   return !isRecorded && voucher?.author === author && voucher.id === after;
 }

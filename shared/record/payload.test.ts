@@ -16,7 +16,7 @@ import {
   HIDING,
   MEMBER_NAME,
   REACTION,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   TEXT,
 } from './record-types.ts';
 import { encodeDeletion, encodeRecord, ERASED } from './record.ts';
@@ -59,11 +59,11 @@ test.each([
   [record(TEXT, utf8('Grüße 👋')), { kind: 'text', text: 'Grüße 👋' }],
   [record(DELETION, encodeDeletion(ID)), { kind: 'deletion', message: ID }],
   [
-    record(REFERRING_TEXT, encodeText({ replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] })),
+    record(TEXT_WITH_REFERENCES, encodeText({ replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] })),
     { kind: 'text', replyTo: ID, text: 'Yes, @Ben.', mentions: [ben] },
   ],
   [
-    record(REFERRING_TEXT, encodeText({ replyTo: ID, text: 'Yes.' })),
+    record(TEXT_WITH_REFERENCES, encodeText({ replyTo: ID, text: 'Yes.' })),
     { kind: 'text', replyTo: ID, text: 'Yes.' },
   ],
   [record(FILE, encodeFile({ file: photo, text: '' })), { kind: 'text', text: '', file: photo }],
@@ -94,10 +94,10 @@ test.each([
 test.each([
   ['no record', new Uint8Array(3)],
   ['a text that is not UTF-8', record(TEXT, Uint8Array.of(0xff))],
-  ['a reference to nothing', record(REFERRING_TEXT, encodeText({ text: 'Yes.' }))],
+  ['a reference to nothing', record(TEXT_WITH_REFERENCES, encodeText({ text: 'Yes.' }))],
   [
     'a mention of somebody who is not in the text',
-    record(REFERRING_TEXT, encodeText({ text: 'Hi Ben', mentions: [ben] })),
+    record(TEXT_WITH_REFERENCES, encodeText({ text: 'Hi Ben', mentions: [ben] })),
   ],
   ['a file with a path', record(FILE, encodeFile({ file: { ...photo, name: 'a/b' }, text: '' }))],
   [

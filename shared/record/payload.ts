@@ -233,7 +233,7 @@ function decodePayload(bytes: Uint8Array): Payload {
       const text = decodeUtf8(content);
       return text === null ? UNKNOWN : { kind: 'text', text };
     }
-    case types.REFERRING_TEXT:
+    case types.TEXT_WITH_REFERENCES:
       return withKind('text', decodeText(content));
     case types.FILE:
       return withKind('text', decodeFile(content));
@@ -254,21 +254,24 @@ function decodePayload(bytes: Uint8Array): Payload {
     }
     case types.HIDING:
       return withKind('hiding', decodeHiding(content));
-    case types.PICK:
+    case types.LIST_PICK:
       return withKind('pick', decodePick(content));
-    case types.OPTION:
+    case types.LIST_OPTION:
       return withKind('option', decodeOption(content));
-    case types.CLOSING:
-    case types.ADMIN_CLOSING: {
+    case types.LIST_CLOSING:
+    case types.ADMIN_LIST_CLOSING: {
       const closing = decodeClosing(content);
-      return withKind('closing', closing && { ...closing, asAdmin: type === types.ADMIN_CLOSING });
+      return withKind(
+        'closing',
+        closing && { ...closing, asAdmin: type === types.ADMIN_LIST_CLOSING },
+      );
     }
     case types.TOPIC_ASSIGNMENT:
       return withKind('topic-assignment', decodeTopicAssignment(content));
-    case types.MOVE:
-    case types.ADMIN_MOVE: {
+    case types.TOPIC_MOVE:
+    case types.ADMIN_TOPIC_MOVE: {
       const move = decodeMove(content);
-      return withKind('move', move && { ...move, asAdmin: type === types.ADMIN_MOVE });
+      return withKind('move', move && { ...move, asAdmin: type === types.ADMIN_TOPIC_MOVE });
     }
     case types.TOPIC:
       return withKind('topic', decodeTopicAction(content));

@@ -52,7 +52,7 @@ export function hasTrait(type: number | undefined, trait: Trait): boolean {
 /** A plain text in UTF-8. */
 export const TEXT = define(1, 'member');
 /** A text that is a reply or has mentions (contents.ts). */
-export const REFERRING_TEXT = define(2, 'member');
+export const TEXT_WITH_REFERENCES = define(2, 'member');
 /** A file, with or without a text (attachment.ts). */
 export const FILE = define(3, 'member');
 /** A question with options that people can pick (list.ts). */
@@ -68,11 +68,11 @@ export const REACTION = define(33, 'member');
 /** A preview for a link in a text of the same author (link-preview.ts). */
 export const LINK_PREVIEW = define(34, 'member', ['deleted-with-message']);
 /** Adds an option to a list of the same author. */
-export const OPTION = define(35, 'member', ['deleted-with-message']);
+export const LIST_OPTION = define(35, 'member', ['deleted-with-message']);
 /** The author's next record belongs to a topic (topic.ts). */
 export const TOPIC_ASSIGNMENT = define(36, 'member');
 /** Moves a message of the same author to another topic. */
-export const MOVE = define(37, 'member');
+export const TOPIC_MOVE = define(37, 'member');
 /** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
 export const NOTE = define(38, 'member');
 /** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
@@ -110,13 +110,13 @@ export const HIDING = define(74, 'admin');
  * The author picks a list option, or withdraws the pick. It is a control record so that it cannot be deleted, which
  * would change the result of a closed list.
  */
-export const PICK = define(75, 'member');
+export const LIST_PICK = define(75, 'member');
 /** Closes a list of the same author. */
-export const CLOSING = define(76, 'member');
+export const LIST_CLOSING = define(76, 'member');
 /** An admin closes another member's list. */
-export const ADMIN_CLOSING = define(77, 'admin');
+export const ADMIN_LIST_CLOSING = define(77, 'admin');
 /** An admin moves another member's message to another topic. */
-export const ADMIN_MOVE = define(78, 'admin');
+export const ADMIN_TOPIC_MOVE = define(78, 'admin');
 /** Opens, renames, closes or reopens a topic. */
 export const TOPIC = define(79, 'member', ['catch-up', 'welcome']);
 /** An admin names the group's mailbox relays (mailbox.ts). */

@@ -25,7 +25,7 @@ import {
   hasTrait,
   permissionOf,
   REACTION,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   REMOVAL,
   RETIREMENT,
   TEXT,
@@ -81,7 +81,7 @@ export interface UnsignedRecord {
 }
 
 /** The context that a record's digest binds it to. */
-export interface RecordContext {
+export interface DigestScope {
   /** The group's id before any fork. */
   readonly origin: Uint8Array;
   readonly author: PeerKey;
@@ -169,7 +169,7 @@ export function isControlRecord(bytes: Uint8Array): boolean {
 /** True for a record of a type that every version can read. */
 export function isReadableByEveryVersion(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
-  const contentTypes: readonly number[] = [TEXT, REFERRING_TEXT, EDIT, REACTION];
+  const contentTypes: readonly number[] = [TEXT, TEXT_WITH_REFERENCES, EDIT, REACTION];
   return contentTypes.includes(type) || (type >= DELETION && type <= APPOINTMENT);
 }
 
@@ -250,7 +250,7 @@ export function textIn(bytes: Uint8Array): Uint8Array | null {
 /** The digest of a record's content and context, from which its signature and id derive. Valid until the next call. */
 export function digestOf(
   sha256: Sha256,
-  context: RecordContext,
+  context: DigestScope,
   bytes: Uint8Array,
 ): Uint8Array | null {
   const at = saltAt(bytes);
@@ -262,7 +262,7 @@ export function digestOf(
 /** Like {@link digestOf}, for an unsigned record. The result is newly allocated. */
 export function digestOfUnsigned(
   sha256: Sha256,
-  context: RecordContext,
+  context: DigestScope,
   unsigned: UnsignedRecord,
 ): Uint8Array {
   writer.reset();
@@ -272,7 +272,7 @@ export function digestOfUnsigned(
 }
 
 /** Lays out the bytes that a record's digest covers; `content` is the digest of salt and content. */
-function digestInputOf(context: RecordContext, type: number, content: Uint8Array): Uint8Array {
+function digestInputOf(context: DigestScope, type: number, content: Uint8Array): Uint8Array {
   const { origin, author, after, sentAt } = context;
   digestInput.set(origin);
   assert(writeKey(author, digestInput, 16), 'the author is a valid public key');

@@ -9,10 +9,10 @@ import { expect, test } from 'vitest';
 
 const topic = 'c0ffee00c0ffee00';
 const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
-const isMember = (who: string): boolean => who !== keyOf(STRANGER);
+const isAuthorised = (who: string): boolean => who !== keyOf(STRANGER);
 const rights = {
-  isMember,
-  isFinalMember: isMember,
+  isAuthorised,
+  isFinallyAuthorised: isAuthorised,
   admins: new Set([keyOf(ADMIN)]),
   personOf: (who: string) => who,
   finalPersonOf: (who: string) => who,

@@ -33,7 +33,7 @@ export function findTopicByName(topics: Iterable<TopicView>, name: string): Topi
 
 type Rights = Pick<
   Roster,
-  'admins' | 'finalPersonOf' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'
+  'admins' | 'finalPersonOf' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised' | 'personOf'
 >;
 
 export class TopicDirectory {
@@ -53,7 +53,7 @@ export class TopicDirectory {
     const action = this.#actionIn(message);
     if (action === null) return false;
     const [person, isAdmin] = [rights.finalPersonOf(author), rights.isFinalAdmin(author, seq)];
-    if (rights.isFinalMember(author)) apply(this.#final, { action, author: person, isAdmin });
+    if (rights.isFinallyAuthorised(author)) apply(this.#final, { action, author: person, isAdmin });
     this.#pending.delete(id);
     this.#withPending = null;
     return true;
@@ -62,7 +62,7 @@ export class TopicDirectory {
   /** Applies a pending message. Returns true if the topics may have changed. */
   applyPending(message: Message, rights: Rights): boolean {
     const action = this.#actionIn(message);
-    if (action === null || !rights.isMember(message.author)) return false;
+    if (action === null || !rights.isAuthorised(message.author)) return false;
     const author = rights.personOf(message.author);
     this.#pending.set(message.id, { action, author, isAdmin: rights.admins.has(message.author) });
     this.#withPending = null;

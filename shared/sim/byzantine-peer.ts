@@ -4,7 +4,7 @@
  * wins an election.
  */
 import { type Member, PEER_ID_MAX } from '../model.ts';
-import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../protocol/messages.ts';
+import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../protocol/frames.ts';
 import type { Inspection } from '../protocol/ready.ts';
 import {
   type Entry,
@@ -18,7 +18,7 @@ import {
   compareEpochs,
   messageOf,
 } from '../protocol/types.ts';
-import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
+import { decodeProtocolFrame, encodeProtocolFrame, encodeVoters } from '../protocol/wire/codec.ts';
 import type { Random } from '../util/random.ts';
 import { cheapChainHash } from './cheap-hash.ts';
 import type { RefusalReason } from './host.ts';
@@ -182,8 +182,8 @@ function isIn(inspection: Inspection, { seq, hash }: Entry): boolean {
 /** Encodes a frame; null if the decoder would reject it. */
 function encodeIfValid(message: ProtocolFrame): Uint8Array | null {
   try {
-    const frame = encodeMessage(message);
-    return decodeMessage(frame).ok ? frame : null;
+    const frame = encodeProtocolFrame(message);
+    return decodeProtocolFrame(frame).ok ? frame : null;
   } catch {
     return null;
   }

@@ -4,7 +4,7 @@
  * incremental, because it runs after every event. A broken rule throws a Violation.
  */
 import { describeEntry } from '../protocol/describe.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { Inspection, WriteOp } from '../protocol/ready.ts';
 import {
   type ChainHash,

@@ -27,7 +27,7 @@ export class Coverage {
   refused = 0;
   /** Peers that changed their id after a clash. */
   moved = 0;
-  deadLinks = 0;
+  deadConnections = 0;
   /** Frames injected by Byzantine peers. */
   lies = 0;
   /** False refusals by Byzantine peers. */

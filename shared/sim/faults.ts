@@ -3,9 +3,9 @@
  * a no-op, so that a shrunk list stays replayable. Faults that are indistinguishable from a correct peer, and that the
  * specification therefore excludes, are skipped too.
  */
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import { type PeerId, type PeerKey, compareEpochs } from '../protocol/types.ts';
-import { decodeMessage } from '../protocol/wire/codec.ts';
+import { decodeProtocolFrame } from '../protocol/wire/codec.ts';
 import { isQuorum } from './checkers.ts';
 import { isRemoved } from './departures.ts';
 import { Disk } from './disk.ts';
@@ -62,7 +62,7 @@ export class FaultInjector {
       case 'break': {
         const [a, b] = [sim.hosts[act.a], sim.hosts[act.b]];
         const pair = a !== undefined && b !== undefined ? sim.network.pairOf(a, b) : undefined;
-        if (pair !== undefined) sim.network.breakLink(pair);
+        if (pair !== undefined) sim.network.breakConnection(pair);
         return;
       }
       case 'join':
@@ -214,7 +214,7 @@ export class FaultInjector {
   }
 
   #lie(host: Host, to: PeerId, frame: Uint8Array): void {
-    const message = decodeMessage(frame);
+    const message = decodeProtocolFrame(frame);
     if (host.state !== 'up' || !message.ok) return;
     // Known limit of the protocol: a joining peer trusts the first history that it receives.
     const isHistory = 'entries' in message.value && message.value.entries.length > 0;

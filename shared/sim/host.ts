@@ -3,7 +3,7 @@
  * two hosts. Data only: machines.ts runs the hosts, network.ts the connections.
  */
 import type { InvariantChecker } from '../protocol/invariants.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { Disconnect, ConnectedPeer } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import { type Epoch, EPOCH_ZERO, type PeerId, type Seq, type VoterSet } from '../protocol/types.ts';

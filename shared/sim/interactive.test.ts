@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../trace/events.ts';
-import { TraceTimeline, verdictAt, snapshotAt } from '../trace/timeline.ts';
+import { TraceTimeline, checkResultAt, snapshotAt } from '../trace/timeline.ts';
 import { InteractiveRun } from './interactive.ts';
 import { expect, test } from 'vitest';
 
@@ -29,8 +29,8 @@ test('a message survives the crash of the leader that was ordering it', () => {
   const play = playStory(picture.apply);
   expect(play.broken).toBeNull();
   const snapshots = picture.lanes.map((lane) => snapshotAt(lane, 5_000));
-  expect(verdictAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
-  expect(verdictAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
+  expect(checkResultAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
+  expect(checkResultAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
   expect(snapshots.map((snapshot) => snapshot?.log.final)).toEqual([5, 5, 5]);
 });
 

@@ -6,7 +6,7 @@
 import type { ProtocolConfig } from '../protocol/config.ts';
 import { InvariantChecker } from '../protocol/invariants.ts';
 import { createForkEntry } from '../protocol/membership/membership.ts';
-import { messagesIn, type ProtocolFrame } from '../protocol/messages.ts';
+import { messagesIn, type ProtocolFrame } from '../protocol/frames.ts';
 import type {
   CoreEvent,
   Input,
@@ -17,7 +17,7 @@ import type {
 } from '../protocol/ready.ts';
 import type { ChainHash, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import type { CheckerVerdict, PeerTraceEvent, TraceListener } from '../trace/events.ts';
+import type { CheckResult, PeerTraceEvent, TraceListener } from '../trace/events.ts';
 import {
   traceStart,
   traceInput,
@@ -100,7 +100,7 @@ export abstract class SimCluster {
   /** Inputs given to replicas so far. */
   steps = 0;
   #processes = 0;
-  #lastVerdict: CheckerVerdict | null = null;
+  #lastVerdict: CheckResult | null = null;
 
   constructor(
     core: CoreUnderTest,

@@ -148,7 +148,7 @@ function disturb(world: World, random: Random): void {
   const { network, pair } = world;
   const direction = random.pick([pair.ab, pair.ba]);
   const draw = random.below(12);
-  if (draw === 0) network.breakLink(pair);
+  if (draw === 0) network.breakConnection(pair);
   else if (draw === 1) network.block(direction, { now: random.chance(0.5), breaks: true });
   else if (draw === 2) network.block(direction, { now: random.chance(0.5), breaks: false });
   else if (draw === 3) network.unblock(direction);

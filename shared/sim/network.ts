@@ -3,10 +3,10 @@
  * the connection breaks, and then only a suffix; connections have independent latencies. Broken connections are
  * redialled as in the real network layer. This file only schedules delivery and does not interpret frames.
  */
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { ConnectedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';
-import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
+import { decodeProtocolFrame, encodeProtocolFrame } from '../protocol/wire/codec.ts';
 import type { EventQueue } from './event-queue.ts';
 import {
   type Actor,
@@ -216,7 +216,7 @@ export class SimNetwork {
   }
 
   /** The connection breaks for both sides; a prefix of what is in flight may still arrive. */
-  breakLink(pair: HostPair): void {
+  breakConnection(pair: HostPair): void {
     if (!pair.up) return;
     pair.up = false;
     for (const direction of [pair.ab, pair.ba]) {
@@ -271,7 +271,7 @@ export class SimNetwork {
       pair.refusedUntil = 0;
       this.unblock(pair.ab);
       this.unblock(pair.ba);
-      if (reset) this.breakLink(pair);
+      if (reset) this.breakConnection(pair);
       this.#dialSoon(pair);
     }
   }
@@ -396,7 +396,7 @@ export class SimNetwork {
       const older = to.links.get(from.id);
       to.links.set(from.id, pair.directionFrom(to));
       // Two hosts share an id: the connection to the other one closes and is redialled later.
-      if (older !== undefined && older.pair !== pair) this.breakLink(older.pair);
+      if (older !== undefined && older.pair !== pair) this.breakConnection(older.pair);
     } else if (item.kind === 'link-down') {
       direction.isReportedOpen = false;
       if (to.links.get(from.id)?.pair === pair) to.links.delete(from.id);
@@ -454,7 +454,7 @@ function isWanted({ a, b }: HostPair): boolean {
 
 /** Round-trips a message through the codec. */
 function overTheWire(message: ProtocolFrame): ProtocolFrame {
-  const decoded = decodeMessage(encodeMessage(message));
+  const decoded = decodeProtocolFrame(encodeProtocolFrame(message));
   if (!decoded.ok) violated('integrity', `${message.kind} does not decode: ${decoded.error}`);
   return decoded.value;
 }

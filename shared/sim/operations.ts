@@ -4,8 +4,8 @@
  * running peer, is a no-op. Hosts are identified by index, because two hosts can share a peer id.
  */
 import { describeFrame } from '../protocol/describe.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
-import { decodeMessage } from '../protocol/wire/codec.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
+import { decodeProtocolFrame } from '../protocol/wire/codec.ts';
 import type { RefusalReason } from './host.ts';
 
 /** The fault that a trap injects when it triggers. */
@@ -111,7 +111,7 @@ export interface Operation {
 
 export function describeOperation({ at, act }: Operation): string {
   if (act.kind === 'lie') {
-    const frame = decodeMessage(Uint8Array.from(act.frame));
+    const frame = decodeProtocolFrame(Uint8Array.from(act.frame));
     const text = frame.ok ? describeFrame(frame.value) : frame.error;
     return `${at.toFixed(3).padStart(10)} lie host=${act.host} to=${act.to} ${text}`;
   }

@@ -22,7 +22,7 @@ export interface FaultWeights {
   /** An asymmetric partition: one direction of one connection is blocked. */
   readonly oneWay: number;
   /** A connection breaks, once or several times in a row. */
-  readonly breakLink: number;
+  readonly breakConnection: number;
   readonly slowDisk: number;
   readonly fullDisk: number;
   readonly wallJump: number;
@@ -331,7 +331,7 @@ function drawWeights(random: Random): FaultWeights {
     pause: drawWeight(0.4, 1, 4),
     partition: drawWeight(0.65, 2, 6),
     oneWay: drawWeight(0.4, 1, 4),
-    breakLink: drawWeight(0.4, 1, 6),
+    breakConnection: drawWeight(0.4, 1, 6),
     slowDisk: drawWeight(0.3, 1, 3),
     fullDisk: drawWeight(0.15, 1),
     wallJump: drawWeight(0.2, 1),

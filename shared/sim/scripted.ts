@@ -5,7 +5,7 @@
  */
 import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';

@@ -8,7 +8,7 @@ import {
   describeFrame,
   describeRole,
 } from '../protocol/describe.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { CoreEvent, Inspection, Ready } from '../protocol/ready.ts';
 import type { Entry, MessageId, PeerId } from '../protocol/types.ts';
 

@@ -3,7 +3,7 @@
  * apply. Operations are recorded as plain data, and a recorded list replays without randomness. faults.ts applies them
  * to the hosts.
  */
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import { type PeerId, type Seq, compareEpochs } from '../protocol/types.ts';
 import { must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
@@ -227,7 +227,7 @@ export class Workload implements OperationSource {
       case 'partition':
       case 'oneWay':
         return this.#partition(at, hosts, fault === 'oneWay');
-      case 'breakLink':
+      case 'breakConnection':
         return this.#flap(at, hosts, host);
       case 'slowDisk':
         this.#scheduleAt(at + this.#faultDuration(), { kind: 'slow-disk', host, factor: 1 });

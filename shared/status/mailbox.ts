@@ -78,10 +78,10 @@ export interface ServerProbe {
  * - `opted-out`: the group uses the mailbox, but this peer has opted out and contacts no relay.
  * - `joining`: this peer's join request is waiting for a member to admit it.
  */
-export type MailboxState = 'opted-out' | 'joining' | 'on';
+export type MailboxMode = 'opted-out' | 'joining' | 'on';
 
 export interface MailboxStatus {
-  readonly state: MailboxState;
+  readonly state: MailboxMode;
   readonly relays: readonly RelayStatus[];
   /** Members that mail can't reach: their app is too old, has opted out, or has not connected since the mailbox was switched on. */
   readonly unreachable: readonly string[];
@@ -156,14 +156,14 @@ interface FileReach {
  * - `unreachable`: no server answers.
  * - `metered`: it is large, and waits for an unmetered connection or the user's request.
  */
-export type FileMail =
+export type FileServerState =
   | ({ readonly kind: 'uploading'; readonly fraction: number } & FileReach)
   | ({ readonly kind: 'stored' | 'unneeded' | 'refused' } & FileReach)
   | { readonly kind: 'downloading' | 'not-uploaded' | 'gone' | 'unreachable' | 'metered' }
   | { readonly kind: 'too-large' };
 
 /** Whether the upload of the user's file has ended with a copy on a server. */
-export function isOnServer(mail: FileMail | null | undefined): boolean {
+export function isOnServer(mail: FileServerState | null | undefined): boolean {
   return (mail?.kind === 'stored' || mail?.kind === 'refused') && mail.copies > 0;
 }
 

@@ -1,7 +1,7 @@
 /** What a peer reports about its group, and about each file. */
 import type { PeerId, PeerKey, PersonKey, ReplicaStatus, TopicView } from '../model.ts';
 import type { GroupInfoView } from './group-info.ts';
-import type { FileMail, MailboxStatus } from './mailbox.ts';
+import type { FileServerState, MailboxStatus } from './mailbox.ts';
 import type { TurnedAway } from './turned-away.ts';
 
 /** A connection that is not a direct one between two machines. */
@@ -66,5 +66,5 @@ export interface FileState {
   /** How often the file was found corrupt and repaired since the group was opened. */
   readonly repairs: number;
   /** Absent unless the group has file servers. */
-  readonly mail?: FileMail;
+  readonly mail?: FileServerState;
 }

@@ -44,7 +44,7 @@ export type PeerHealth = EventOf<'hears'>['others'][number];
 /** `lossy`: packets are dropped and retransmitted, which delays frames. `cut`: nothing arrives. */
 export type ConnectionCondition = EventOf<'treats'>['how'];
 
-export type CheckerVerdict = Omit<EventOf<'judged'>, 'at' | 'kind'>;
+export type CheckResult = Omit<EventOf<'judged'>, 'at' | 'kind'>;
 
 /** A member of the group. */
 export type TracedMember = Extract<ReportedTraceEvent, { kind: 'knows' }>['members'][number];

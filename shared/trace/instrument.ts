@@ -3,7 +3,7 @@
  * step; they do not affect the protocol.
  */
 import type { Member, ReplicaStatus } from '../model.ts';
-import type { ProtocolFrame } from '../protocol/messages.ts';
+import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
 import type { Entry, Epoch, Message } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';

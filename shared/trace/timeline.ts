@@ -13,7 +13,7 @@ import type {
   ActivitySpan,
   ConnectionFault,
 } from './diagram.ts';
-import type { TracedEntry, TraceEvent, FrameContent, CheckerVerdict } from './events.ts';
+import type { TracedEntry, TraceEvent, FrameContent, CheckResult } from './events.ts';
 import { JourneyTracker } from './journeys.ts';
 import { type NarrativeItem, Narrator } from './narrative.ts';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
@@ -42,7 +42,7 @@ export class TraceTimeline implements DiagramData {
   readonly narrative: readonly NarrativeItem[] = this.#narrator.narrative;
   readonly journeys = new JourneyTracker(this);
   /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
-  readonly verdicts: readonly Timestamped<CheckerVerdict>[] = [];
+  readonly verdicts: readonly Timestamped<CheckResult>[] = [];
   /** Injected connection faults, oldest first. */
   readonly connectionFaults: readonly ConnectionFault[] = [];
   /** Times of notable events, ascending. */
@@ -77,7 +77,7 @@ export class TraceTimeline implements DiagramData {
         }
         break;
       case 'judged':
-        (this.verdicts as Timestamped<CheckerVerdict>[]).push(event);
+        (this.verdicts as Timestamped<CheckResult>[]).push(event);
         break;
       case 'treats':
         (this.connectionFaults as ConnectionFault[]).push(event);
@@ -248,8 +248,8 @@ export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | unde
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */
-export function verdictAt({ verdicts }: TraceTimeline, at: number): CheckerVerdict | undefined {
-  return verdicts[partitionPoint(verdicts, (checkerVerdict) => checkerVerdict.at > at) - 1];
+export function checkResultAt({ verdicts }: TraceTimeline, at: number): CheckResult | undefined {
+  return verdicts[partitionPoint(verdicts, (checkResult) => checkResult.at > at) - 1];
 }
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */

@@ -8,7 +8,7 @@ import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
 import { type DecodedMessage, type Payload, payloadOf } from '../record/payload.ts';
 import { MinHeap } from '../util/min-heap.ts';
 
-export interface BacklogContext {
+export interface BacklogOrderInput {
   /** The user's device. */
   readonly self: PeerKey;
   /** Wall clock, milliseconds since 1970. */
@@ -47,7 +47,7 @@ const URGENT: ReadonlySet<Payload['kind']> = new Set([
 /** Sorts pending messages into backlog order. `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
 export function orderBacklog<Item extends Message>(
   messages: readonly Item[],
-  context: BacklogContext & { readonly personOf: (device: PeerKey) => PersonKey },
+  context: BacklogOrderInput & { readonly personOf: (device: PeerKey) => PersonKey },
 ): Item[] {
   const items = messages.map((message) => {
     const { after, author, body, id, sentAt } = message;
@@ -60,7 +60,7 @@ export function orderBacklog<Item extends Message>(
 /** Like {@link orderBacklog}, for messages that are decoded already. */
 export function orderDecodedBacklog<Item extends BacklogItem>(
   messages: readonly Item[],
-  context: BacklogContext,
+  context: BacklogOrderInput,
 ): Item[] {
   const byId = new Map<MessageId, Item>();
   for (const item of messages) if (!byId.has(item.id)) byId.set(item.id, item);
@@ -103,7 +103,7 @@ function predecessorsOf<Item extends BacklogItem>(
 function verticesOf<Item extends BacklogItem>(
   items: readonly Item[],
   predecessors: ReadonlyMap<Item, Item>,
-  { now, self }: BacklogContext,
+  { now, self }: BacklogOrderInput,
 ): ReadonlyMap<Item, Vertex<Item>> {
   const vertices = new Map<Item, Vertex<Item>>();
   let nextOwn = Infinity;

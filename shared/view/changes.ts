@@ -13,7 +13,7 @@ import { containsUrl } from '../record/link-preview.ts';
 import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
 import type { PendingMessage } from './pending-message.ts';
 import type { MessageRowContent, Row } from './row.ts';
-import { listAfter, type ListStep, type MemberGoneStep } from './seats.ts';
+import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
 /**
  * An attempted change of a message. Deletions, edits, link previews and reduced pictures take effect only if they are by
@@ -65,9 +65,9 @@ export function isCorrection(change: MessageChange): change is Correction {
   return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
 }
 
-export function isListStep(change: MessageChange | MemberGoneStep): change is ListStep {
+export function isListEvent(change: MessageChange | MemberLeftEvent): change is ListEvent {
   const { kind } = change;
-  return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'gone';
+  return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'member-left';
 }
 
 /** Only a message's author or an admin may move it to another topic. */
@@ -82,7 +82,7 @@ const EMOJI_PER_MESSAGE_MAX = 40;
 export function contentAfterChanges(
   content: MessageRowContent,
   author: PersonKey,
-  changes: readonly (MessageChange | MemberGoneStep)[],
+  changes: readonly (MessageChange | MemberLeftEvent)[],
 ): MessageRowContent {
   if (changes.length === 0) return content;
   const before = content.kind === 'text' ? (content.reactions ?? []) : [];
@@ -91,7 +91,7 @@ export function contentAfterChanges(
   let current = content;
   let hiddenBy: PersonKey | null = null;
   for (const change of changes) {
-    if (isListStep(change) || change.kind === 'move') continue;
+    if (isListEvent(change) || change.kind === 'move') continue;
     if (change.kind === 'reaction') applyReaction(reactions, change);
     else if (change.kind === 'hiding')
       hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
@@ -100,7 +100,7 @@ export function contentAfterChanges(
   if (current.kind !== 'text') return current;
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
   if (current.list)
-    current = { ...current, list: listAfter(current.list, author, changes.filter(isListStep)) };
+    current = { ...current, list: listAfter(current.list, author, changes.filter(isListEvent)) };
   const { linkPreview, reactions: _, ...text } = current;
   const isUrlInText = linkPreview !== undefined && containsUrl(text.text, linkPreview.address);
   const others = isUrlInText ? { ...text, linkPreview } : text;
@@ -109,7 +109,7 @@ export function contentAfterChanges(
 }
 
 /** A final row after changes. */
-export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGoneStep)[]): Row {
+export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeftEvent)[]): Row {
   if (changes.length === 0) return row;
   switch (row.kind) {
     case 'text':
@@ -146,7 +146,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGone
 /** The topic of a message after changes, as a field of its row. */
 function topicAfter(
   { author, topic }: Pick<Row, 'author' | 'topic'>,
-  changes: readonly (MessageChange | MemberGoneStep)[],
+  changes: readonly (MessageChange | MemberLeftEvent)[],
 ): { readonly topic?: TopicId } {
   let current = topic ?? null;
   for (const change of changes)

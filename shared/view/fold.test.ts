@@ -150,7 +150,7 @@ test('a hiding counts only if its author is an admin at that seq', () => {
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);
   expect(roster.hiderOf(idOf(2))).toBe(ben);
-  expect([...roster.verdictsFrom(7).byAdmins]).toEqual([9]);
+  expect([...roster.verdictsFrom(7).adminRecordSeqs]).toEqual([9]);
 });
 
 test('a change of a message has no row, and counts only if it is signed', () => {

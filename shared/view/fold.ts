@@ -85,7 +85,7 @@ type BatchState = FoldState & {
 };
 
 /** The state after an entry, and the change of the rows. */
-interface Step {
+interface FoldResult {
   readonly state: BatchState;
   readonly change: FoldChange | null;
 }
@@ -93,7 +93,7 @@ interface Step {
 export const NO_VERDICTS: Verdicts = {
   forks: [],
   removals: [],
-  byAdmins: new Set(),
+  adminRecordSeqs: new Set(),
   members: new Map(),
   devices: new Map(),
   deviceOnlyDepartures: new Set(),
@@ -126,7 +126,7 @@ function foldEntry(
   entry: Entry,
   hasValidSignature: SignatureCheck,
   verdicts: Verdicts,
-): Step {
+): FoldResult {
   switch (entry.kind) {
     case 'message':
       return foldMessage(state, entry, hasValidSignature, verdicts);
@@ -163,12 +163,12 @@ function foldMessage(
   signed: Entry,
   hasValidSignature: SignatureCheck,
   verdicts: Verdicts,
-): Step {
-  const { byAdmins, members, deviceOnlyDepartures } = verdicts;
+): FoldResult {
+  const { adminRecordSeqs, members, deviceOnlyDepartures } = verdicts;
   const entry = withPersonAsAuthor(signed, verdicts);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
-  if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
+  if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be stolen, so its records count as unsigned.
   const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
@@ -230,7 +230,7 @@ function foldRemovalOrRetirement(
   entry: PersonEntry,
   payload: PayloadOfKind<'removal' | 'retirement'>,
   verdicts: Verdicts,
-): Step {
+): FoldResult {
   const device = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
   const who = personAt(verdicts, device, entry.seq);
   const isShown =
@@ -244,7 +244,7 @@ function foldRemovalOrRetirement(
  * A new member can write before becoming a voter. So the admission produces the join row, which then precedes their
  * messages.
  */
-function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): Step {
+function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): FoldResult {
   const known = state.people[who] ?? UNKNOWN_PERSON;
   if (known.wasVoter) return { state, change: null };
   state.people[who] = { ...known, isAdmitted: true };
@@ -256,7 +256,7 @@ function foldMailbox(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'mailbox'>,
-): Step {
+): FoldResult {
   const isOn = payload.relays.length > 0;
   if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
   return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
@@ -267,7 +267,7 @@ function foldInfo(
   entry: PersonEntry,
   payload: PayloadOfKind<'group-info'>,
   members: Verdicts['members'],
-): Step {
+): FoldResult {
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
   if (!isMember || !isInfoChangePermitted(change, asAdmin, state.isInfoRestricted === true))
@@ -277,7 +277,7 @@ function foldInfo(
 }
 
 /** A learner is in no voter set, so its first name comes from the record that follows its admission. */
-function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): Step {
+function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): FoldResult {
   const known = state.people[member.key];
   if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
   return { state, change: null };
@@ -288,7 +288,7 @@ function foldName(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'member-name'>,
-): Step {
+): FoldResult {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const previousName = known.name;
@@ -298,7 +298,7 @@ function foldName(
     : withRow(state, entry, { ...payload, previousName });
 }
 
-function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): Step {
+function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): FoldResult {
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -335,7 +335,7 @@ function withRow(
   state: BatchState,
   entry: PersonEntry,
   content: RowContent & Pick<Row, 'topic'>,
-): Step {
+): FoldResult {
   const { author, id, sentAt: writtenAt, seq } = entry;
   const rowIndex = state.rowCount + 1;
   const row: Row = {

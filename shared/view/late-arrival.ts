@@ -6,10 +6,10 @@ import { type Clocks, type Written, correctedTimeOf } from './written-at.ts';
 const LATE_MS = 15 * 60_000;
 
 /** What a peer knows about the arrival of the messages that have just become final. */
-export interface ArrivalContext {
+export interface ArrivalInfo {
   readonly selfPerson: PersonKey;
   /** Messages up to this seq were written before this user joined: they are history, not late. */
-  readonly joined: Seq;
+  readonly admissionSeq: Seq;
   /** Messages that were shown while pending, with their arrival time if that was late. */
   readonly shownWhilePending: ReadonlyMap<MessageId, number | undefined>;
 }
@@ -25,9 +25,9 @@ export function finalArrival(
   entry: Written & { readonly id: MessageId; readonly seq: Seq },
   author: PersonKey,
   clocks: Clocks,
-  arrivals: ArrivalContext | undefined,
+  arrivals: ArrivalInfo | undefined,
 ): number | undefined {
-  if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
+  if (arrivals === undefined || entry.seq <= arrivals.admissionSeq) return undefined;
   if (arrivals.shownWhilePending.has(entry.id)) return arrivals.shownWhilePending.get(entry.id);
   return author === arrivals.selfPerson ? undefined : lateArrival(entry, clocks);
 }

@@ -75,7 +75,7 @@ export function isErasedOrHidden({ kind }: Pick<Row, 'kind'>): boolean {
 }
 
 /** The person who leaves the group or is removed with this row; null for other rows. */
-export function leaverIn(row: Row): PersonKey | null {
+export function formerMemberIn(row: Row): PersonKey | null {
   if (row.kind === 'removal') return row.who;
   return row.kind === 'departure' ? row.author : null;
 }

@@ -3,7 +3,7 @@ import type { List } from '../record/list.ts';
 import {
   waitingListOf,
   listAfter,
-  type ListStep,
+  type ListEvent,
   seatedIn,
   type SeatEvent,
   listNotificationFor,
@@ -25,11 +25,11 @@ function listOf(seats: readonly number[], isSingle = false, style: List['style']
 }
 
 /** `ben+1` picks option 1, and `ben-1` gives it back. `ann*3` adds option 3 with one seat. */
-function stepsOf(story: string): readonly ListStep[] {
-  return story.split(', ').map((words): ListStep => {
+function stepsOf(story: string): readonly ListEvent[] {
+  return story.split(', ').map((words): ListEvent => {
     const [, author = '', sign = '', number = ''] = /^(\w+)\s?([-+*]|.+)(\d*)$/.exec(words) ?? [];
     const option = Number(number);
-    if (sign === 'goes') return { kind: 'gone', author };
+    if (sign === 'goes') return { kind: 'member-left', author };
     if (sign.startsWith('closes'))
       return { kind: 'closing', author, message, asAdmin: sign.endsWith('as admin') };
     if (sign === '*') return { kind: 'option', author, message, option, label: 'new', seats: 1 };

@@ -12,12 +12,12 @@ export type ListChange = { readonly author: PersonKey } & PayloadOfKind<
 >;
 
 /** A member was removed or has left the group, which affects all lists. */
-export interface MemberGoneStep {
-  readonly kind: 'gone';
+export interface MemberLeftEvent {
+  readonly kind: 'member-left';
   readonly author: PersonKey;
 }
 
-export type ListStep = ListChange | MemberGoneStep;
+export type ListEvent = ListChange | MemberLeftEvent;
 
 /**
  * Applies the steps that follow a list in the log, in order. `owner` is the author of the list.
@@ -28,7 +28,7 @@ export type ListStep = ListChange | MemberGoneStep;
  * - A member who leaves the group is removed from all options.
  * - The owner or an admin closes the list. Nothing changes it after that.
  */
-export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep[]): List {
+export function listAfter(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
   if (list.isClosed || steps.length === 0) return list;
   // A set keeps insertion order and needs no copy per step: a thousand people may be on one list.
   const options = new Map(
@@ -38,7 +38,7 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep
   let isClosed = false;
   for (const step of steps) {
     const { author } = step;
-    if (step.kind === 'gone') clearPicksOf(author);
+    if (step.kind === 'member-left') clearPicksOf(author);
     else if (step.kind === 'closing') isClosed = step.asAdmin || author === owner;
     else if (step.kind === 'option') {
       const { label, option: number, seats } = step;

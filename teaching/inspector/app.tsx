@@ -15,9 +15,9 @@ import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
 import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
 import { usePeerSnapshots } from '../views/use-snapshots.ts';
-import { VerdictBadge } from '../views/verdict.tsx';
+import { CheckBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
-import { verdictAt } from '../../shared/trace/timeline.ts';
+import { checkResultAt } from '../../shared/trace/timeline.ts';
 import { LabCard } from './lab-card.tsx';
 import { labPeerActions } from './lab-actions.ts';
 import type { InspectorSession } from './live.ts';
@@ -68,7 +68,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
     <div className="page">
       <header className="top">
         <h1>{view.title}</h1>
-        <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
+        <CheckBadge checkResult={checkResultAt(timeline, at)} />
         <div className="top-end">
           {!isRecording && (
             <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />

@@ -22,7 +22,7 @@ const live = new InspectorSession(view.kind);
 live.append(view.facts);
 if (view.recording !== null) void replay(view.recording, live.append);
 if (view.message !== null) live.choose(view.message);
-bridge.onFacts(live.append);
+bridge.onTraceEvents(live.append);
 bridge.onMessage(live.choose);
 document.title = view.title;
 

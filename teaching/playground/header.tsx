@@ -4,13 +4,13 @@ import { Moon, Sun } from 'lucide-react';
 import { useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
-import { verdictAt } from '../../shared/trace/timeline.ts';
+import { checkResultAt } from '../../shared/trace/timeline.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
 import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
 import { teachingLanguage, texts } from '../i18n/index.ts';
 import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
-import { VerdictBadge } from '../views/verdict.tsx';
+import { CheckBadge } from '../views/verdict.tsx';
 
 const LANGUAGES: readonly Language[] = ['en', 'de'];
 
@@ -20,7 +20,7 @@ export function PlaygroundHeader() {
     <header className="top">
       <h1>{texts.title}</h1>
       <ModePicker />
-      <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
+      <CheckBadge checkResult={checkResultAt(timeline, at)} />
       <ShareButtons />
       <PlaygroundLanguagePicker />
       <ThemeButton />

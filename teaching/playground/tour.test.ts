@@ -1,7 +1,7 @@
 /** Checks the answer to each lesson's question against the protocol. */
 import { expect, test } from 'vitest';
 import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
-import { verdictAt, snapshotAt } from '../../shared/trace/timeline.ts';
+import { checkResultAt, snapshotAt } from '../../shared/trace/timeline.ts';
 import { PlaygroundSession, lessonRun } from './run/session.ts';
 import { playFor, finalTextsIn } from './testing/play-on.ts';
 import { texts } from '../i18n/index.ts';
@@ -18,7 +18,7 @@ function tryOut(
     playFor(session, afterMs);
   }
   const { at, timeline, run } = session.store.getState();
-  expect(verdictAt(timeline, at)).toMatchObject({ broken: null });
+  expect(checkResultAt(timeline, at)).toMatchObject({ broken: null });
   const nameOf = (peer: number): string => timeline.lane(peer)?.name ?? '';
   return {
     snapshots: timeline.lanes.map((lane) => snapshotAt(lane, at)),

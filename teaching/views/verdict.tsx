@@ -1,14 +1,14 @@
 /** Shows the invariant checkers' verdict, with message counts. */
 import { memo } from 'react';
-import type { CheckerVerdict } from '../../shared/trace/events.ts';
+import type { CheckResult } from '../../shared/trace/events.ts';
 import { texts } from '../i18n/index.ts';
 
 /** Renders nothing without a verdict: no checkers run for a real group. */
-export const VerdictBadge = memo(function Verdict(props: {
-  readonly checkerVerdict: CheckerVerdict | undefined;
+export const CheckBadge = memo(function Verdict(props: {
+  readonly checkResult: CheckResult | undefined;
 }) {
-  if (props.checkerVerdict === undefined) return null;
-  const { broken, final, open } = props.checkerVerdict;
+  if (props.checkResult === undefined) return null;
+  const { broken, final, open } = props.checkResult;
   const { verdict } = texts;
   return (
     <p className="verdict" role="status" data-well={broken === null} title={broken ?? undefined}>

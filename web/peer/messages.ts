@@ -1,5 +1,8 @@
 /** The messages between the page and its worker. */
-import type { HostCommand, HostEvent } from '../../main/peer/network/webrtc/peer-connections.ts';
+import type {
+  WebRtcCommand,
+  WebRtcEvent,
+} from '../../main/peer/network/webrtc/peer-connections.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -63,7 +66,7 @@ export type PageMessage =
   | PushTargetMessage
   | { readonly kind: 'start'; readonly pageInfo: PageInfo }
   | { readonly kind: 'call'; readonly id: number; readonly call: WorkerCall }
-  | { readonly kind: 'webrtc'; readonly event: HostEvent }
+  | { readonly kind: 'webrtc'; readonly event: WebRtcEvent }
   /** The page is on screen again, or the device has a network again. */
   | { readonly kind: 'returned' }
   | { readonly kind: 'invite'; readonly link: string }
@@ -81,7 +84,7 @@ export type WorkerMessage =
   /** An earlier release moved this storage's groups to the Home Screen app, so this tab runs no peer. */
   | { readonly kind: 'retired' }
   | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }
-  | { readonly kind: 'webrtc'; readonly command: HostCommand }
+  | { readonly kind: 'webrtc'; readonly command: WebRtcCommand }
   | { readonly kind: 'event'; readonly event: RendererEvent }
   | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failure'; readonly id: number; readonly message: string }

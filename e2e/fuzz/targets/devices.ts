@@ -13,7 +13,7 @@ import {
   formatInvite,
   parseDeviceLink,
   parseInvite,
-  type Ticket,
+  type BearerInvite,
 } from '../../../main/peer/keys/invite.ts';
 import {
   decodeCredentials,
@@ -55,7 +55,7 @@ const invite = {
   maker: laptop.publicKey,
   signature: laptop.sign(inviteSignedBytes(terms)),
 };
-const ticket: Ticket = { invite, privateKey: secret.privateKey };
+const ticket: BearerInvite = { invite, privateKey: secret.privateKey };
 const admission = admissionFor(ticket, phone);
 
 function written(by: Identity, type: number, content: Uint8Array): Message {

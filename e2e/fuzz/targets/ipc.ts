@@ -202,8 +202,8 @@ function changedArguments(random: Random, args: unknown): unknown {
 async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const logger = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const store = new SettingsStore(root, remembered, logger);
-  const { manager, user, controller } = createGroupFixture(openPeer, store, { logger });
+  const settingsStore = new SettingsStore(root, remembered, logger);
+  const { manager, user, controller } = createGroupFixture(openPeer, settingsStore, { logger });
   const applySettings = (): void => undefined;
   const askExportPath = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
@@ -225,7 +225,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     hasTray: () => Promise.resolve(false),
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
-  const system = createSystemHandlers({ manager, controller, store, ...desktop });
+  const system = createSystemHandlers({ manager, controller, settingsStore, ...desktop });
   serveRequests({ groups: manager, user, controller, system }, logger);
   await manager.openAll();
   openedUrls.length = 0;
@@ -243,7 +243,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   }
   for (const url of openedUrls) assertInvariant(/^(https?|mailto):/.test(url), `opened ${url}`);
   await manager.shutDown();
-  store.flush();
+  settingsStore.flush();
 }
 
 /** Parses JSON and resolves placeholders; undefined for invalid JSON. */

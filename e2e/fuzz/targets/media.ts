@@ -1,6 +1,6 @@
 /** Fuzzes the image and video parsers. None may throw, hang, or produce much more output than input. */
 import { firstFrameFile } from '../../../main/peer/files/first-frame.ts';
-import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
+import { concatParts, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
 import { probe } from '../../../shared/files/probe.ts';
 import { sniffMedia } from '../../../shared/files/sniff.ts';
 import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
@@ -36,7 +36,7 @@ async function checkFile([bytes = new Uint8Array(0)]: FuzzInput): Promise<void> 
   const before = Buffer.from(bytes);
   const source = sourceOf(bytes);
   const { metadata, parts } = await stripMetadata(source);
-  const stripped = assemble(source, parts);
+  const stripped = concatParts(source, parts);
   assertInvariant(stripped.size <= bytes.length + GROWTH_BYTES_MAX, 'stripping has grown the file');
   const sent = await readRange(stripped, 0, stripped.size);
   assertInvariant(sent.length === stripped.size, 'a part lies outside of the file');

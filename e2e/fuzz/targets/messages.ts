@@ -12,10 +12,10 @@ import {
 } from '../../../shared/model.ts';
 import {
   ADDRESS_BYTES_MAX,
-  decodeMessage,
-  encodeMessage,
+  decodeProtocolFrame,
+  encodeProtocolFrame,
 } from '../../../shared/protocol/wire/codec.ts';
-import { arbitraryProtocolMessage } from '../../../shared/protocol/testing/arbitrary-messages.ts';
+import { arbitraryProtocolFrame } from '../../../shared/protocol/testing/arbitrary-messages.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -28,9 +28,9 @@ const EPOCH_NUMBER_MAX = 2 ** 48;
 
 /** Valid frames of every kind, always the same ones. */
 export function validFrames(): FuzzInput[] {
-  const messages = fc.sample(arbitraryProtocolMessage, { seed: 1, numRuns: FRAMES });
+  const messages = fc.sample(arbitraryProtocolFrame, { seed: 1, numRuns: FRAMES });
   return messages
-    .map((message) => [encodeMessage(message)])
+    .map((message) => [encodeProtocolFrame(message)])
     .filter(([frame]) => (frame?.length ?? 0) <= FRAME_BYTES);
 }
 
@@ -44,7 +44,7 @@ export function messages(): FuzzTarget {
 }
 
 function checkFrame([frame = new Uint8Array(0)]: FuzzInput): void {
-  const decoded = decodeMessage(frame);
+  const decoded = decodeProtocolFrame(frame);
   if (!decoded.ok) {
     assertInvariant(
       decoded.error !== '' && decoded.error.length < 200,
@@ -52,7 +52,7 @@ function checkFrame([frame = new Uint8Array(0)]: FuzzInput): void {
     );
     return;
   }
-  const again = encodeMessage(decoded.value);
+  const again = encodeProtocolFrame(decoded.value);
   // A later version may append fields.
   const same = Buffer.compare(again, frame.subarray(0, again.length)) === 0;
   assertInvariant(same, `${decoded.value.kind} encodes to other bytes`);

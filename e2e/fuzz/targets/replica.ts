@@ -5,11 +5,11 @@
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import {
   chainHashWith,
-  decodeMessage,
-  encodeMessage,
+  decodeProtocolFrame,
+  encodeProtocolFrame,
 } from '../../../shared/protocol/wire/codec.ts';
 import { defaultConfig } from '../../../shared/protocol/config.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { Input as Happening } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
@@ -68,7 +68,7 @@ export function replica(): FuzzTarget {
   const original = new Original();
   const kinds = [...original.messages.values()];
   const valid = kinds.flatMap((alike) =>
-    alike.slice(0, ALIKE_MAX).map((one) => [encodeMessage(one)]),
+    alike.slice(0, ALIKE_MAX).map((one) => [encodeProtocolFrame(one)]),
   );
   const draw = mutatedInputs({ valid });
   const drawFrame = (random: Random): FuzzInput =>
@@ -94,10 +94,10 @@ function strangeFrame(random: Random, message: ProtocolFrame): Uint8Array {
     Reflect.set(owner, name, random.pick([...BOUNDARY_VALUES, now + 1, Math.max(0, now - 1)]));
   }
   try {
-    return encodeMessage(changed);
+    return encodeProtocolFrame(changed);
   } catch {
     // The message cannot be encoded.
-    return encodeMessage(message);
+    return encodeProtocolFrame(message);
   }
 }
 
@@ -134,7 +134,7 @@ function playOut(original: Original, input: FuzzInput): void {
   }
   peer.step({ kind: 'submit', id: idOf(0xffff), sentAt: 1, body: new Uint8Array([65]) });
   for (const [i, frame] of input.slice(1).entries()) {
-    const decoded = decodeMessage(frame);
+    const decoded = decodeProtocolFrame(frame);
     if (!decoded.ok) continue;
     const from = others[i % others.length] as PeerId;
     peer.step({ kind: 'frame', from, frame: peer.aimed(from, aim, decoded.value) });

@@ -3,7 +3,7 @@
  * peers see this one pause for that long.
  */
 import { nativeImage, type WebContents } from 'electron';
-import { takeHold } from '../security/user-activation.ts';
+import { takeMousePress } from '../security/user-activation.ts';
 
 /** Size of the generic drag icon, pixels. A thumbnail of the file would mean decoding untrusted content. */
 const ICON_SIZE = { width: 24, height: 32 };
@@ -15,7 +15,7 @@ const [FILL, BORDER] = [250, 110];
  * a held button.
  */
 export function startDrag(page: WebContents, file: string): void {
-  if (page.isDestroyed() || !takeHold(page)) return;
+  if (page.isDestroyed() || !takeMousePress(page)) return;
   const { height, width } = ICON_SIZE;
   const pixels = Buffer.alloc(4 * width * height, Uint8Array.of(BORDER, BORDER, BORDER, 255));
   for (let y = 1; y < height - 1; y += 1) {

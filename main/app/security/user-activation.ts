@@ -51,7 +51,7 @@ export function takePress(page: WebContents): boolean {
 }
 
 /** Whether the mouse button is down. Each press counts once, because a native drag swallows the release event. */
-export function takeHold(page: WebContents): boolean {
+export function takeMousePress(page: WebContents): boolean {
   return mouseDownAt.delete(page);
 }
 

@@ -26,7 +26,7 @@ const CLOSE_INHERITED =
 /** Takes the delay lock. Without logind it logs a warning, and sleep is not delayed. */
 export function delaySleep(logger: Logger): ReleaseSleepLock {
   if (process.platform !== 'linux') return () => undefined;
-  // Detached, so that Ctrl+C in a terminal reaches only the app, which still has to leave.
+  // Detached, so that Ctrl+C in a terminal reaches only the app, which needs the lock until its peers have given up their votes.
   const holder = spawn('bash', ['-c', `${CLOSE_INHERITED}; ${HOLD_LOCK}`], {
     stdio: ['pipe', 'ignore', 'pipe'],
     detached: true,

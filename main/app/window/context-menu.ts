@@ -12,7 +12,7 @@ export type RightClick = Pick<
 >;
 
 /** Actions for which Electron has no role. */
-export interface ContextActions {
+export interface ContextMenuActions {
   readonly copy: (text: string) => void;
   /** Replaces the misspelled word. */
   readonly replaceWord: (word: string) => void;
@@ -21,7 +21,7 @@ export interface ContextActions {
 
 export function contextMenu(
   click: RightClick,
-  actions: ContextActions,
+  actions: ContextMenuActions,
 ): MenuItemConstructorOptions[] {
   const { editFlags, isEditable, linkURL, misspelledWord } = click;
   const parts = [
@@ -48,7 +48,7 @@ export function roleMenuItem(role: keyof typeof t.menu.roles): MenuItemConstruct
 
 function spelling(
   { dictionarySuggestions, misspelledWord }: RightClick,
-  { learnWord, replaceWord }: ContextActions,
+  { learnWord, replaceWord }: ContextMenuActions,
 ): MenuItemConstructorOptions[] {
   const suggested = dictionarySuggestions.map((word) => ({
     label: word,

@@ -24,7 +24,7 @@ export const background = { light: '#f6f6f4', dark: '#141514' } as const;
 const UNREAD_COLOUR = [0x3b, 0x3b, 0xd9, 0xff];
 
 export interface WindowOptions {
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   /** Path of the bundled preload script. */
   readonly preload: string;
   readonly icon: string | null;
@@ -37,11 +37,11 @@ export interface WindowOptions {
 
 /** Opens the main window, which is shown once it is ready. */
 export function openWindow(options: WindowOptions): BrowserWindow {
-  const { store, hidden, icon, logger, preload, tile } = options;
+  const { settingsStore, hidden, icon, logger, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
   const bounds =
     tile === null
-      ? restorableBounds(store.windowBounds(), areas)
+      ? restorableBounds(settingsStore.windowBounds(), areas)
       : tileBounds(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
     ...(bounds ?? DEFAULT_SIZE),
@@ -54,10 +54,10 @@ export function openWindow(options: WindowOptions): BrowserWindow {
     webPreferences: pagePreferences(preload),
   });
   confineRenderer(window.webContents, PAGE_URL, logger);
-  offerContextMenu(window);
-  if (tile === null) saveBoundsOnChange(window, store);
+  installContextMenu(window);
+  if (tile === null) saveBoundsOnChange(window, settingsStore);
   reloadAfterCrash(window, logger);
-  window.webContents.on('dom-ready', () => applyTextSize(window, store.settings()));
+  window.webContents.on('dom-ready', () => applyTextSize(window, settingsStore.settings()));
   // Zooming with the mouse wheel, on platforms that have it.
   window.webContents.on('zoom-changed', (_event, direction) => {
     const payload = direction === 'in' ? 'larger-text' : 'smaller-text';
@@ -66,7 +66,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
   whenReadyToShow(window, () => {
     if (hidden) return;
-    if (tile === null && store.windowBounds()?.maximized === true) window.maximize();
+    if (tile === null && settingsStore.windowBounds()?.maximized === true) window.maximize();
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {
@@ -87,7 +87,7 @@ export function focusWindow(window: BrowserWindow): void {
   window.focus();
 }
 
-function offerContextMenu(window: BrowserWindow): void {
+function installContextMenu(window: BrowserWindow): void {
   const page = window.webContents;
   page.on('context-menu', (_event, click) => {
     const items = contextMenu(click, {
@@ -121,10 +121,13 @@ function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
 }
 
-function saveBoundsOnChange(window: BrowserWindow, store: SettingsStore): void {
+function saveBoundsOnChange(window: BrowserWindow, settingsStore: SettingsStore): void {
   const remember = (): void => {
     if (window.isMinimized() || window.isFullScreen()) return;
-    store.saveWindowBounds({ ...window.getNormalBounds(), maximized: window.isMaximized() });
+    settingsStore.saveWindowBounds({
+      ...window.getNormalBounds(),
+      maximized: window.isMaximized(),
+    });
   };
   window.on('resized', remember);
   window.on('moved', remember);

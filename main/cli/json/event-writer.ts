@@ -104,7 +104,7 @@ export class JsonEventWriter {
     this.#output.longLine(() => historyLine(peer, { from, limit, correlationId }));
   }
 
-  showFacts(facts: readonly ReportedTraceEvent[]): void {
+  showTraceEvents(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
 }

@@ -67,7 +67,7 @@ export class EntryFormatter {
     const hider = payload.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
-    const isVoid = needsAdmin(entry.body) && !peer.verdictsFrom(seq).byAdmins.has(seq);
+    const isVoid = needsAdmin(entry.body) && !peer.verdictsFrom(seq).adminRecordSeqs.has(seq);
     return this.messageLine({
       author: personKeyFrom(author),
       payload: isVoid ? { kind: 'opaque' } : payload,

@@ -101,7 +101,7 @@ beforeEach(() => {
   log = stored;
   const peer = {
     status: () => status,
-    verdictsFrom: () => ({ ...NO_VERDICTS, byAdmins: new Set([8]) }),
+    verdictsFrom: () => ({ ...NO_VERDICTS, adminRecordSeqs: new Set([8]) }),
     messages: {
       enqueueText: ({ text }: { readonly text: string }) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),

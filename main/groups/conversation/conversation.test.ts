@@ -66,7 +66,7 @@ test('a message stays pending until it is final, even if the leader reuses its i
   const conversation = open(log, () => final);
   const payload = { kind: 'text', text: 'Who comes?' } as const;
   const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, provisionalSeq: null, payload };
-  await conversation.begin([waiting]);
+  await conversation.load([waiting]);
   for (const [seq, left] of [
     [2, 1],
     [3, 0],
@@ -90,7 +90,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   };
   let final = 2;
   const conversation = open(log, () => final, options);
-  await conversation.begin([]);
+  await conversation.load([]);
   conversation.addFinal(log.slice(0, 2));
   await vi.waitFor(() => expect(changed).toHaveBeenCalled());
   final = log.length;
@@ -108,7 +108,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
 test('messages that were read while pending stay read when a lost log gets them again', async () => {
   const readPending = { [keyOf(2)]: idOf(7) };
   const conversation = open([], () => 0, { commit: 0, readState: { readPending } });
-  await conversation.begin([]);
+  await conversation.load([]);
   const payload = { kind: 'text', text: 'Who comes?' } as const;
   const shown = [7, 8].map((n) =>
     conversation.addPending({
@@ -131,7 +131,7 @@ test('the earlier rows stay when the log is read in several parts', async () => 
     clocks: NO_CLOCKS,
   });
   const conversation = open(log, () => 0, { commit: 3, read });
-  await conversation.begin([]);
+  await conversation.load([]);
   conversation.addFinal(log.slice(3));
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
   expect(conversation.allTopics.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
@@ -142,7 +142,7 @@ test('a new text is never all read, not even before it is counted', async () => 
   let [final, wasAllRead] = [1, null];
   const onRowsChanged = () => (wasAllRead = conversation.unread.isAllRead);
   const conversation = open(log, () => final, { onRowsChanged });
-  await conversation.begin([]);
+  await conversation.load([]);
   final = 3;
   conversation.addFinal(log.slice(1));
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));

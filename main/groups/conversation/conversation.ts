@@ -11,7 +11,7 @@ import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/pa
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
-import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
+import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
@@ -74,7 +74,7 @@ export class Conversation {
    */
   #receivedRows: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
-  #topic: ConversationRows | null = null;
+  #topicRows: ConversationRows | null = null;
   /** Topic assignments that arrived before their messages. */
   readonly #topicAssignments: TopicAssignments = {};
   /** See {@link RowsChange.caughtUpAt}. */
@@ -89,14 +89,14 @@ export class Conversation {
     this.#pending = new PendingList(deps.order);
     this.unread = new UnreadCounter(deps, {
       pending: this.#pending,
-      topic: () => this.#topic?.topic,
+      topic: () => this.#topicRows?.topic,
       viewHandle: () => this.#viewHandle,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
       authorOf: (id) => this.#authorOf(id),
       isPending: (id) => this.#pending.has(id),
-      showsTopic: (topic) => this.#topic === null || this.#topic.topic === topic,
+      showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
       isClosed: () => this.#closing !== null,
     });
     const onChange = (change: ViewChange): void => this.#onChange(change);
@@ -120,7 +120,7 @@ export class Conversation {
    * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
    * closed.
    */
-  async begin(pending: readonly DecodedMessage[]): Promise<void> {
+  async load(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
@@ -210,12 +210,12 @@ export class Conversation {
       : { ...arrived, arrivedAt };
   }
 
-  get #arrivalContext(): ArrivalContext {
+  get #arrivalContext(): ArrivalInfo {
     const shownWhilePending = this.#pending.finalIds.map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return {
-      joined: this.unread.admissionSeq,
+      admissionSeq: this.unread.admissionSeq,
       selfPerson: this.#deps.selfPerson,
       shownWhilePending: new Map(shownWhilePending),
     };
@@ -232,12 +232,12 @@ export class Conversation {
 
   /** The newest final rows of the selected topic, or of all topics if none is selected. */
   get shown(): ConversationRows {
-    return this.#topic ?? this.#allTopics;
+    return this.#topicRows ?? this.#allTopics;
   }
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
-  async show(topic: TopicId | null): Promise<void> {
-    if (topic !== null || this.#topic !== null)
+  async selectTopic(topic: TopicId | null): Promise<void> {
+    if (topic !== null || this.#topicRows !== null)
       await this.#viewHandle.query({ kind: 'show', topic });
   }
 
@@ -288,7 +288,7 @@ export class Conversation {
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
-    const isNewGeneration = isRenumbered || (topicChange === null && this.#topic !== null);
+    const isNewGeneration = isRenumbered || (topicChange === null && this.#topicRows !== null);
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(known, rowCount);
@@ -299,7 +299,7 @@ export class Conversation {
       : cached;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
-    if (topicChange === null) this.#topic = null;
+    if (topicChange === null) this.#topicRows = null;
     const update =
       topicChange === null
         ? { ...this.#allTopics, rows, skipped: change.skipped }
@@ -314,12 +314,12 @@ export class Conversation {
   /** Applies a change to the selected topic, and returns the update for the renderer. */
   #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'caughtUpAt' | 'finalized'> {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
-    const before = isRenumbered ? null : this.#topic;
+    const before = isRenumbered ? null : this.#topicRows;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
     const cached = lastRows(known, rowCount);
-    this.#topic = { rowGeneration, topic, seq, rowCount, trailingSummary: null, rows: cached };
-    return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
+    this.#topicRows = { rowGeneration, topic, seq, rowCount, trailingSummary: null, rows: cached };
+    return { ...this.#topicRows, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }
 

@@ -79,7 +79,7 @@ test.each<[string, Story, number | undefined]>([
     await conversation.close();
     rmSync(folder, { recursive: true });
   });
-  await conversation.begin([]);
+  await conversation.load([]);
   const expected = hours === undefined ? undefined : WRITTEN + hours * HOUR;
   if (waitsAt !== undefined) {
     now = WRITTEN + waitsAt * HOUR;

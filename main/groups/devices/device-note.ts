@@ -1,6 +1,6 @@
 /** The messages of multi-device sync: sealed notes in the channel `devices`. */
 import { DEVICE_KINDS, type DeviceId } from '../../../shared/ipc/devices.ts';
-import { integer, key, line, link, message, topic } from '../../../shared/ipc/schemas.ts';
+import { integer, key, shortString, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { groupSchema } from '../settings/settings-schema.ts';
 import { encodeNote } from '../user/note-format.ts';
@@ -56,7 +56,7 @@ export const groupOfferSchema = v.object({
   /** A device link. */
   invite: link,
   /** The user's name in that group. */
-  name: line,
+  name: shortString,
   /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own proof. */
   keys: v.optional(v.record(key, deviceProofSchema)),
   /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */

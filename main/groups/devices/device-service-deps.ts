@@ -16,7 +16,7 @@ export const DEVICES_FILE = 'devices.json';
 
 export interface DeviceServiceDeps {
   readonly manager: GroupManager;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly openPeerHandle: PeerHandleOpener;
   readonly logger: Logger;
   readonly kind: DeviceKind;

@@ -7,12 +7,12 @@ import type {
   LeftOutGroup,
   LinkRoute,
 } from '../../../shared/ipc/devices.ts';
-import type { Answer, Args, DEVICE_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, Args, DEVICE_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
+import { ALL_INTERFACES } from '../opening-attempt/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { listDevices } from './device-list.ts';
@@ -51,8 +51,12 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly #pairing: Pairing;
 
   constructor(options: DeviceServiceDeps) {
-    const { defaultName, host = ALL_INTERFACES, logger, store } = options;
-    this.#deviceStore = new DeviceStore(store, createLocalDevice(options, defaultName), logger);
+    const { defaultName, host = ALL_INTERFACES, logger, settingsStore } = options;
+    this.#deviceStore = new DeviceStore(
+      settingsStore,
+      createLocalDevice(options, defaultName),
+      logger,
+    );
     const base = { ...options, host, deviceStore: this.#deviceStore };
     this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
     this.#retirer = new DeviceRetirer(this.#deps);
@@ -108,7 +112,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.#saveAndNotify();
   }
 
-  async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
+  async createPairingLink({ route }: Args<'createPairingLink'>): Promise<null> {
     if (linkRoutesOf(this.#deps).includes(route)) await this.linking.offer(route);
     return null;
   }
@@ -118,7 +122,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  beginLinking({ link }: Args<'beginLinking'>): Answer<'beginLinking'> {
+  beginLinking({ link }: Args<'beginLinking'>): ResponseTo<'beginLinking'> {
     return this.linking.open(link);
   }
 
@@ -145,7 +149,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
+  async retireDevices({ ids }: Args<'retireDevices'>): Promise<ResponseTo<'retireDevices'>> {
     const failed = await this.sync.run(() => this.#retirer.retire(ids));
     this.#saveAndNotify();
     if (failed.length === 0) return ok(null);

@@ -37,7 +37,7 @@ export class DeviceSync {
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceContext, retirer: DeviceRetirer) {
-    const { deviceStore, logger, store } = deps;
+    const { deviceStore, logger, settingsStore } = deps;
     this.#deps = deps;
     this.#retirer = retirer;
     this.#reconciler = new Reconciler({
@@ -54,7 +54,7 @@ export class DeviceSync {
       },
       onRead: ({ session }, { fork, from }) => {
         // The settings hold the read marks from these notes, and must be durable before the cursor.
-        store.flush();
+        settingsStore.flush();
         deviceStore.updateGroup(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();
       },

@@ -7,7 +7,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView } from '../../../shared/ipc/devices.ts';
 import { DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { wallNow } from '../../util/clock.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
@@ -32,13 +32,13 @@ export class LazyDeviceService {
   #hiddenNoteSentAt = 0;
 
   constructor(options: DeviceServiceDeps) {
-    const { store } = options;
+    const { settingsStore } = options;
     this.#deps = options;
     this.#service = new LazyService(async () => {
       const { DeviceService } = await import('./device-service.ts');
       return new DeviceService(options);
     });
-    if (documentExists(files.join(store.folder, DEVICES_FILE))) void this.#load();
+    if (documentExists(files.join(settingsStore.folder, DEVICES_FILE))) void this.#load();
   }
 
   /** Null until the multi-device code is loaded. */
@@ -105,7 +105,7 @@ export class LazyDeviceService {
     return {
       suspend: async () => {
         isAsleep = true;
-        if (this.loaded !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
+        if (this.loaded !== null) await waitAtMost(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
         if (isAsleep) await peers.suspend();
       },
       resume: async () => {

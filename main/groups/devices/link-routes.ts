@@ -1,6 +1,6 @@
 /**
- * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone on the site can
- * only be in groups that have one.
+ * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone that uses the
+ * website can join only groups that have a mailbox.
  */
 import type { LinkRoute } from '../../../shared/ipc/devices.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';

@@ -157,8 +157,8 @@ export class Linking {
   }
 
   #currentGroups(): GroupRef[] {
-    const { manager, store } = this.#deps;
-    return store.refs().filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
+    const { manager, settingsStore } = this.#deps;
+    return settingsStore.refs().filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
   }
 
   get #isLinked(): boolean {

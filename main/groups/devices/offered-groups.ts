@@ -2,7 +2,7 @@
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
-import { joinRouteOf } from '../attempt/join-route.ts';
+import { joinRouteOf } from '../opening-attempt/join-route.ts';
 import { isValidDeviceProof } from './device-key.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
@@ -41,7 +41,7 @@ async function advanceOffer(
   link: ParsedInviteLink,
   memberships: readonly SyncedGroup[],
 ): Promise<boolean> {
-  const { deviceStore, manager, syncedGroups, store } = deps;
+  const { deviceStore, manager, syncedGroups, settingsStore } = deps;
   const person = link.person ?? '';
   const membership = memberships.find(({ status }) => personKeyOf(status) === person);
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
@@ -55,12 +55,12 @@ async function advanceOffer(
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
     return true;
   }
-  const stored = store
+  const stored = settingsStore
     .groups()
     .filter(
       ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
-  const isJoining = joinsTo(store, joinRouteOf({ invite: offer.invite })).length > 0;
+  const isJoining = joinsTo(settingsStore, joinRouteOf({ invite: offer.invite })).length > 0;
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > memberships.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -79,8 +79,8 @@ async function join(
   { invite, name, offeredBy = [] }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
-  const { deviceStore, host, onJoining, store } = deps;
-  const ref = store.newRef();
+  const { deviceStore, host, onJoining, settingsStore } = deps;
+  const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const route = joinRouteOf({ invite, isDevice: true });
   const start = storeJoin(deps, { ref, requested, route });

@@ -6,7 +6,11 @@
 import { crypto } from '#platform/crypto';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pairingLinkOf } from '../../../shared/invites/pairing-link.ts';
-import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../shared/ipc/devices.ts';
+import type {
+  PairingInitiatorStep,
+  PairingInitiatorView,
+  LinkRoute,
+} from '../../../shared/ipc/devices.ts';
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -41,7 +45,7 @@ export interface PairingInitiatorDeps {
 export class PairingInitiator {
   readonly #deps: PairingInitiatorDeps;
   readonly #deadline = new Alarm(() => this.#onDeadline());
-  #step: LinkOfferStep = { kind: 'preparing' };
+  #step: PairingInitiatorStep = { kind: 'preparing' };
   #requester: { readonly key: PeerKey; readonly device: DeviceProfile } | null = null;
   #hasEnded = false;
 
@@ -49,7 +53,7 @@ export class PairingInitiator {
     this.#deps = deps;
   }
 
-  get view(): LinkOfferView {
+  get view(): PairingInitiatorView {
     return { route: this.#deps.route, ...this.#step };
   }
 
@@ -139,7 +143,7 @@ export class PairingInitiator {
     this.#show({ kind: 'failed', message });
   }
 
-  #show(step: LinkOfferStep): void {
+  #show(step: PairingInitiatorStep): void {
     this.#step = step;
     this.#deps.onChanged();
   }

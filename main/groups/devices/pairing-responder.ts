@@ -7,7 +7,7 @@ import {
   inviteInPairingLink,
   isDeviceOrPairingLink,
 } from '../../../shared/invites/pairing-link.ts';
-import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
+import type { PairingResponderView } from '../../../shared/ipc/devices.ts';
 import { meansInvalidInvite, type PeerError, type PeerKey } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
@@ -41,7 +41,7 @@ export function parsePairingOrDeviceLinks(text: string): Result<Links, string> {
   return areAllValid ? ok([first, ...rest]) : err(damaged);
 }
 
-/** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
+/** Stores the user's other devices, and the groups to join. False if that could not be saved. */
 type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
 
 export interface PairingResponderDeps {
@@ -57,7 +57,7 @@ export class PairingResponder {
   readonly #numberTimeout = new Alarm(() => this.#onNumberTimeout());
   readonly #deadline = new Alarm(() => this.#fail(t.devices.request.expired));
   readonly #offers: GroupOffer[] = [];
-  #view: LinkRequestView | null;
+  #view: PairingResponderView | null;
   #grant: Extract<DeviceNote, { kind: 'grant' }> | null = null;
 
   constructor(deps: PairingResponderDeps) {
@@ -69,7 +69,7 @@ export class PairingResponder {
   }
 
   /** Null once the device is linked, or the request has ended. */
-  get view(): LinkRequestView | null {
+  get view(): PairingResponderView | null {
     return this.#view;
   }
 
@@ -159,7 +159,7 @@ export class PairingResponder {
     this.#show({ kind: 'failed', message });
   }
 
-  #show(view: LinkRequestView | null): void {
+  #show(view: PairingResponderView | null): void {
     this.#view = view;
     this.#deps.onChanged();
   }

@@ -58,7 +58,7 @@ export class Pairing {
     const current = this.#current;
     await this.#queue;
     const peerHandle = current === this.#current ? this.#peerHandle : null;
-    if (peerHandle !== null) await writeNote(peerHandle.latestInstance, 'devices', note, [to]);
+    if (peerHandle !== null) await writeNote(peerHandle.peerEvenIfClosed, 'devices', note, [to]);
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
@@ -68,17 +68,17 @@ export class Pairing {
       const peerHandle = this.#peerHandle;
       this.#peerHandle = null;
       await peerHandle?.stop();
-      await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.logger);
+      await removeFolder(this.#deps.settingsStore.folderOf(PAIRING_REF), this.#deps.logger);
     }));
   }
 
   async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
-    const { host, logger, openPeerHandle, store } = this.#deps;
+    const { host, logger, openPeerHandle, settingsStore } = this.#deps;
     const { usesNatTraversal, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openPeerHandle(
       {
-        data: store.folderOf(PAIRING_REF),
+        data: settingsStore.folderOf(PAIRING_REF),
         id,
         host,
         port: 0,
@@ -97,11 +97,11 @@ export class Pairing {
     if (!opened.ok) return opened;
     this.#peerHandle = opened.value;
     const seen = new Set<string>();
-    opened.value.latestInstance.notes.subscribe('devices', ({ author, content, id }) => {
+    opened.value.peerEvenIfClosed.notes.subscribe('devices', ({ author, content, id }) => {
       const note = seen.has(id) ? null : decodeNote(deviceNote, content);
       seen.add(id);
       if (note !== null && options === this.#current) onNote(note, author);
     });
-    return ok(opened.value.latestInstance);
+    return ok(opened.value.peerEvenIfClosed);
   }
 }

@@ -27,7 +27,7 @@ export function marksAndMutesIn(
   deps: DeviceContext,
   { stored, ref, state }: SyncedGroup,
 ): { marks: ReadMarks; choices: SyncedMutes } {
-  const settings = deps.store.group(ref) ?? stored;
+  const settings = deps.settingsStore.group(ref) ?? stored;
   const { readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
@@ -132,7 +132,7 @@ export function adoptMarksAndMutes(
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
 ): void {
   const { session, ref, state } = membership;
-  const { store } = deps;
+  const { settingsStore } = deps;
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndMutesIn(deps, membership).choices;
@@ -147,7 +147,8 @@ export function adoptMarksAndMutes(
       mutedUntil: mute.mutedUntil,
     });
   for (const [topic, { isMuted }] of Object.entries(topics)) {
-    if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
+    if (isMuted !== (before.topics[topic]?.isMuted ?? false))
+      settingsStore.muteTopic(ref, topic, isMuted);
   }
   void session.recountUnread();
 }

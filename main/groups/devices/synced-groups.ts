@@ -68,9 +68,12 @@ export class SyncedGroups {
   }
 
   #find(ref: GroupRef): SyncedGroup | null {
-    const { deviceStore, manager, store } = this.#deps;
+    const { deviceStore, manager, settingsStore } = this.#deps;
     const session = manager.get(ref);
-    const [running, stored] = [activeMembershipOf(session, session?.lastStatus), store.group(ref)];
+    const [running, stored] = [
+      activeMembershipOf(session, session?.lastStatus),
+      settingsStore.group(ref),
+    ];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);

@@ -10,7 +10,7 @@ import {
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
-import { joinRouteOf } from '../attempt/join-route.ts';
+import { joinRouteOf } from '../opening-attempt/join-route.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';

@@ -10,8 +10,8 @@ import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { joinRouteOf } from '../attempt/join-route.ts';
-import { startParams } from '../attempt/open-params.ts';
+import { joinRouteOf } from '../opening-attempt/join-route.ts';
+import { startParams } from '../opening-attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -88,9 +88,9 @@ export async function joinChat(
   });
   const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
   const join = { ref, requested, route: joinRouteOf({ invite }) };
-  const opened = await beginJoin({ manager, store: settingsStore }, join, true);
+  const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
-  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOut: true });
+  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOptedOut: true });
   return ok(ref);
 }
 

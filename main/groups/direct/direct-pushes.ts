@@ -12,11 +12,11 @@ import { type ChatFinder, isOpeningOrJoining, chatStageOf } from './chat-finder.
 export const NOTIFY_INTERVAL_MS = 3_600_000;
 
 export class DirectPushes {
-  readonly #settingsStore: Pick<SettingsStore, 'early'>;
+  readonly #settingsStore: Pick<SettingsStore, 'earlyMessages'>;
   /** When each device was last sent an invitation push. Pushes are throttled, because a sender is not told about being blocked. */
   readonly #invitedAt = new Map<PeerKey, number>();
 
-  constructor(settingsStore: Pick<SettingsStore, 'early'>) {
+  constructor(settingsStore: Pick<SettingsStore, 'earlyMessages'>) {
     this.#settingsStore = settingsStore;
   }
 
@@ -53,7 +53,7 @@ export class DirectPushes {
         isAccepted === true && pushed !== 'answered' ? finder.sessionWithOrigin(chat) : null;
       if (session === null) continue;
       const texts = (): readonly string[] =>
-        this.#settingsStore.early(chat).map(({ text }) => text);
+        this.#settingsStore.earlyMessages(chat).map(({ text }) => text);
       const [text] = texts();
       const isDue = (): boolean =>
         isOpeningOrJoining(session) &&

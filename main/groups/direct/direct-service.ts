@@ -43,7 +43,7 @@ import { directViewOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
-import type { DraftManager } from '../composer/draft-manager.ts';
+import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { Windows } from '../user/windows.ts';
 
 export interface DirectServiceDeps {

@@ -16,7 +16,7 @@ interface FileServers extends Omit<FileServerOptions, 'choose'> {
 export interface MailServerProviderOptions {
   /** Best first. */
   readonly candidates: readonly string[];
-  /** URLs from this computer's own options, which need not be public. */
+  /** URLs from this computer's own options, which are exempt from the SSRF guard. */
   readonly allowed: readonly string[] | RegExp;
   readonly logger: Logger;
   /** For what the pool remembers across restarts. */

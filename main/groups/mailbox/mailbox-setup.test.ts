@@ -62,13 +62,13 @@ function setUp({ failing = '', isAdmin = true } = {}) {
 
 test('switching on keeps five relays that pass', async () => {
   const { chosen, mailbox } = setUp({ failing: 'b' });
-  expect(await mailbox.chooseRelays({ own: null })).toEqual(ok(null));
+  expect(await mailbox.chooseRelays({ customUrls: null })).toEqual(ok(null));
   expect(chosen).toEqual([['a', 'c', 'd', 'e', 'f'].map(url)]);
 });
 
 test('switching on picks three file servers without waiting for them', async () => {
   const { chosenServers, mailbox } = setUp({ failing: 'q' });
-  await mailbox.chooseRelays({ own: null });
+  await mailbox.chooseRelays({ customUrls: null });
   await vi.runAllTimersAsync();
   expect(chosenServers).toEqual([['p', 'r', 's'].map(server)]);
 });
@@ -77,26 +77,26 @@ test.each(['switchMailboxOff', 'switchFileServersOff'])(
   '%s discards a running search for file servers',
   async (request) => {
     const { chosenServers, mailbox } = setUp();
-    await mailbox.chooseRelays({ own: null });
+    await mailbox.chooseRelays({ customUrls: null });
     await mailbox[request]();
     await vi.runAllTimersAsync();
     expect(chosenServers.flat()).toEqual([]);
   },
 );
 
-test('neither own relays nor a later change of relays probes a file server', async () => {
+test('neither customUrls relays nor a later change of relays probes a file server', async () => {
   const { mailbox, probed, report } = setUp();
-  await mailbox.chooseRelays({ own: 'x.example' });
+  await mailbox.chooseRelays({ customUrls: 'x.example' });
   await report({ x: 'ok' });
-  await mailbox.chooseRelays({ own: null });
+  await mailbox.chooseRelays({ customUrls: null });
   expect(probed).toEqual('xabcde'.split('').map(url));
 });
 
 test('a refused choice of file servers names its cause', async () => {
   const { chosenServers, mailbox, report } = setUp({ failing: 'pqrst' });
-  const choose = async (own: string | null) => {
+  const choose = async (customUrls: string | null) => {
     const [answer] = await Promise.all([
-      mailbox.chooseFileServers({ own }),
+      mailbox.chooseFileServers({ customUrls }),
       vi.runAllTimersAsync(),
     ]);
     return answer.error?.message;
@@ -112,7 +112,9 @@ test('a refused choice of file servers names its cause', async () => {
 
 test('if no relay passes, the group stays as it is', async () => {
   const { chosen, mailbox } = setUp({ failing: 'abcdefg' });
-  expect((await mailbox.chooseRelays({ own: null })).error.message).toBe(t.mailbox.nonePasses);
+  expect((await mailbox.chooseRelays({ customUrls: null })).error.message).toBe(
+    t.mailbox.nonePasses,
+  );
   expect(chosen).toEqual([]);
 });
 
@@ -121,22 +123,23 @@ test('neither a member who is no admin nor an app that stays out probes anything
   await member.report({ a: 'ok', b: 'dropping' });
   await out.report({}, 'opted-out');
   for (const { mailbox, probed } of [member, out]) {
-    expect((await mailbox.chooseRelays({ own: null })).ok).toBe(false);
-    expect((await mailbox.chooseFileServers({ own: null })).ok).toBe(false);
+    expect((await mailbox.chooseRelays({ customUrls: null })).ok).toBe(false);
+    expect((await mailbox.chooseFileServers({ customUrls: null })).ok).toBe(false);
     expect(probed).toEqual([]);
   }
 });
 
 test('typed addresses are normalised, and all must pass', async () => {
   const { chosen, mailbox } = setUp({ failing: 'z' });
-  const refusal = async (own: string) => (await mailbox.chooseRelays({ own })).error.message;
+  const refusal = async (customUrls: string) =>
+    (await mailbox.chooseRelays({ customUrls })).error.message;
   expect(await refusal('x.example https://y.example')).toBe(
     t.mailbox.own.malformed('https://y.example'),
   );
   expect(await refusal(' ')).toBe(t.mailbox.own.malformed(''));
   expect(await refusal('hijklmnop'.split('').map(url).join())).toBe(t.mailbox.own.tooMany(8));
   expect(await refusal('x.example z.example')).toBe(`z.example ${t.mailbox.relay.dropping}.`);
-  await mailbox.chooseRelays({ own: 'X.example, wss://y.example/ x.example' });
+  await mailbox.chooseRelays({ customUrls: 'X.example, wss://y.example/ x.example' });
   expect(chosen).toEqual([[url('x'), url('y')]]);
 });
 
@@ -156,7 +159,7 @@ test.each([
   ['none answers', { a: 'unreachable', b: 'unreachable' }],
   ['the clock is wrong', { a: 'ok', b: { state: 'refusing', detail: 'clock' } }],
   ['a rate limit applies', { a: 'ok', b: { state: 'refusing', detail: 'rate-limit' } }],
-  ['an admin’s own relay fails', { x: 'ok', y: 'dropping' }],
+  ['an admin’s customUrls relay fails', { x: 'ok', y: 'dropping' }],
 ])('no relay is probed while %s', async (_, states) => {
   const { probed, report } = setUp({ failing: 'aby' });
   await report(states);

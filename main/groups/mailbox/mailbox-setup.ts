@@ -1,8 +1,8 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -19,7 +19,7 @@ import type { MailServerProvider } from './mail-server-provider.ts';
 
 type Context = Pick<
   SessionContext,
-  'peerHandle' | 'settings' | 'updateSettingsNow' | 'updateSettingsLater'
+  'groupSettings' | 'peerHandle' | 'updateSettingsLater' | 'updateSettingsNow'
 >;
 
 /** Minimum interval between two attempts to replace relays. */
@@ -42,18 +42,20 @@ export class MailboxSetup {
     this.#deps = deps;
   }
 
-  async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
+  async chooseRelays({
+    customUrls,
+  }: GroupArgs<'chooseRelays'>): Promise<ResponseTo<'chooseRelays'>> {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
     // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
     const search =
-      own === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
-    if (search !== null || own !== null) this.#fileServerSearch = search;
+      customUrls === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
+    if (search !== null || customUrls !== null) this.#fileServerSearch = search;
     const relays =
-      own === null
+      customUrls === null
         ? ok(await provider.findRelays([]))
-        : await probeOwnServers(own, RELAY_RULES, (url) => provider.probe(url));
+        : await probeOwnServers(customUrls, RELAY_RULES, (url) => provider.probe(url));
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#setRelays(relays.value);
@@ -61,35 +63,39 @@ export class MailboxSetup {
     return chosen;
   }
 
-  switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+  switchMailboxOff(): Promise<ResponseTo<'switchMailboxOff'>> {
     this.#fileServerSearch = null;
     return this.#setRelays([]);
   }
 
   async chooseFileServers({
-    own,
-  }: GroupArgs<'chooseFileServers'>): Promise<Answer<'chooseFileServers'>> {
+    customUrls,
+  }: GroupArgs<'chooseFileServers'>): Promise<ResponseTo<'chooseFileServers'>> {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
     if (this.#mailboxStatus === undefined) return notReady(t.fileServerErrors.needsMailbox);
-    if (own === null && provider.fileServers.candidates.length === 0)
+    if (customUrls === null && provider.fileServers.candidates.length === 0)
       return notReady(t.fileServerErrors.noCandidates);
     const servers =
-      own === null
+      customUrls === null
         ? ok(await provider.findFileServers())
-        : await probeOwnServers(own, FILE_SERVER_RULES, (url) => provider.probeFileServer(url));
+        : await probeOwnServers(customUrls, FILE_SERVER_RULES, (url) =>
+            provider.probeFileServer(url),
+          );
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);
   }
 
-  switchFileServersOff(): Promise<Answer<'switchFileServersOff'>> {
+  switchFileServersOff(): Promise<ResponseTo<'switchFileServersOff'>> {
     return this.#setFileServers([]);
   }
 
-  setMailboxOptOut({ isOut }: GroupArgs<'setMailboxOptOut'>): Promise<Answer<'setMailboxOptOut'>> {
-    return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut })));
+  setMailboxOptOut({
+    isOptedOut,
+  }: GroupArgs<'setMailboxOptOut'>): Promise<ResponseTo<'setMailboxOptOut'>> {
+    return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut: isOptedOut })));
   }
 
   dismissMailboxPrompt(): null {
@@ -103,7 +109,7 @@ export class MailboxSetup {
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#context.peerHandle?.latestInstance.mailbox.flush();
+    await this.#context.peerHandle?.peerEvenIfClosed.mailbox.flush();
   }
 
   /** Call with each status of the open group. */
@@ -131,7 +137,7 @@ export class MailboxSetup {
     );
     if (suspects.length === 0 || isOffline) return;
     const now = wallNow();
-    const checkedAt = this.#context.settings?.relaysCheckedAt ?? 0;
+    const checkedAt = this.#context.groupSettings?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
     this.#context.updateSettingsLater({ relaysCheckedAt: now });
 
@@ -210,5 +216,5 @@ function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] 
 
 /** Admins may choose relays. A direct chat has no admin, so both of its people may. */
 function mayChooseServers(status: PeerStatus): boolean {
-  return status.direct !== undefined || ownMemberOf(status)?.admin === true;
+  return status.direct !== undefined || selfMemberOf(status)?.admin === true;
 }

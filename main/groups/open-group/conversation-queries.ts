@@ -1,7 +1,7 @@
 /** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
 import type { Attachment } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -29,15 +29,15 @@ export class ConversationQueries {
     this.#deps = deps;
   }
 
-  loadRows(args: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
+  loadRows(args: GroupArgs<'loadRows'>): Promise<ResponseTo<'loadRows'>> {
     return this.#deps.conversation.query({ kind: 'rows', ...args });
   }
 
-  getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
+  getLists({ limit }: GroupArgs<'getLists'>): Promise<ResponseTo<'getLists'>> {
     return this.#deps.conversation.query({ kind: 'lists', limit });
   }
 
-  findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
+  findMessages({ messages }: GroupArgs<'findMessages'>): Promise<ResponseTo<'findMessages'>> {
     return this.#deps.conversation.query({ kind: 'find', ids: messages });
   }
 
@@ -48,18 +48,18 @@ export class ConversationQueries {
     return (content?.kind === 'text' ? content.file : undefined) ?? null;
   }
 
-  getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
+  getDetails({ message }: GroupArgs<'getDetails'>): Promise<ResponseTo<'getDetails'>> {
     void this.#deps.files.findHolders(message);
     return this.#deps.conversation.query({ kind: 'details', id: message });
   }
 
-  async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
+  async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<ResponseTo<'getSeqGap'>> {
     const length = Math.max(0, to - from + 1);
     const { history } = await this.#deps.peerHandle.whenRunning();
     return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
   }
 
-  search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
+  search(args: GroupArgs<'search'>): Promise<ResponseTo<'search'>> {
     const { conversation, peerHandle } = this.#deps;
     const { members, topics = [] } = peerHandle.status();
     const names = windowNamesOf(members);
@@ -67,7 +67,7 @@ export class ConversationQueries {
     return conversation.query({ kind: 'search', ...args, names, topics, pendingHidings });
   }
 
-  findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {
+  findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<ResponseTo<'findRowIndex'>> {
     return this.#deps.conversation.query({ kind: 'rowIndex', ...args });
   }
 

@@ -5,7 +5,7 @@
 import type { Attachment } from '../../../shared/files/attachment.ts';
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -56,12 +56,12 @@ export class GroupFiles {
 
   sendFile({
     replyTo,
-    reduced,
+    reducedPicture,
     text,
     topic,
     unlessSentSince,
     ...attachment
-  }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
+  }: GroupArgs<'sendFile'>): Promise<ResponseTo<'sendFile'>> {
     return catchingDiskErrors(async () => {
       const fileImport = this.#import;
       this.#import = null;
@@ -81,12 +81,17 @@ export class GroupFiles {
       if (sent !== undefined) return ok(sent.id);
       const { messages } = await this.#peerHandle.whenRunning();
       return localised(
-        await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),
+        await messages.sendFile(file, {
+          text,
+          replyTo: replyTo ?? undefined,
+          reducedPicture,
+          topic,
+        }),
       );
     });
   }
 
-  async getFile({ message }: GroupArgs<'getFile'>): Promise<Answer<'getFile'>> {
+  async getFile({ message }: GroupArgs<'getFile'>): Promise<ResponseTo<'getFile'>> {
     return (await this.#whenFilesLoaded()).stateOf(message);
   }
 
@@ -94,7 +99,7 @@ export class GroupFiles {
     at,
     length,
     message,
-  }: GroupArgs<'readFilePart'>): Promise<Answer<'readFilePart'>> {
+  }: GroupArgs<'readFilePart'>): Promise<ResponseTo<'readFilePart'>> {
     await this.#whenFilesLoaded();
     const file = this.completeFile(message);
     return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
@@ -131,7 +136,7 @@ export class GroupFiles {
     attachment: Attachment,
     file: CompleteFile,
     text: string,
-  ): Promise<Answer<'forwardFile'>> {
+  ): Promise<ResponseTo<'forwardFile'>> {
     return catchingDiskErrors(async () => {
       const { files, messages } = await this.#peerHandle.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
@@ -161,7 +166,7 @@ export class GroupFiles {
 
   /** A message's file; null until it is complete. */
   completeFile(message: MessageId): CompleteFile | null {
-    const state = this.#peerHandle.latestInstance.files.stateOf(message);
+    const state = this.#peerHandle.peerEvenIfClosed.files.stateOf(message);
     if (state === null || state.localBytes < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
       (await this.#peerHandle.whenRunning()).files.read(message, from, length);

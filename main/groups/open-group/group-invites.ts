@@ -1,6 +1,6 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
 import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
@@ -22,19 +22,19 @@ export class GroupInvites {
     this.#deps = deps;
   }
 
-  async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+  async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<ResponseTo<'makeInvite'>> {
     const made = await runCommand(this.#deps.peerHandle, (peer) =>
       peer.membership.makeInvite(terms),
     );
     return made.ok ? ok(this.#withSiteLink(made.value)) : made;
   }
 
-  getInvites(): Answer<'getInvites'> {
+  getInvites(): ResponseTo<'getInvites'> {
     const now = wallNow();
     const { peerHandle } = this.#deps;
     // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peerHandle.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
-    return peerHandle.latestInstance.membership
+    return peerHandle.peerEvenIfClosed.membership
       .invites()
       .filter((invite) => isInviteUsable(invite, now - graceMs))
       .map((invite) =>
@@ -59,6 +59,6 @@ export class GroupInvites {
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#deps.peerHandle.latestInstance.membership.rejoinLink();
+    return this.#deps.peerHandle.peerEvenIfClosed.membership.rejoinLink();
   }
 }

@@ -1,6 +1,6 @@
 /** Verification of the members' keys by comparing the group's safety number. */
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { isMember, type PersonKey } from '../../../shared/model.ts';
+import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
+import { isAuthorised, type PersonKey } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
@@ -17,15 +17,17 @@ export class KeyVerification {
     this.#deps = deps;
   }
 
-  getSafetyNumber(): Answer<'getSafetyNumber'> {
-    return this.#deps.peerHandle.latestInstance.membership.safetyNumber();
+  getSafetyNumber(): ResponseTo<'getSafetyNumber'> {
+    return this.#deps.peerHandle.peerEvenIfClosed.membership.safetyNumber();
   }
 
-  confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
+  confirmSafetyNumber({
+    digits,
+  }: GroupArgs<'confirmSafetyNumber'>): ResponseTo<'confirmSafetyNumber'> {
     const { peerHandle, saveVerifiedKeys } = this.#deps;
-    if (peerHandle.latestInstance.membership.safetyNumber().digits.join() !== digits.join())
+    if (peerHandle.peerEvenIfClosed.membership.safetyNumber().digits.join() !== digits.join())
       return null;
-    const members = personsOf(peerHandle.status().members).filter(isMember);
+    const members = personsOf(peerHandle.status().members).filter(isAuthorised);
     const verifiedKeys = members.map(({ key }) => key);
     saveVerifiedKeys(verifiedKeys);
     return verifiedKeys;

@@ -13,7 +13,7 @@ import { findInGroup, searchInGroup } from './group-messages.ts';
 
 export interface MessageListingsDeps {
   readonly manager: Pick<GroupManager, 'list'>;
-  readonly store: Pick<SettingsStore, 'bookmarks'>;
+  readonly settingsStore: Pick<SettingsStore, 'bookmarks'>;
   /** {@link MessageListings.version} has changed. */
   readonly onOutdated: () => void;
 }
@@ -51,8 +51,8 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
 
   getBookmarks({ limit }: Args<'getBookmarks'>): Promise<MessageListing> {
     return this.#runTrackedQuery(async () => {
-      const { manager, store } = this.#deps;
-      const all = store.bookmarks().toReversed();
+      const { manager, settingsStore } = this.#deps;
+      const all = settingsStore.bookmarks().toReversed();
       const messages: ListedMessage[] = [];
       // A bookmark yields nothing if its message is deleted or hidden, so one page of them may not be enough.
       for (let from = 0; from < all.length && messages.length <= limit; from += limit + 1)

@@ -16,6 +16,7 @@ import {
 import type { NotifiableMessage } from '../notifier.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
+import { emptySettingsJson } from '../settings/settings-schema.ts';
 import { openSettingsStore } from '../settings/settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -117,7 +118,7 @@ function storedApp(announced: string | null) {
     compared: [],
     diverged: false,
   };
-  const settings = openSettingsStore(temporaryFolder(), SILENT).settings();
+  const { settings } = emptySettingsJson;
   const content = {
     version: 1,
     groups: [group],

@@ -11,14 +11,14 @@ export interface PeerHandle extends Pick<
   'sendEphemeral' | 'sendReadReceipt' | 'status' | 'setTraceListener' | 'stop' | 'close'
 > {
   /** The running instance, or the last one while suspended. */
-  readonly latestInstance: Peer;
+  readonly peerEvenIfClosed: Peer;
   /** Resolves with the running instance; while suspended, only after the resume. */
   readonly whenRunning: () => Promise<Peer>;
 }
 
-/** A handle's status, whether it is asked for or emitted, has passed `completeStatus`. */
+/** A handle's status, whether it is asked for or emitted, has passed `amendStatus`. */
 export type PeerHandleOpener = (
   options: PeerOptions,
   onEvent: (event: PeerEvent) => void,
-  completeStatus?: (status: PeerStatus) => PeerStatus,
+  amendStatus?: (status: PeerStatus) => PeerStatus,
 ) => Promise<Result<PeerHandle, PeerError>>;

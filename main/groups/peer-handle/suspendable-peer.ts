@@ -32,11 +32,11 @@ export class SuspendablePeers {
   readonly openPeerHandle: PeerHandleOpener = async (
     options,
     onEvent,
-    completeStatus = (status) => status,
+    amendStatus = (status) => status,
   ) => {
     let peer: SuspendablePeer | null = null;
     const emit = (event: PeerEvent): void => {
-      if (event.kind === 'status') onEvent({ ...event, status: completeStatus(event.status) });
+      if (event.kind === 'status') onEvent({ ...event, status: amendStatus(event.status) });
       else if (peer === null || !peer.suppressesEvent(event)) onEvent(event);
     };
     const opened = await this.#open(options, emit);
@@ -46,7 +46,7 @@ export class SuspendablePeers {
     const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,
-      completeStatus,
+      amendStatus,
       emit: onEvent,
       onClosed: () => this.#peers.delete(suspendable),
     });
@@ -74,7 +74,7 @@ interface Suspension {
 
 interface SuspendablePeerDeps {
   readonly reopen: () => Promise<Result<Peer, PeerError>>;
-  readonly completeStatus: (status: PeerStatus) => PeerStatus;
+  readonly amendStatus: (status: PeerStatus) => PeerStatus;
   /** Emits an event to the group. */
   readonly emit: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
@@ -97,7 +97,7 @@ class SuspendablePeer implements PeerHandle {
     this.#deps = deps;
   }
 
-  get latestInstance(): Peer {
+  get peerEvenIfClosed(): Peer {
     return this.#peer;
   }
 
@@ -136,7 +136,7 @@ class SuspendablePeer implements PeerHandle {
   }
 
   status(): PeerStatus {
-    const status = this.#deps.completeStatus(this.#peer.status());
+    const status = this.#deps.amendStatus(this.#peer.status());
     return this.#suspension === null ? status : disconnectedStatus(status);
   }
 

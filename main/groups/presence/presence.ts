@@ -8,7 +8,7 @@ import {
   isLive,
   type MessageId,
   type PeerKey,
-  type PeerView,
+  type RemotePeerStatus,
   type Seq,
   signerOf,
 } from '../../../shared/model.ts';
@@ -60,7 +60,7 @@ export class PresenceTracker {
   constructor(context: SessionContext, deps: PresenceTrackerDeps) {
     this.#context = context;
     this.#deps = deps;
-    this.#lastKnownByDevice = new Map(Object.entries(context.settings?.people ?? {}));
+    this.#lastKnownByDevice = new Map(Object.entries(context.groupSettings?.people ?? {}));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
     for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#lastKnownByDevice) {
@@ -71,7 +71,7 @@ export class PresenceTracker {
 
   /** The other members' presence, for the renderer. */
   get view(): Omit<PresenceView, 'traceSubscribers'> {
-    const { readReceipts, typingIndicators } = this.#context.store.settings();
+    const { readReceipts, typingIndicators } = this.#context.settingsStore.settings();
     return {
       typing: typingIndicators ? [...this.#typing.keys()] : [],
       readTo: readReceipts ? this.#ofEach(({ readTo }) => readTo) : {},
@@ -114,7 +114,7 @@ export class PresenceTracker {
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
-  updateOnline(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
+  updateOnline(peers: readonly RemotePeerStatus[], others: readonly PeerKey[] = []): void {
     const here = peers.filter(isLive);
     const before = this.#connected;
     this.#connected = new Set(here.map(({ key }) => key));
@@ -137,7 +137,7 @@ export class PresenceTracker {
   }
 
   /** Records the last-seen times of the connected peers when this peer stops. */
-  trackStopping(peers: readonly PeerView[]): void {
+  trackStopping(peers: readonly RemotePeerStatus[]): void {
     this.updateOnline(peers);
     this.updateOnline([]);
   }
@@ -207,7 +207,7 @@ export class PresenceTracker {
 
   /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
   trackReadByMail(who: PeerKey, postedAt: number): void {
-    if (this.#context.store.settings().readReceipts)
+    if (this.#context.settingsStore.settings().readReceipts)
       this.trackActivityAt(who, postedAt - this.#deps.clockOffsetOf(who));
   }
 
@@ -252,7 +252,7 @@ export class PresenceTracker {
     const sentAt = this.#typingSentAt;
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
-    if (this.#context.store.settings().typingIndicators) {
+    if (this.#context.settingsStore.settings().typingIndicators) {
       this.#context.openGroup?.peerHandle.sendEphemeral({ kind: 'typing', isTyping });
     }
   }

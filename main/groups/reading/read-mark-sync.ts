@@ -18,7 +18,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { ReadMarks } from './read-state.ts';
 
-type Context = Pick<SessionContext, 'lastStatus' | 'peerHandle' | 'settings'>;
+type Context = Pick<SessionContext, 'groupSettings' | 'lastStatus' | 'peerHandle'>;
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -140,7 +140,7 @@ export class ReadMarkSync {
 
   #send(): void {
     if (this.#connected.size === 0) return;
-    const seq = this.#context.settings?.readTo ?? 0;
+    const seq = this.#context.groupSettings?.readTo ?? 0;
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;

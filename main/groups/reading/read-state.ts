@@ -46,10 +46,10 @@ export class ReadState {
       return null;
     }
     this.#context.conversation?.unread.markRead(seq);
-    const readTo = Math.max(seq, this.#context.settings?.readTo ?? 0);
+    const readTo = Math.max(seq, this.#context.groupSettings?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
     for (const { author, id } of this.#context.conversation?.pending ?? []) newest.set(author, id);
-    const known = this.#context.settings?.readPending;
+    const known = this.#context.groupSettings?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
     this.#context.updateSettingsLater({ readTo, ...((readPending ?? known) && { readPending }) });
     this.#onRead();
@@ -68,16 +68,16 @@ export class ReadState {
   }
 
   markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
-    const { readAsGuestUntil = 0, ref, store } = this.#context;
-    const join = store.join(ref);
+    const { readAsGuestUntil = 0, ref, settingsStore } = this.#context;
+    const join = settingsStore.join(ref);
     if (join !== null && until > readAsGuestUntil)
-      store.saveJoin({ ...join, readAsGuestUntil: until });
+      settingsStore.saveJoin({ ...join, readAsGuestUntil: until });
     return null;
   }
 
   /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
-    const stored = this.#context.settings;
+    const stored = this.#context.groupSettings;
     if (stored === null) return false;
     const known = {
       readTo: stored.readTo ?? 0,
@@ -108,7 +108,7 @@ export class ReadState {
     const conversation = this.#context.conversation;
     if (conversation === null) return;
     this.#context.updateSettingsLater({
-      readIn: { ...this.#context.settings?.readIn, [topic]: seq },
+      readIn: { ...this.#context.groupSettings?.readIn, [topic]: seq },
     });
     conversation.unread.markReadIn(topic);
     await conversation.unread.recount();
@@ -118,14 +118,14 @@ export class ReadState {
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#context.store.muteTopic(this.#context.ref, topic, isMuted);
+    this.#context.settingsStore.muteTopic(this.#context.ref, topic, isMuted);
     await this.#context.conversation?.unread.recount();
     return null;
   }
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read mark may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.settings ?? {};
+    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.groupSettings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
     if (readTo !== null && readTo > after) this.#context.updateSettingsLater({ readTo: after });

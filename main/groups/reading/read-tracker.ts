@@ -7,17 +7,17 @@ import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
-import { ReceiptSender } from './receipt-sender.ts';
+import { ReadReceiptSender } from './read-receipt-sender.ts';
 
 export class ReadTracker {
   readonly state: ReadState;
-  readonly receipts: ReceiptSender;
+  readonly receipts: ReadReceiptSender;
   readonly sync: ReadMarkSync;
   readonly #context: SessionContext;
 
   constructor(context: SessionContext, notifier: Pick<Notifier, 'onRead'>) {
     this.#context = context;
-    this.receipts = new ReceiptSender(context);
+    this.receipts = new ReadReceiptSender(context);
     this.state = new ReadState(context, () => {
       this.receipts.sendSoon();
       this.sync.onReadHere();
@@ -36,17 +36,17 @@ export class ReadTracker {
   /** The stored read marks, from which a new `Conversation` counts unread messages. */
   storedState(): StoredReadState {
     const context = this.#context;
-    const { activeAt, readPending, readTo = null } = context.settings ?? {};
+    const { activeAt, readPending, readTo = null } = context.groupSettings ?? {};
     return {
       activeAt,
       readPending,
       readTo,
       readAsGuestUntil: context.readAsGuestUntil,
-      joinedAt: () => context.settings?.joinedAt ?? wallNow(),
-      sentElsewhere: () => context.settings?.lastSentElsewhere,
+      joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
+      sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
       topics: () => {
-        const { muted = [], readIn = {} } = context.settings ?? {};
+        const { muted = [], readIn = {} } = context.groupSettings ?? {};
         return { topics: context.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
       },
     };

@@ -1,7 +1,7 @@
 /** Answers the requests about the recovery file, and reconciles after each change in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
-import type { Answer, Args } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, Args } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -86,7 +86,7 @@ export class RecoveryService {
       void this.#reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
   }
 
-  makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
+  makeRecoveryFile(): Promise<ResponseTo<'makeRecoveryFile'>> {
     return this.#reconciler.command(async () => {
       const made = await (await this.#maker()).make(this.#joinedGroups());
       this.#isMaking = made.ok;
@@ -94,10 +94,10 @@ export class RecoveryService {
     });
   }
 
-  async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
+  async finishRecoveryFile({ wasSaved }: Args<'finishRecoveryFile'>): Promise<null> {
     await this.#reconciler.command(async () => {
       const maker = await this.#maker();
-      await (isKept ? maker.keep(this.#joinedGroups()) : maker.discard(this.#joinedGroups()));
+      await (wasSaved ? maker.keep(this.#joinedGroups()) : maker.discard(this.#joinedGroups()));
       this.#isMaking = false;
     });
     return null;
@@ -122,13 +122,13 @@ export class RecoveryService {
     return null;
   }
 
-  async readRecoveryFile(args: Args<'readRecoveryFile'>): Promise<Answer<'readRecoveryFile'>> {
+  async readRecoveryFile(args: Args<'readRecoveryFile'>): Promise<ResponseTo<'readRecoveryFile'>> {
     const { previewRecoveryFile } = await import('./file-preview.ts');
     return previewRecoveryFile(args.file, args.words);
   }
 
-  async restoreFromFile(args: Args<'restoreFromFile'>): Promise<Answer<'restoreFromFile'>> {
-    const { file, retires, words } = args;
+  async restoreFromFile(args: Args<'restoreFromFile'>): Promise<ResponseTo<'restoreFromFile'>> {
+    const { file, retiresOthers, words } = args;
     const { unlockRecoveryFile } = await import('./file-preview.ts');
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
@@ -144,12 +144,14 @@ export class RecoveryService {
       const withheld = isOwn
         ? ((this.#recoveryStore.data.file ?? this.#recoveryStore.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
-      const isStored = await restorer.begin(content.value, retires, withheld);
+      const isStored = await restorer.begin(content.value, retiresOthers, withheld);
       return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
     });
   }
 
-  reopenAsNewDevice({ group }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
+  reopenAsNewDevice({
+    group,
+  }: Args<'reopenAsNewDevice'>): Promise<ResponseTo<'reopenAsNewDevice'>> {
     return this.#reconciler.command(async () => {
       const session = this.#deps.manager.get(group);
       if (session === null) return notReady(t.errors.notOpen);

@@ -11,7 +11,7 @@ const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp
 
 async function makeFile(app: TestApp) {
   const { text, words } = valueOf(await app.recovery.makeRecoveryFile());
-  await app.recovery.keepRecoveryFile({ isKept: true });
+  await app.recovery.finishRecoveryFile({ wasSaved: true });
   for (const group of app.groupNames) await app.untilSettled(group);
   return { file: Buffer.from(text), words: words.join(' ') };
 }
@@ -21,7 +21,7 @@ async function restored(
   saved: { file: Uint8Array; words: string },
 ): Promise<TestApp> {
   const app = await TestApp.open(name);
-  valueOf(await app.recovery.restoreFromFile({ ...saved, retires: true }));
+  valueOf(await app.recovery.restoreFromFile({ ...saved, retiresOthers: true }));
   return app;
 }
 
@@ -109,7 +109,7 @@ test('a restore ends a thief’s file and devices, and a replaced file says that
   const { link } = valueOf(await peerIn(ada, 'Choir').devices.makeInvite({ kind: 'recovery' }));
   const thief = await TestApp.open('thief');
   await thief.devices.joinGroups([
-    { group: ada.card('Choir').sharedId, invite: link, name: 'Ada' },
+    { group: ada.card('Choir').crossDeviceId, invite: link, name: 'Ada' },
   ]);
   await thief.untilSettled('Choir');
 
@@ -124,7 +124,7 @@ test('a restore ends a thief’s file and devices, and a replaced file says that
         .map(({ isRevoked }) => isRevoked),
     ).toEqual([true, false, true]),
   );
-  expect(await owner.recovery.restoreFromFile({ ...saved, retires: true })).toMatchObject({
+  expect(await owner.recovery.restoreFromFile({ ...saved, retiresOthers: true })).toMatchObject({
     error: { message: t.recovery.restore.isIn },
   });
 });
@@ -135,7 +135,7 @@ test('a file that is not saved changes nothing, and one does not bring back a gr
   await meet('Chess', ben, ada);
   const saved = await makeFile(ada);
   valueOf(await ada.recovery.makeRecoveryFile());
-  await ada.recovery.keepRecoveryFile({ isKept: false });
+  await ada.recovery.finishRecoveryFile({ wasSaved: false });
   expect(ada.recovery.view()).toMatchObject({
     file: { opens: ['Chess', 'Choir'] },
     hasOtherFiles: false,

@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { hasLeftOrWasRemoved, isLive, type MemberDevice } from '../../../shared/model.ts';
-import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
+import { devicesOf, selfMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
@@ -104,7 +104,7 @@ export class Restorer {
     restoring: Restoring,
   ): Promise<boolean> {
     const { session, origin, peer, status } = group;
-    const self = ownMemberOf(status);
+    const self = selfMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
     const livePeers = status.peers.filter(isLive);
     // A peer's commit index is 0 until it has reported one.

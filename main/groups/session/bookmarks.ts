@@ -12,27 +12,29 @@ export class Bookmarks {
   }
 
   get messages(): readonly MessageId[] {
-    const { ref, store } = this.#context;
-    return store.bookmarks().flatMap(({ group, message }) => (group === ref ? [message] : []));
+    const { ref, settingsStore } = this.#context;
+    return settingsStore
+      .bookmarks()
+      .flatMap(({ group, message }) => (group === ref ? [message] : []));
   }
 
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
-    const { emit, ref, settings, store } = this.#context;
+    const { emit, ref, groupSettings, settingsStore } = this.#context;
     if (!isOn) this.remove([message]);
-    if (!isOn || settings === null || this.messages.includes(message)) return true;
-    if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
-    store.saveBookmarks([...store.bookmarks(), { group: ref, message }]);
+    if (!isOn || groupSettings === null || this.messages.includes(message)) return true;
+    if (settingsStore.bookmarks().length >= BOOKMARKS_MAX) return false;
+    settingsStore.saveBookmarks([...settingsStore.bookmarks(), { group: ref, message }]);
     emit({ kind: 'bookmarks-changed', payload: this.messages });
     return true;
   }
 
   remove(messages: readonly MessageId[]): void {
-    const { emit, ref, store } = this.#context;
+    const { emit, ref, settingsStore } = this.#context;
     const removed = new Set(messages);
-    const all = store.bookmarks();
+    const all = settingsStore.bookmarks();
     const kept = all.filter(({ group, message }) => group !== ref || !removed.has(message));
     if (kept.length === all.length) return;
-    store.saveBookmarks(kept);
+    settingsStore.saveBookmarks(kept);
     emit({ kind: 'bookmarks-changed', payload: this.messages });
   }
 }

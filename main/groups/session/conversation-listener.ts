@@ -25,7 +25,10 @@ export function createConversationListener(
     },
     onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, wasSentWhileOffline, message, ...unread }) => {
-      const [summary, settings] = [newestMessageOf(unread, context.lastStatus), context.settings];
+      const [summary, settings] = [
+        newestMessageOf(unread, context.lastStatus),
+        context.groupSettings,
+      ];
       if (summary === null || settings === null) return;
       groupListPreferences.onReceived({ isMention });
       notifier.onMessage({
@@ -41,7 +44,7 @@ export function createConversationListener(
       });
     },
     onListNotice: (notice) => {
-      const settings = context.settings;
+      const settings = context.groupSettings;
       if (settings !== null) notifier.onListNotice(notificationFieldsOf(settings), notice);
       emit({ kind: 'list-notice', payload: notice });
     },

@@ -14,7 +14,7 @@ export class DirectChatState {
   /** Cached because the stored join that holds the colours may be removed first. */
   #colours: ChatColours | undefined;
 
-  /** `onStatus` is called when the result of {@link completeStatus} has changed. */
+  /** `onStatus` is called when the result of {@link amendStatus} has changed. */
   constructor(context: SessionContext, onStatus: (status: PeerStatus) => void) {
     this.#context = context;
     this.#onStatus = onStatus;
@@ -27,24 +27,24 @@ export class DirectChatState {
 
   /** Empty unless the group is a direct chat. */
   get cardFields(): DirectCardFields {
-    const { lastStatus, settings } = this.#context;
+    const { lastStatus, groupSettings } = this.#context;
     const colours = this.#storedColours ?? (lastStatus?.direct && defaultColoursOf(lastStatus));
-    const sentAhead = settings?.sentAhead;
+    const sentAhead = groupSettings?.sentAhead;
     return colours ? { isDirect: true, colours, ...(sentAhead && { sentAhead }) } : {};
   }
 
   get #storedColours(): ChatColours | undefined {
-    const { ref, settings, store } = this.#context;
-    return (this.#colours ??= (settings ?? store.join(ref))?.colours);
+    const { ref, groupSettings, settingsStore } = this.#context;
+    return (this.#colours ??= (groupSettings ?? settingsStore.join(ref))?.colours);
   }
 
   setColours(colours: ChatColours): void {
-    const { onCardChanged, ref, store } = this.#context;
+    const { onCardChanged, ref, settingsStore } = this.#context;
     const isNew = !isDeepEqual(colours, this.#storedColours);
-    const join = store.join(ref);
+    const join = settingsStore.join(ref);
     this.#colours = colours;
     this.#context.updateSettingsLater({ colours });
-    if (isNew && join !== null) store.saveJoin({ ...join, colours });
+    if (isNew && join !== null) settingsStore.saveJoin({ ...join, colours });
     if (isNew) onCardChanged();
   }
 
@@ -61,8 +61,8 @@ export class DirectChatState {
   }
 
   /** Adds the partner's departure to a peer's status: its record may never reach this log. */
-  completeStatus(status: PeerStatus): PeerStatus {
-    if (this.#context.settings?.hasPartnerLeft !== true) return status;
+  amendStatus(status: PeerStatus): PeerStatus {
+    if (this.#context.groupSettings?.hasPartnerLeft !== true) return status;
     const own = devicesOf(personKeyOf(status), status.members);
     const members = status.members.map((member) =>
       own.includes(member) ? member : { ...member, departed: true as const },

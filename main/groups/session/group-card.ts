@@ -1,5 +1,5 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
-import { groupEndingText } from '../../../shared/i18n/endings.ts';
+import { groupEndingText } from '../../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
@@ -11,9 +11,9 @@ import {
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { ownMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { JoinRoute } from '../attempt/join-route.ts';
+import type { JoinRoute } from '../opening-attempt/join-route.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
@@ -51,7 +51,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
-    sharedId: settings?.origin ?? route?.groupId ?? '',
+    crossDeviceId: settings?.origin ?? route?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
@@ -94,7 +94,7 @@ export function groupProblemOf(
   status: Pick<PeerStatus, 'key' | 'members'> | null,
   diverged: boolean,
 ): string | null {
-  const self = ownMemberOf(status);
+  const self = selfMemberOf(status);
   if (self?.retired === true) return t.health.retired.label;
   if (self?.removed === true) return t.health.removed.label;
   if (diverged) return t.health.diverged.label;

@@ -16,7 +16,7 @@ export class GroupListPreferences {
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
-    const pinnedAt = this.#context.settings?.pinnedAt ?? wallNow();
+    const pinnedAt = this.#context.groupSettings?.pinnedAt ?? wallNow();
     this.#context.updateSettingsNow(
       isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined },
     );
@@ -36,7 +36,7 @@ export class GroupListPreferences {
 
   /** Clears the unread mark. */
   onSelectedByUser(): void {
-    if (this.#context.settings?.isMarkedUnread === true)
+    if (this.#context.groupSettings?.isMarkedUnread === true)
       this.#context.updateSettingsNow({ isMarkedUnread: false });
   }
 
@@ -51,13 +51,13 @@ export class GroupListPreferences {
   /** Clears the unread mark and unarchives the group. Call when the user sends a message in it. */
   onSent(): void {
     this.onSelectedByUser();
-    if (this.#context.settings?.isArchived === true)
+    if (this.#context.groupSettings?.isArchived === true)
       this.#context.updateSettingsNow({ isArchived: false });
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
   onReceived({ isMention }: { readonly isMention: boolean }): void {
-    const stored = this.#context.settings;
+    const stored = this.#context.groupSettings;
     if (stored?.isArchived !== true) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     if (notifies(level, isMention)) this.#context.updateSettingsNow({ isArchived: false });

@@ -9,22 +9,26 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { Prefill } from '../attempt/onboarding-defaults.ts';
-import { type OpenParams, prefillOf, type ReopenOverrides } from '../attempt/open-params.ts';
+import type { Prefill } from '../opening-attempt/onboarding-defaults.ts';
+import {
+  type OpenParams,
+  prefillOf,
+  type ReopenOverrides,
+} from '../opening-attempt/open-params.ts';
 import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
-import { EarlyMessages } from '../drafts/early-messages.ts';
+import { EarlyMessages } from '../group-drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
-import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opening/group-opener.ts';
-import type { OpenFailure } from '../opening/open-failure.ts';
-import { ReachabilityRequests } from '../opening/reachability.ts';
+import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opener/group-opener.ts';
+import type { OpenFailure } from '../opener/open-failure.ts';
+import { ReachabilityRequests } from '../opener/reachability.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from './clock-offsets.ts';
 import { PresenceTracker } from '../presence/presence.ts';
@@ -86,7 +90,7 @@ export class GroupSession {
       onOpenFailed,
       openPeerHandle,
       mailServerProvider = null,
-      store,
+      settingsStore,
     } = deps;
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
@@ -100,7 +104,7 @@ export class GroupSession {
       onViewChanged: () => this.#emitPresence(),
     });
     this.traceSharing = new TraceSharing({
-      isAllowed: () => store.settings().shareProtocol,
+      isAllowed: () => settingsStore.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),
     });
     this.readTracker = new ReadTracker(context, notifier);
@@ -114,7 +118,7 @@ export class GroupSession {
       onOpenFailed,
       openPeerHandle,
       earlyMessages: this.earlyMessages,
-      completeStatus: (status) => this.directChat.completeStatus(status),
+      amendStatus: (status) => this.directChat.amendStatus(status),
       readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
@@ -176,7 +180,7 @@ export class GroupSession {
   }
 
   get groupListPosition(): GroupListPosition {
-    return groupListPositionOf(this.#context.settings, this.earlyMessages.read());
+    return groupListPositionOf(this.#context.groupSettings, this.earlyMessages.read());
   }
 
   get unreplicated(): UnreplicatedCounts {
@@ -202,7 +206,7 @@ export class GroupSession {
   get undeliveredFiles(): number {
     const peerHandle = this.openGroup?.peerHandle;
     return peerHandle !== undefined && hasRecipients(peerHandle.status())
-      ? peerHandle.latestInstance.files.undelivered
+      ? peerHandle.peerEvenIfClosed.files.undelivered
       : 0;
   }
 
@@ -211,18 +215,18 @@ export class GroupSession {
    * join as a new member with an invite.
    */
   get hasMembershipEnded(): boolean {
-    const { lastStatus, settings } = this.#context;
-    const isRemoved = lastStatus !== null && ownMemberOf(lastStatus)?.removed === true;
+    const { lastStatus, groupSettings } = this.#context;
+    const isRemoved = lastStatus !== null && selfMemberOf(lastStatus)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isRemoved || settings?.diverged === true;
+    return isRefused || isRemoved || groupSettings?.diverged === true;
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      settings: this.#context.settings,
+      settings: this.#context.groupSettings,
       directChat: this.directChat.cardFields,
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,
@@ -242,7 +246,7 @@ export class GroupSession {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'warning'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
-    const deliveries = this.openGroup?.peerHandle.latestInstance.mailbox.deliveries() ?? [];
+    const deliveries = this.openGroup?.peerHandle.peerEvenIfClosed.mailbox.deliveries() ?? [];
     const bookmarks = this.bookmarks.messages;
     return {
       phase: this.phase,
@@ -251,7 +255,7 @@ export class GroupSession {
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.#context.settings?.verifiedKeys ?? [],
+      verifiedKeys: this.#context.groupSettings?.verifiedKeys ?? [],
       ...(bookmarks.length > 0 && { bookmarks }),
       unread: conversation?.unread.inView ?? null,
     };
@@ -267,7 +271,7 @@ export class GroupSession {
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
     this.#context.updateSettingsLater({ topic: topic ?? undefined });
-    await this.#context.conversation?.show(topic);
+    await this.#context.conversation?.selectTopic(topic);
     return null;
   }
 
@@ -278,7 +282,7 @@ export class GroupSession {
 
   /** Takes over the user's choices in the group from which this one was started, so that they are not asked again. */
   inheritChoicesFrom(other: GroupSession): void {
-    const inviteReach = other.#context.settings?.inviteReach;
+    const inviteReach = other.#context.groupSettings?.inviteReach;
     this.#context.updateSettingsNow({
       ...(inviteReach && { inviteReach }),
       isMailboxDecided: true,

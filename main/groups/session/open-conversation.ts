@@ -1,10 +1,10 @@
 /** Opens a session's `Conversation` on its peer's log. */
-import { ownMemberOf, personOf } from '../../../shared/persons.ts';
+import { selfMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
-import type { PeerWithGroup } from '../opening/group-opener.ts';
+import type { PeerWithGroup } from '../opener/group-opener.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
@@ -24,12 +24,12 @@ export function openConversation(
     onFailed,
     selfPerson,
     views,
-    folder: context.store.folderOf(context.ref),
+    folder: context.settingsStore.folderOf(context.ref),
     origin: bytesOfHex(origin),
     wasTruncated: context.attempt?.params.fork !== undefined,
     readState: readTracker.storedState(),
     commit: peerHandle.status().commit,
-    admissionSeq: () => ownMemberOf(peerHandle.status())?.joinSeq ?? null,
+    admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isAdmin: (who) => {
@@ -37,8 +37,8 @@ export function openConversation(
       const { members } = peerHandle.status();
       return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
     },
-    isBehind: () => context.isBehind,
-    clocks: () => clockOffsets.update(peerHandle.latestInstance.clocks),
+    isBehind: () => context.mayBeBehind,
+    clocks: () => clockOffsets.update(peerHandle.peerEvenIfClosed.clocks),
     read: async (from) => {
       const instance = await peerHandle.whenRunning();
       return {

@@ -1,6 +1,6 @@
 /** Passes the events of one group's peer to the session's parts, and on to the windows. */
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -8,7 +8,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
-import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
+import type { ContentEvent, GroupOpenerListener } from '../opener/group-opener.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from './trace-sharing.ts';
@@ -58,7 +58,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.onStatus(peerHandle.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && !this.#parts.directChat.isDirect)
-      this.#notifier.onAdmitted(this.#context.ref, this.#context.settings?.title ?? '');
+      this.#notifier.onAdmitted(this.#context.ref, this.#context.groupSettings?.title ?? '');
   }
 
   onStopping(peerHandle: PeerHandle): void {
@@ -79,7 +79,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged) context.updateSettingsNow({ diverged: true });
     const title = groupTitleOf(status);
-    const name = ownMemberOf(status)?.name ?? null;
+    const name = selfMemberOf(status)?.name ?? null;
     if (title !== null) context.updateSettingsLater({ title });
     if (name !== null) context.updateSettingsLater({ name });
     if (context.phase.kind === 'open') {
@@ -144,7 +144,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isText = message.payload.kind === 'text';
     if (event.kind === 'durable' && isText) groupListPreferences.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = isText && message.writtenAt > (this.#context.settings?.activeAt ?? 0);
+    const isNewest = isText && message.writtenAt > (this.#context.groupSettings?.activeAt ?? 0);
     groupListPreferences.onActivity(isNewest ? message : null);
   }
 }

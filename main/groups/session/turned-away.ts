@@ -4,7 +4,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/status/turned-away.ts';
 import type { SessionContext } from '../session-context.ts';
 
-type Context = Pick<SessionContext, 'settings' | 'updateSettingsNow'>;
+type Context = Pick<SessionContext, 'groupSettings' | 'updateSettingsNow'>;
 
 export class TurnedAwayList {
   readonly #context: Context;
@@ -26,7 +26,7 @@ export class TurnedAwayList {
 
   /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
   #update(change: (stored: readonly StoredTurnedAway[]) => readonly StoredTurnedAway[]): void {
-    const stored = this.#context.settings?.turnedAway ?? [];
+    const stored = this.#context.groupSettings?.turnedAway ?? [];
     const turnedAway = change(stored);
     if (turnedAway !== stored) this.#context.updateSettingsNow({ turnedAway });
   }

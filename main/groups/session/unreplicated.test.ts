@@ -1,5 +1,5 @@
 /** Exactly the messages that no other peer has are counted for the quit warning. */
-import type { PeerView } from '../../../shared/model.ts';
+import type { RemotePeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Row } from '../../../shared/view/row.ts';
@@ -33,7 +33,14 @@ const known: ReplicationState = {
   rows: [],
   people: [{ at: 100, storedTo: 10, readTo: 0 }],
 };
-const here: PeerView = { ...ben, connected: true, suspected: false, phi: 0, rttMs: 1, commit: 1 };
+const here: RemotePeerStatus = {
+  ...ben,
+  connected: true,
+  suspected: false,
+  phi: 0,
+  rttMs: 1,
+  commit: 1,
+};
 
 test.each<[string, Partial<ReplicationState>, number]>([
   ['nothing was written', {}, 0],

@@ -41,10 +41,10 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. */
 export function unreplicatedMessagesOf({
   openGroup,
-  settings,
+  groupSettings,
 }: {
   readonly openGroup: Pick<OpenGroup, 'conversation' | 'peerHandle'> | null;
-  readonly settings: GroupSettings | null;
+  readonly groupSettings: GroupSettings | null;
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
   const status = openGroup.peerHandle.status();
@@ -52,7 +52,7 @@ export function unreplicatedMessagesOf({
   if (hasMailRecipients(status))
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
-  const people = Object.values(settings?.people ?? {});
+  const people = Object.values(groupSettings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
 }
 

@@ -25,5 +25,5 @@ test.each([
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
   const after = openSettingsStore(root, logger);
   expect(after.settings().readReceipts).toBe(false);
-  expect(after.early('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);
+  expect(after.earlyMessages('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);
 });

@@ -1,8 +1,11 @@
-import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
-import { settings as settingsSchema } from '../../../shared/ipc/schemas.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { NewerSettingsError } from './settings-file.ts';
-import { emptySettingsJson, type GroupSettings, settingsContentSchema } from './settings-schema.ts';
+import {
+  emptySettingsJson,
+  type GroupSettings,
+  settingsContentSchema,
+  type SettingsJson,
+} from './settings-schema.ts';
 import { openSettingsStore } from './settings-store.ts';
 import {
   copyFileSync,
@@ -276,7 +279,7 @@ test('reads early messages that were stored as plain texts', () => {
   const file = join(root, 'lockstep.json');
   const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
   writeFileSync(file, JSON.stringify({ ...stored, early: { lake: ['Hello'] } }));
-  expect(openSettingsStore(root, logger).early('lake')).toEqual([
+  expect(openSettingsStore(root, logger).earlyMessages('lake')).toEqual([
     { kind: 'queued', text: 'Hello' },
   ]);
 });
@@ -287,7 +290,7 @@ test('accepts settings of the first release, with defaults for later ones', () =
   groups.saveSettings(chosen);
   groups.flush();
   const file = join(root, 'lockstep.json');
-  const remembered = JSON.parse(readFileSync(file, 'utf8')) as { settings: Settings };
+  const remembered = JSON.parse(readFileSync(file, 'utf8')) as SettingsJson;
   const { fileRoom: _, linkPreviews: __, ...older } = remembered.settings;
   writeFileSync(file, JSON.stringify({ ...remembered, settings: older }));
   expect(openSettingsStore(root, logger).settings()).toEqual(chosen);

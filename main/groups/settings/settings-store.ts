@@ -10,7 +10,7 @@ import type { TopicId } from '../../../shared/model.ts';
 import { Alarm } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
-import { DamageReports } from './damage-reports.ts';
+import { DamageWarnings } from './damage-warnings.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type {
@@ -31,7 +31,7 @@ const LAZY_WRITE_DELAY_MS = 10_000;
 /** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
   /** Warnings about the damaged files in this data root that belong to no group. */
-  readonly damage = new DamageReports();
+  readonly damage = new DamageWarnings();
   readonly #root: string;
   readonly #logger: Logger;
   #content: SettingsContent;
@@ -94,7 +94,7 @@ export class SettingsStore {
   }
 
   /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
-  early(to: string): readonly EarlyMessage[] {
+  earlyMessages(to: string): readonly EarlyMessage[] {
     return this.#content.early[to] ?? [];
   }
 
@@ -207,7 +207,7 @@ export class SettingsStore {
 
   /** Writes synchronously. */
   saveEarlyMessages(to: string, messages: readonly EarlyMessage[]): void {
-    if (isDeepEqual(messages, this.early(to))) return;
+    if (isDeepEqual(messages, this.earlyMessages(to))) return;
     const { [to]: _old, ...others } = this.#content.early;
     this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });
     this.flush();

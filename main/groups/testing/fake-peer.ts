@@ -267,6 +267,11 @@ export function fakeListsAndTopics(
       restrictInfo: answer,
     },
     lists: { pick: answer, addOption: answer, closeList: answer },
-    topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },
+    topics: {
+      getOrCreateTopic: answer,
+      renameTopic: answer,
+      closeTopic: answer,
+      moveMessage: answer,
+    },
   };
 }

@@ -8,13 +8,17 @@ export function fakeSession({
   settings = {},
   stored = {},
 }: { peer?: object; settings?: Partial<Settings>; stored?: object } = {}): SessionContext {
-  const store = {
+  const settingsStore = {
     settings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
     group: () => stored,
     updateGroupLater: (_, change) => void Object.assign(stored, change),
     updateGroupNow: (_, change) => void Object.assign(stored, change),
   };
-  const session = new SessionContext('group', { store, emit: () => {}, onCardChanged: () => {} });
+  const session = new SessionContext('group', {
+    settingsStore,
+    emit: () => {},
+    onCardChanged: () => {},
+  });
   return Object.assign(
     session,
     peer && {

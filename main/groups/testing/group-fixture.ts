@@ -11,7 +11,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { UserServices } from '../user-services.ts';
 import { WindowController, type WindowControllerDeps } from '../window/window-controller.ts';
 import { localViews } from './local-views.ts';
-import { DraftManager } from '../composer/draft-manager.ts';
+import { DraftManager } from '../draft-manager/draft-manager.ts';
 
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
@@ -21,7 +21,7 @@ type Given = Partial<GroupManagerDeps & WindowControllerDeps>;
 
 export function createGroupFixture(
   open: typeof openPeer,
-  store: SettingsStore,
+  settingsStore: SettingsStore,
   given: Given = {},
 ): {
   readonly manager: GroupManager;
@@ -31,7 +31,7 @@ export function createGroupFixture(
   const manager = new GroupManager({
     openPeerHandle: new SuspendablePeers(open).openPeerHandle,
     views: localViews,
-    store,
+    settingsStore,
     site: () => null,
     logger: createLogger({ level: 'silent' }),
     forgetInvite: later,
@@ -45,12 +45,12 @@ export function createGroupFixture(
     },
     ...given,
   });
-  const drafts = new DraftManager({ manager, store });
+  const drafts = new DraftManager({ manager, settingsStore });
   // It answers requests, but hears of no changes.
   const user = new UserServices({
     drafts,
     manager,
-    store,
+    settingsStore,
     kind: 'computer',
     defaultName: 'Test',
     site: () => null,
@@ -60,19 +60,23 @@ export function createGroupFixture(
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { onChatInvitation: nothing },
   });
-  const controller: WindowController = openSession(manager, store, { drafts, user, ...given });
+  const controller: WindowController = openSession(manager, settingsStore, {
+    drafts,
+    user,
+    ...given,
+  });
   return { manager, user, controller };
 }
 
 /** Opens a window controller on these groups. */
 export function openSession(
   manager: GroupManager,
-  store: SettingsStore,
+  settingsStore: SettingsStore,
   given: Partial<WindowControllerDeps> & Pick<WindowControllerDeps, 'drafts' | 'user'>,
 ): WindowController {
   return new WindowController({
     manager,
-    store,
+    settingsStore,
     discovery: {
       view: () => NOBODY_NEARBY,
       advertiseNearby: () => null,

@@ -1,10 +1,10 @@
 /** A service whose code is loaded when it is first needed, so that it does not delay the start. */
-import type { Answer, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
+import type { ResponseTo, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
 import type { Logger } from '../../util/logger.ts';
 
 /** The handlers of a request table, each of which loads the service first. */
 export type Forwarded<Table> = {
-  readonly [Name in keyof Table & RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
+  readonly [Name in keyof Table & RequestName]: (args: Args<Name>) => Promise<ResponseTo<Name>>;
 };
 
 export class LazyService<Service> {

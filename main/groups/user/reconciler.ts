@@ -1,6 +1,6 @@
 /** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
 import type { Logger } from '../../util/logger.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 
 export interface ReconcilerDeps {
   /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
@@ -45,7 +45,7 @@ export class Reconciler {
     this.#queue =
       taskTimeoutMs === undefined
         ? ended
-        : this.#queue.then(() => withTimeout(ended, taskTimeoutMs));
+        : this.#queue.then(() => waitAtMost(ended, taskTimeoutMs));
     return done;
   }
 }

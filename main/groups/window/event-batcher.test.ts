@@ -1,7 +1,7 @@
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { EventBatcher, FRAME_MS } from './event-batcher.ts';
+import { EventBatcher, BATCH_INTERVAL_MS } from './event-batcher.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 let sent: string[][];
@@ -50,7 +50,7 @@ function accepted(id: string): RendererEvent {
 
 function nextFrame(): void {
   sent.push([]);
-  vi.advanceTimersByTime(FRAME_MS);
+  vi.advanceTimersByTime(BATCH_INTERVAL_MS);
 }
 
 test('the first event after an idle frame is sent at once, later ones with the next frame', () => {

@@ -9,7 +9,7 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 
 /** One frame at 60 Hz. */
-export const FRAME_MS = 16;
+export const BATCH_INTERVAL_MS = 16;
 
 /** Events that carry complete state, so only the newest of each kind is sent. */
 const STATE_EVENTS: ReadonlySet<RendererEvent['kind']> = new Set([
@@ -37,7 +37,7 @@ export class EventBatcher {
     const merged = last === undefined ? null : mergeRowChanges(last, event);
     if (merged === null) this.#queue.push(event);
     else this.#queue[this.#queue.length - 1] = merged;
-    this.#flushDue.set(this.#flushedAt + FRAME_MS);
+    this.#flushDue.set(this.#flushedAt + BATCH_INTERVAL_MS);
   }
 
   /** Sends what is queued now. */

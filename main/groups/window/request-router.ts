@@ -24,11 +24,11 @@ export interface RequestHandlers {
   readonly system: Handlers<typeof ipc.SYSTEM_REQUESTS>;
 }
 
-type Answerer<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
+type RouteHandler<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 
 interface Route<Table = object> {
   readonly table: Table;
-  readonly answer: Answerer<RequestHandlers>;
+  readonly answer: RouteHandler<RequestHandlers>;
 }
 
 /** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
@@ -110,7 +110,7 @@ function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<T
   return { table, answer };
 }
 
-function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
+function withGroup(answer: RouteHandler<GroupSession>): RouteHandler<RequestHandlers> {
   return ({ groups }, name, args) => {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const session = groups.get(ref);
@@ -120,7 +120,7 @@ function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
   };
 }
 
-function withOpenGroup(answer: Answerer<OpenGroup>): Answerer<RequestHandlers> {
+function withOpenGroup(answer: RouteHandler<OpenGroup>): RouteHandler<RequestHandlers> {
   return withGroup(({ openGroup: open }, name, args) =>
     open === null ? ipc.REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
   );

@@ -15,9 +15,13 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { isByMail, type JoinRoute, joinRouteOf } from '../attempt/join-route.ts';
-import { ALL_INTERFACES, type Prefill, proposeProfile } from '../attempt/onboarding-defaults.ts';
-import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
+import { isByMail, type JoinRoute, joinRouteOf } from '../opening-attempt/join-route.ts';
+import {
+  ALL_INTERFACES,
+  type Prefill,
+  proposeProfile,
+} from '../opening-attempt/onboarding-defaults.ts';
+import { joinParams, type OpenParams, startParams } from '../opening-attempt/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -26,7 +30,7 @@ import { beginJoin, joinsTo, mailJoinWith, renewMailJoin } from '../joins.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly user: UserServices;
   readonly version: string;
   /** The user's login name; empty if there is no usable one. */
@@ -57,7 +61,13 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.#window = window;
     this.#prefill = deps.prefill;
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
-    this.#view = { proposed, invite: '', isCopied: false, error: null, version: deps.version };
+    this.#view = {
+      proposed,
+      invite: '',
+      isFromClipboard: false,
+      error: null,
+      version: deps.version,
+    };
   }
 
   get view(): StartView {
@@ -113,7 +123,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /** Prefills the start screen to rejoin a group as a new member. */
-  joinAgain({ group }: Args<'joinAgain'>): null {
+  prefillRejoin({ group }: Args<'prefillRejoin'>): null {
     const link = this.#deps.manager.get(group)?.openGroup?.invites.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
     return null;
@@ -128,13 +138,13 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
     const { by = '', groupId, name, people, relays, seeds } = invite.value;
-    const known = this.#deps.manager.findByInvite(link)?.ref ?? null;
+    const existingGroup = this.#deps.manager.findByInvite(link)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
       name,
       by,
       seeds,
-      known,
+      existingGroup,
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
     });
@@ -142,9 +152,9 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Shows the start screen with prefilled values and the last attempt's error. */
   showForm(prefill: Prefill, error: FormError | null = null): void {
-    this.#prefill = { ...this.#prefill, isCopied: false, ...prefill };
-    const { invite = '', isCopied = false } = this.#prefill;
-    this.#view = { ...this.#view, invite, isCopied, error };
+    this.#prefill = { ...this.#prefill, isFromClipboard: false, ...prefill };
+    const { invite = '', isFromClipboard = false } = this.#prefill;
+    this.#view = { ...this.#view, invite, isFromClipboard, error };
     this.#window.select(null);
   }
 
@@ -162,7 +172,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const route = joinRouteOf({ invite });
     if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = joinsTo(this.#deps.store, route);
+    const [older] = joinsTo(this.#deps.settingsStore, route);
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -188,9 +198,9 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
-  async propose(): Promise<RequestedProfile> {
-    const { accountName, store } = this.#deps;
-    const proposed = await proposeProfile(store.groups(), this.#prefill, accountName);
+  async refreshDefaults(): Promise<RequestedProfile> {
+    const { accountName, settingsStore } = this.#deps;
+    const proposed = await proposeProfile(settingsStore.groups(), this.#prefill, accountName);
     this.#view = { ...this.#view, proposed };
     this.#window.refreshSoon();
     return proposed;
@@ -208,7 +218,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Selects the unfinished join by mail that has this invite; false if there is none. */
   #showMailJoin(route: JoinRoute): boolean {
-    const ref = mailJoinWith(this.#deps.store, route);
+    const ref = mailJoinWith(this.#deps.settingsStore, route);
     if (ref !== null) this.#window.select(ref);
     return ref !== null;
   }
@@ -225,7 +235,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     port: number,
     start: (ref: GroupRef, mayUseOtherPort: boolean) => Promise<Result<null, FormError>>,
   ): Promise<Result<null, FormError>> {
-    const [ref, selectedBefore] = [this.#deps.store.newRef(), this.#window.selected];
+    const [ref, selectedBefore] = [this.#deps.settingsStore.newRef(), this.#window.selected];
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const mayUseOtherPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
     const opened = await start(ref, mayUseOtherPort);

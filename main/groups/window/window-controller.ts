@@ -25,7 +25,7 @@ import { warningText } from '../error-text.ts';
 import type { GroupListener } from '../group-manager.ts';
 import { MessageListings } from '../overview/message-listings.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { DraftManager } from '../composer/draft-manager.ts';
+import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 import type { WindowListener } from '../user/windows.ts';
@@ -88,7 +88,7 @@ export class WindowController
   readonly #pollDue = new Alarm(() => this.#pollStatus());
 
   constructor(deps: WindowControllerDeps) {
-    const { store, manager, send } = deps;
+    const { settingsStore, manager, send } = deps;
     this.#deps = deps;
     this.#events = new EventBatcher(send);
     this.drafts = deps.drafts;
@@ -98,15 +98,15 @@ export class WindowController
     });
     this.listings = new MessageListings({
       manager,
-      store,
+      settingsStore,
       onOutdated: () => this.refreshSoon(),
     });
     this.nearby = deps.discovery;
     this.startScreen = new StartScreen(deps, this);
-    this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
+    this.#selected = [...settingsStore.groups(), ...settingsStore.joins()][0]?.ref ?? null;
     manager.subscribe(this);
     deps.user.windows.subscribe(this);
-    store.damage.subscribe(() => this.refreshSoon());
+    settingsStore.damage.subscribe(() => this.refreshSoon());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -121,16 +121,16 @@ export class WindowController
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { store, manager, discovery } = this.#deps;
+    const { settingsStore, manager, discovery } = this.#deps;
     const download = this.#deps.download?.() ?? null;
-    const damage = store.damage.warnings.map(warningText);
+    const damage = settingsStore.damage.warnings.map(warningText);
     return {
       groups: manager
         .list()
         .map((session) => ({ ...session.card(), ...this.drafts.cardFieldsOf(session) })),
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
-      settings: store.settings(),
+      settings: settingsStore.settings(),
       region: this.#deps.region,
       capabilities: this.#deps.capabilities ?? DESKTOP_CAPABILITIES,
       ...(this.#deps.isTile === true && { isTile: true }),
@@ -159,7 +159,7 @@ export class WindowController
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
     await Promise.all([
       this.#deps.manager.get(ref)?.recountUnread(),
-      this.drafts.mendStaleDrafts(ref),
+      this.drafts.repairOrphanedDrafts(ref),
     ]);
     this.#events.flush();
     const warning = this.#unseenErrors.get(ref) ?? null;
@@ -170,13 +170,13 @@ export class WindowController
 
   /** Returns a group's snapshot without changing any state. It omits the stored error that the user has not seen yet. */
   peekSnapshot(ref: GroupRef): GroupSnapshot | null {
-    const { store, manager } = this.#deps;
+    const { settingsStore, manager } = this.#deps;
     const view = manager.get(ref)?.snapshot();
     if (view === undefined) return null;
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
     const draft = isOpen || view.phase.kind === 'joining' ? this.drafts.textOf(ref, topic) : '';
-    const draftTarget = isOpen ? store.draftTarget(ref, topic) : null;
+    const draftTarget = isOpen ? settingsStore.draftTarget(ref, topic) : null;
     return { ...view, draft, draftTarget, warning: null };
   }
 
@@ -189,20 +189,21 @@ export class WindowController
       return null;
     }
     const group =
-      this.#deps.store.groups().find((stored) => stored.origin === refOrOrigin)?.ref ?? refOrOrigin;
+      this.#deps.settingsStore.groups().find((stored) => stored.origin === refOrOrigin)?.ref ??
+      refOrOrigin;
     if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onSelectedByUser();
     this.select(group);
     return null;
   }
 
   dismissDamage(): null {
-    this.#deps.store.damage.dismiss();
+    this.#deps.settingsStore.damage.dismiss();
     return null;
   }
 
   /** Selects a group, or the start screen for null. The other groups stay open. */
   select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
-    const { store, manager } = this.#deps;
+    const { settingsStore, manager } = this.#deps;
     const session = ref === null ? null : manager.get(ref);
     if ((ref !== null && session === null) || manager.isShutDown) return;
     if (session !== null && session.openFailure !== null) {
@@ -213,9 +214,9 @@ export class WindowController
     this.#invitation = invitation;
     this.#pollStatus();
     if (ref === null) {
-      void this.startScreen.propose();
+      void this.startScreen.refreshDefaults();
     } else {
-      store.updateGroupLater(ref, { openedAt: wallNow() });
+      settingsStore.updateGroupLater(ref, { openedAt: wallNow() });
       this.startScreen.clearError();
     }
     this.#emitAppView();
@@ -231,7 +232,10 @@ export class WindowController
 
   /** Selects the group, but only if no group is selected and the user has no other group. */
   onJoinedAutomatically(ref: GroupRef): void {
-    if (this.#selected === null && this.#deps.store.groups().every((known) => known.ref === ref))
+    if (
+      this.#selected === null &&
+      this.#deps.settingsStore.groups().every((known) => known.ref === ref)
+    )
       this.select(ref);
   }
 
@@ -240,7 +244,7 @@ export class WindowController
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
     await this.#deps.manager.get(ref)?.showTopic({ topic: null });
-    this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
+    this.onGroupEvent(ref, { kind: 'notification-clicked', payload: message });
   }
 
   /** The status is polled only while the window is visible. */

@@ -6,7 +6,7 @@ import { Roster } from '../../../shared/record/roster/roster.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import { createIdentity, type Identity, verifySignature } from '../keys/identity.ts';
-import { createInvite, type Ticket, ticketOf, admissionFromTicket } from '../keys/invite.ts';
+import { createInvite, type BearerInvite, ticketOf, admissionFromTicket } from '../keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../keys/testing/groups.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { Refusal } from '../network/connections.ts';
@@ -62,7 +62,7 @@ async function authoriseNewPeer(
 }
 
 interface Claim {
-  readonly ticket: Ticket;
+  readonly ticket: BearerInvite;
   /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
   readonly remoteGroupId?: Uint8Array;
@@ -84,16 +84,16 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
     await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
-  expect(control.takeUnconfirmed(0)).toEqual([]);
+  expect(control.takeExpiredClaims(0)).toEqual([]);
   now.hasQuorum = true;
   now.isCatchingUp = true;
-  expect(control.takeUnconfirmed(60_000)).toEqual([]);
+  expect(control.takeExpiredClaims(60_000)).toEqual([]);
   now.isCatchingUp = false;
-  expect(control.takeUnconfirmed(60_000)).toEqual([]);
+  expect(control.takeExpiredClaims(60_000)).toEqual([]);
   // A member delivers the admission record.
   control.roster.applyFinal({ ...admissionRecordOf(honest.admission, 1), seq: 2 });
-  expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.joiner]);
-  expect(control.takeUnconfirmed(80_000)).toEqual([]);
+  expect(control.takeExpiredClaims(70_000)).toEqual([late.admission.joiner]);
+  expect(control.takeExpiredClaims(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
@@ -128,7 +128,7 @@ test('a peer from before a fork learns of the fork only if it was admitted', asy
   const inTime = await authoriseNewPeer(control, { ticket: ticketBy(founder), remoteGroupId });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
-  expect(control.roster.isMember(inTime.admission.joiner)).toBe(false);
+  expect(control.roster.isAuthorised(inTime.admission.joiner)).toBe(false);
   const stranger = createIdentity();
   const { refusal } = await authoriseNewPeer(control, {
     ticket: ticketBy(stranger),
@@ -142,7 +142,7 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   const forks = new ForkEvidence(testGroup, control);
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
-  const isBelieved = (ticket: Ticket): boolean => {
+  const isBelieved = (ticket: BearerInvite): boolean => {
     const inviteChain = [admissionFromTicket(ticket, newcomer)];
     const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
     return forks.isByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));

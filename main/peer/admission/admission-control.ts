@@ -20,7 +20,7 @@ import type { AdmissionProblem, Roster } from '../../../shared/record/roster/ros
 import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
@@ -111,10 +111,16 @@ export class AdmissionControl {
   credentialsOf(who: PeerKey): Credentials | null {
     const inviteChain = this.#roster.admissionChainOf(who);
     if (inviteChain === null) return null;
-    const { seq = null, voucher = null } = this.#roster.admittedDevices.get(who) ?? {};
-    const finalSeq = this.#roster.isFinalMember(who) ? (seq ?? 0) : 0;
+    const { seq = null, record = null } = this.#roster.admittedDevices.get(who) ?? {};
+    const finalSeq = this.#roster.isFinallyAuthorised(who) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
-    return { kind: 'member', roots, seq: finalSeq, inviteChain, ...(voucher && { voucher }) };
+    return {
+      kind: 'member',
+      roots,
+      seq: finalSeq,
+      inviteChain,
+      ...(record && { voucher: record }),
+    };
   }
 
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
@@ -128,15 +134,16 @@ export class AdmissionControl {
     const { credentials, peer, remoteGroupId } = remote;
     const { key } = peer;
     const removed = this.refusalIfRemoved(key);
-    if (removed !== null || this.#roster.isFinalMember(key)) return removed;
+    if (removed !== null || this.#roster.isFinallyAuthorised(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       // Don't write the admission of a peer that is about to be refused: it needs its invite to reconnect under another id.
       const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
-      if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
+      if (needsAnotherId && this.#roster.admissionProblem(admission, wallNow()) === null)
+        return null;
       return this.#admitOnce(remote, admission);
     }
-    if (this.#roster.isMember(key)) return null;
+    if (this.#roster.isAuthorised(key)) return null;
     const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
     // Reject a claimed seq at or below the commit index: the roster has every admission up to that index, and lacks this peer.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
@@ -151,8 +158,8 @@ export class AdmissionControl {
 
   /** Whether `who` is a member, or has an invite chain from one whose terms admit it. */
   wouldAdmit(who: PeerKey, credentials: Credentials | null): boolean {
-    if (this.#roster.removed.has(who)) return false;
-    if (this.#roster.isMember(who)) return true;
+    if (this.#roster.excluded.has(who)) return false;
+    if (this.#roster.isAuthorised(who)) return true;
     if (credentials?.kind !== 'member') return false;
     const { voucher, inviteChain } = credentials;
     return this.#refusalForChain(who, this.#unknownSuffixOf(inviteChain), voucher) === null;
@@ -169,7 +176,7 @@ export class AdmissionControl {
     if (inviteChain.length > UNKNOWN_CHAIN_MAX) return WAIT;
     const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
-    const problem = this.#roster.termsProblemWith(first, at);
+    const problem = this.#roster.unverifiedAdmissionProblem(first, at);
     // The peer may have joined before the expiry; if so, its admission will commit soon.
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#refusalWithoutEvidence(problem);
@@ -178,8 +185,8 @@ export class AdmissionControl {
 
   /** True for a member, and for a peer with an invite chain from one. Unlike {@link wouldAdmit}, it checks no invite's terms. */
   isMemberBySignatures({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
-    if (this.#roster.removed.has(key)) return false;
-    if (this.#roster.isMember(key)) return true;
+    if (this.#roster.excluded.has(key)) return false;
+    if (this.#roster.isAuthorised(key)) return true;
     if (credentials.kind !== 'member') return false;
     const chain = this.#unknownSuffixOf(credentials.inviteChain);
     return chain.length <= UNKNOWN_CHAIN_MAX && this.#isValidChainTo(key, chain);
@@ -201,8 +208,8 @@ export class AdmissionControl {
   }
 
   /**
-   * Authorises a peer whose claimed admission is not in the roster; any old invite is enough to forge one. With a quorum the peer
-   * must wait for the commit. Without one it is accepted provisionally, and {@link takeUnconfirmed} later reports false claims.
+   * Authorises a peer whose claimed admission is not in the roster; even an expired invite lets a peer make that claim. With a quorum the peer
+   * must wait for the commit. Without one it is accepted provisionally, and {@link takeExpiredClaims} later reports false claims.
    */
   #authoriseUnconfirmed(
     remote: AuthenticatedPeer,
@@ -225,7 +232,7 @@ export class AdmissionControl {
    * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
    * while. Poll it; each peer is returned once. `now` is monotonic.
    */
-  takeUnconfirmed(now: number): readonly PeerKey[] {
+  takeExpiredClaims(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#upToDateSince = null;
@@ -233,7 +240,7 @@ export class AdmissionControl {
     }
     this.#upToDateSince ??= now;
     if (now - this.#upToDateSince < CONFIRMATION_MS) return [];
-    const unconfirmed = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
+    const unconfirmed = [...this.#unconfirmed].filter((who) => !this.#roster.isAuthorised(who));
     this.#unconfirmed.clear();
     this.#upToDateSince = null;
     return unconfirmed;
@@ -263,15 +270,16 @@ export class AdmissionControl {
     const now = wallNow();
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
     const isKnown = this.#roster.admittedDevices.has(admission.joiner);
-    if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
+    if (isKnown || this.#roster.unverifiedAdmissionProblem(admission, sentAt) !== null)
+      return 'refused';
     return this.#rateLimit.tryTake(1, monotonicNow()) ? { sentAt } : 'later';
   }
 
   /** The refusal for a removed member; null for every other key. */
   refusalIfRemoved(key: PeerKey): Refusal | null {
-    const removal = this.#roster.removed.get(key);
+    const removal = this.#roster.excluded.get(key);
     if (removal === undefined) return null;
-    const isFinal = this.#roster.isRemovalFinal(key);
+    const isFinal = this.#roster.isExclusionFinal(key);
     const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
     return {
       ...REFUSALS.removed,
@@ -289,9 +297,12 @@ export class AdmissionControl {
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
     const payload = isAdmission(body) ? payloadOf(body) : null;
     if (payload?.kind !== 'admission' || !isPresent(payload.joiner)) return null;
-    if (this.#roster.isFinalMember(payload.joiner) || this.#roster.isMember(payload.joiner))
+    if (
+      this.#roster.isFinallyAuthorised(payload.joiner) ||
+      this.#roster.isAuthorised(payload.joiner)
+    )
       return null;
-    const problem = this.#roster.finalProblemWith(payload, sentAt);
+    const problem = this.#roster.finalAdmissionProblem(payload, sentAt);
     return { who: payload.joiner, refusal: this.#refusalWithEvidence(problem, payload) };
   }
 
@@ -310,17 +321,17 @@ export class AdmissionControl {
       return this.#refusalWithEvidence(problem, refused);
     };
     // Another member may just have admitted it.
-    if (!this.#roster.isMember(who)) {
+    if (!this.#roster.isAuthorised(who)) {
       if (admission === null) return NOT_INVITED;
-      const problem = this.#roster.problemWith(admission, wallNow());
+      const problem = this.#roster.admissionProblem(admission, wallNow());
       if (problem !== null) return refuse(problem, admission);
       if (!this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
       if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
     await this.#waitForCommit(who);
-    if (this.#roster.isFinalMember(who)) return null;
-    const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
+    if (this.#roster.isFinallyAuthorised(who)) return null;
+    const problem = admission && this.#roster.finalAdmissionProblem(admission, wallNow());
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
 
@@ -355,8 +366,8 @@ export class AdmissionControl {
 
   /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */
   async #waitForCommit(who: PeerKey): Promise<void> {
-    if (this.#roster.isFinalMember(who)) return;
-    await withTimeout(
+    if (this.#roster.isFinallyAuthorised(who)) return;
+    await waitAtMost(
       new Promise<void>((resolve) => this.#commitWaiters.set(who, resolve)),
       COMMIT_TIMEOUT_MS,
     );

@@ -1,7 +1,7 @@
 /** The refusals with which a member answers a peer that it does not admit. */
 import { BROWSER_POLICY } from '../../../shared/record/record-types.ts';
 import type { AdmissionProblem } from '../../../shared/record/roster/roster.ts';
-import type { Refusal, RefusalCode } from '../network/connections.ts';
+import type { Refusal, ConnectionRefusalCode } from '../network/connections.ts';
 
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
@@ -25,22 +25,23 @@ export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
 }
 
 /** The refusal for each reason why the roster rejects an admission. */
-export const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> =
-  {
-    invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
-    'inviter-removed': {
-      code: 'NOT_INVITED',
-      message: 'an admin has removed the member who made the invite',
-    },
-    unknown: {
-      code: 'NOT_INVITED',
-      message: 'the member who made the invite does not belong to the group',
-    },
-    expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
-    revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
-    used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
-    removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
-  };
+export const REFUSALS: Readonly<
+  Record<AdmissionProblem, { code: ConnectionRefusalCode; message: string }>
+> = {
+  invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
+  'inviter-removed': {
+    code: 'NOT_INVITED',
+    message: 'an admin has removed the member who made the invite',
+  },
+  unknown: {
+    code: 'NOT_INVITED',
+    message: 'the member who made the invite does not belong to the group',
+  },
+  expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
+  revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
+  used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
+  removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
+};
 
 export const NOT_INVITED: Refusal = {
   code: 'NOT_INVITED',

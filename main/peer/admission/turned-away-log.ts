@@ -15,7 +15,7 @@ import type { ReadonlyRoster } from './admission-control.ts';
 
 export interface TurnedAwayLogDeps {
   readonly roster: () => ReadonlyRoster;
-  readonly isOwnPerson: (key: PeerKey) => boolean;
+  readonly isSelfPerson: (key: PeerKey) => boolean;
   readonly onChange: () => void;
 }
 
@@ -36,7 +36,7 @@ export class TurnedAwayLog {
   track(admission: Admission, name: string): void {
     const roster = this.#deps.roster();
     if (!this.#isOwnInvitation(roster, admission)) return;
-    const why = roster.termsProblemWith(admission, wallNow());
+    const why = roster.unverifiedAdmissionProblem(admission, wallNow());
     if (why !== 'used' && why !== 'expired') return;
     const guest = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
@@ -52,7 +52,7 @@ export class TurnedAwayLog {
   #isOwnInvitation(roster: ReadonlyRoster, { invite: { key } }: Admission): boolean {
     const invite = roster.invites.get(key);
     if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;
-    if (roster.direct !== null || !this.#deps.isOwnPerson(invite.maker)) return false;
-    return roster.admissionsWith(key).every(({ joiner }) => roster.hasPersonOf(joiner));
+    if (roster.direct !== null || !this.#deps.isSelfPerson(invite.maker)) return false;
+    return roster.admissionsWith(key).every(({ joiner }) => roster.isPersonAuthorised(joiner));
   }
 }

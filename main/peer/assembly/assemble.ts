@@ -57,7 +57,7 @@ import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { routeIncoming } from './incoming.ts';
-import type { FeatureParts } from './parts.ts';
+import type { TopLayerParts } from './parts.ts';
 import { RecordApplier } from './record-applier.ts';
 import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
@@ -72,7 +72,7 @@ export interface PeerInputs {
 }
 
 /** The components behind a `Peer`. */
-export interface AssembledPeer extends FeatureParts {
+export interface AssembledPeer extends TopLayerParts {
   readonly shutdown: Shutdown;
   readonly startup: Startup;
 }
@@ -80,7 +80,7 @@ export interface AssembledPeer extends FeatureParts {
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checkedOptions, onEvent, options, store } = inputs;
-  const { data: folder, holdCatchUp, logger } = options;
+  const { data: folder, delayCatchUp, logger } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
@@ -136,25 +136,31 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     inviteCredentials,
   });
-  const detached: DetachedMessages = new DetachedMessages({
+  const detachedMessages: DetachedMessages = new DetachedMessages({
     ...runtimeParts,
     folder,
     group,
     onAdded: (message) => applier.applyDetached(message),
   });
-  const history = new History({ ...runtimeParts, detached, group });
+  const history = new History({ ...runtimeParts, detachedMessages, group });
   const network: PeerNetwork = new PeerNetwork({
     ...runtimeParts,
     authoriser,
     group,
-    holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.headStart()),
+    delayCatchUp:
+      delayCatchUp && ((progress) => delayCatchUp(progress) ?? recentExchange.headStart()),
     previousHost: store.stored.metadata?.host ?? null,
     events: () => incoming,
   });
   const { features = OWN_FEATURES } = options;
   const directories = new Directories(group);
-  const online = new OnlinePeers(network);
-  const memberDescriber = new MemberDescriber({ directories, features, group, online });
+  const onlinePeers = new OnlinePeers(network);
+  const memberDescriber = new MemberDescriber({
+    directories,
+    features,
+    group,
+    online: onlinePeers,
+  });
   const status = new StatusReporter({
     ...runtimeParts,
     directories,
@@ -165,13 +171,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const groupParts: GroupParts = {
     ...runtimeParts,
     authoriser,
-    detached,
+    detachedMessages,
     directories,
     group,
     history,
     memberDescriber,
     network,
-    online,
+    onlinePeers,
     status,
   };
 
@@ -181,9 +187,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isLearner: options.learner === true,
   });
   const ownRemoval = new OwnRemoval(groupParts);
-  const access = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownRemoval });
+  const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownRemoval });
   const recentSource = new RecentMessagesSource(groupParts);
-  const recent = new RecentMessagesExchange({ ...groupParts, source: recentSource });
+  const recentExchange = new RecentMessagesExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,
@@ -192,16 +198,16 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isClosingOrFailed: () => lifecycle.isClosingOrFailed,
     hasValidSignature: group.hasValidSignature,
     isLearner: (key) => memberDescriber.isLearner(key),
-    isOwnPerson: (key) => group.isOwnPerson(key),
+    isSelfPerson: (key) => group.isSelfPerson(key),
     isLongTimeVoter: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });
   const services: ServiceParts = {
     ...groupParts,
-    access,
+    accessEnforcer,
     files,
     ownRemoval,
-    recent,
+    recentExchange,
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
@@ -215,10 +221,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const infoIndex = new InfoIndex(services);
   const listIndex = new ListIndex(services);
   const cascadingDeletion = new CascadingDeletion(services);
-  const greetings = new Greetings({ ...services, early: options.early });
+  const greetings = new Greetings({ ...services, earlyMessages: options.earlyMessages });
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
-  const reduced = new ReducedPictures({
+  const reducedPictures = new ReducedPictures({
     ...services,
     cascadingDeletion,
     reachesAllDevices: (message) => mailbox.reachesAllDevices(message),
@@ -236,7 +242,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   status.register(infoIndex);
   status.register(mailbox);
-  const parts: FeatureParts = {
+  const parts: TopLayerParts = {
     ...services,
     cascadingDeletion,
     greetings,
@@ -251,7 +257,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     direct: new DirectCommands({ ...services, membership }),
     info: new InfoCommands({ ...services, info: infoIndex.info }),
     lists: new ListCommands({ ...services, cascadingDeletion, listIndex }),
-    messages: new MessageCommands({ ...services, cascadingDeletion, listIndex, reduced, topics }),
+    messages: new MessageCommands({
+      ...services,
+      cascadingDeletion,
+      listIndex,
+      reducedPictures,
+      topics,
+    }),
     notes: new Notes(services),
     ownSubscription: new OwnSubscription({ ...services, mailbox, transport }),
   };

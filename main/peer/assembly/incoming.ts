@@ -1,21 +1,21 @@
-/** Routes the events of a peer's connections to its components, and validates protocol messages before the replica sees them. */
+/** Routes the events of a peer's connections to its components, and validates protocol frames before the replica sees them. */
 import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
 import { isEmptyReceipt } from '../services/read-receipts.ts';
-import type { FeatureParts } from './parts.ts';
+import type { TopLayerParts } from './parts.ts';
 import type { Startup } from './startup.ts';
 
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
-export interface IncomingDeps extends FeatureParts {
+export interface IncomingDeps extends TopLayerParts {
   readonly startup: Pick<Startup, 'join'>;
 }
 
@@ -25,8 +25,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     files,
     forkAnnouncements,
     network,
-    online,
-    recent,
+    onlinePeers,
+    recentExchange,
     runner,
     startup,
     status,
@@ -34,18 +34,18 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   return {
     onGroupLearned: (group: GroupIdentity) => void startup.join(group),
     onConnected: (peer, features) => {
-      online.onConnected(peer, features);
+      onlinePeers.onConnected(peer, features);
       files.onConnected(peer);
-      recent.onConnected(peer, features);
+      recentExchange.onConnected(peer, features);
       runner.queueAndSchedule({ kind: 'link-up', peer });
       clockMonitor.sendTime(peer.id);
       const receipt = deps.readReceipts.own;
       if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
     },
     onDisconnected: (peer, refused) => {
-      const key = online.onDisconnected(peer);
+      const key = onlinePeers.onDisconnected(peer);
       files.onDisconnected(peer);
-      recent.onDisconnected(peer);
+      recentExchange.onDisconnected(peer);
       if (key !== null) {
         forkAnnouncements.onDisconnected(key);
         clockMonitor.onDisconnected(key);
@@ -59,7 +59,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     onRefused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
       [FEATURE.files, files.handleFrame],
-      [FEATURE.recent, recent.handleFrame],
+      [FEATURE.recent, recentExchange.handleFrame],
       [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
     ]),
     onStatusChange: () => status.invalidate(),
@@ -76,13 +76,15 @@ function onProtocolFrame(
   key: PeerKey,
   frame: ProtocolFrame,
 ): void {
-  const { access, group, network, online, runner } = deps;
+  const { accessEnforcer, group, network, onlinePeers, runner } = deps;
   if (exceedsReplyQueue(network, from, frame)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
-  if (frame.kind === 'join' && !group.roster.isFinalMember(key)) return;
-  const wasNeverVoter = group.wasNeverVoter(key);
-  if (wasNeverVoter && runner.replica?.acceptsFrom(from, frame) === false) return;
-  const verified = wasNeverVoter ? group.knownGroup?.verifier.withoutForgeries(frame, key) : frame;
+  if (frame.kind === 'join' && !group.roster.isFinallyAuthorised(key)) return;
+  const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
+  if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
+  const verified = isKnownNeverToHaveVoted
+    ? group.knownGroup?.verifier.withoutForgeries(frame, key)
+    : frame;
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
   if (group.knownGroup?.verifier.areIntact(verified, pending) === false) {
@@ -90,15 +92,15 @@ function onProtocolFrame(
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
   }
-  access.applyRemovals(messagesIn(verified));
+  accessEnforcer.applyExclusions(messagesIn(verified));
   if (
     verified.kind === 'heartbeat' &&
-    !wasNeverVoter &&
-    online.trackReachable(from, verified.hears)
+    !isKnownNeverToHaveVoted &&
+    onlinePeers.trackReachable(from, verified.hears)
   )
     deps.status.invalidate();
-  if ('commitIndex' in verified && !wasNeverVoter)
-    deps.recent.trackCommit(from, verified.commitIndex);
+  if ('commitIndex' in verified && !isKnownNeverToHaveVoted)
+    deps.recentExchange.trackCommit(from, verified.commitIndex);
   runner.queueAndSchedule({ kind: 'frame', from, frame: verified });
 }
 

@@ -18,7 +18,7 @@ import type { OwnSubscription } from '../push/own-subscription.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
-export interface FeatureParts extends ServiceParts {
+export interface TopLayerParts extends ServiceParts {
   readonly cascadingDeletion: CascadingDeletion;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;

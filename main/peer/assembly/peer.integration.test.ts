@@ -11,7 +11,7 @@ import { createLogger } from '../../platform/logger.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import type { PeerOptions } from '../peer-options.ts';
-import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
+import type { LogStore, LogStoreHandlers } from '../storage/log-store.ts';
 import { openLocalStore } from '../storage/testing/local-store.ts';
 import { temporaryFolder, valueOf } from '../testing/peers.ts';
 import { openPeer, type Peer } from './peer.ts';
@@ -26,8 +26,8 @@ const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 /** A data folder, with the test's overrides of its store's methods and handlers. */
 interface Disk {
   readonly folder?: string;
-  readonly change?: (store: LogStore, handlers: StoreHandlers) => Partial<LogStore>;
-  readonly persisted?: (upTo: number, handlers: StoreHandlers) => void;
+  readonly change?: (store: LogStore, handlers: LogStoreHandlers) => Partial<LogStore>;
+  readonly persisted?: (upTo: number, handlers: LogStoreHandlers) => void;
 }
 
 /** Options for a founder in that folder. */
@@ -299,7 +299,10 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   await opened.value.stop('depart');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
-  const inApp = await openPeer({ ...optionsOn({ folder }), staysReadable: true }, () => undefined);
+  const inApp = await openPeer(
+    { ...optionsOn({ folder }), staysOpenAfterRemoval: true },
+    () => undefined,
+  );
   expect(inApp.ok).toBe(true);
   if (inApp.ok) await inApp.value.close();
 });

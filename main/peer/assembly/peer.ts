@@ -15,7 +15,7 @@ import { staleWarning } from '../data-folder/stale-folder.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { checkOptions, type PeerOptions } from '../peer-options.ts';
 import { type PeerTraceListener, Tracer } from '../runtime/tracer.ts';
-import type { StoreOpener } from '../storage/log-store.ts';
+import type { LogStoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
 import type { StopMode } from './shutdown.ts';
@@ -37,7 +37,7 @@ export async function openPeer(
   if (!checked.ok) return checked;
   let peer: AssembledPeer | null = null;
   const { tailEntries, tailBytes } = checked.value.config;
-  const openStore = (): ReturnType<StoreOpener> =>
+  const openStore = (): ReturnType<LogStoreOpener> =>
     (options.openStore ?? openSqliteLogStore)({
       folder: options.data,
       tail: { entries: tailEntries, bytes: tailBytes },

@@ -8,10 +8,10 @@ import { uncommittedOnDisk } from '../group/history.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import { fatalError } from '../services/refusal-handler.ts';
-import type { FeatureParts } from './parts.ts';
+import type { TopLayerParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
 
-export interface RecordApplierDeps extends FeatureParts {
+export interface RecordApplierDeps extends TopLayerParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
 }
 
@@ -30,7 +30,7 @@ export class RecordApplier {
     this.#deps = deps;
     // Skip the replay for file sharing: it loads its stored records in the background, after the startup.
     const files: MessageListener = {
-      wantsTexts: false,
+      wantsPlainTexts: false,
       apply: (message, { isReplay }) => {
         if (!isReplay) deps.files.apply(message);
       },
@@ -41,15 +41,15 @@ export class RecordApplier {
       files,
       deps.deviceDeletions,
       deps.notes,
-      deps.detached,
+      deps.detachedMessages,
       deps.recentSource,
       deps.cascadingDeletion,
     ];
-    this.#textListeners = this.#messageListeners.filter(({ wantsTexts }) => wantsTexts);
+    this.#textListeners = this.#messageListeners.filter(({ wantsPlainTexts }) => wantsPlainTexts);
     this.#afterTurnListeners = [
-      deps.detached,
-      deps.access,
-      deps.online,
+      deps.detachedMessages,
+      deps.accessEnforcer,
+      deps.onlinePeers,
       deps.featureAnnouncer,
       deps.forkAnnouncements,
     ];
@@ -78,18 +78,18 @@ export class RecordApplier {
   }
 
   #applyFinal(entry: Entry, isReplay: boolean): void {
-    const { access, directories, group } = this.#deps;
+    const { accessEnforcer, directories, group } = this.#deps;
     group.trackFirstEntry(entry);
     if (directories.applyFinal(entry)) {
       if (entry.kind === 'message') group.admissionControl?.onFinal(entry);
-      access.onFinalChange(entry);
+      accessEnforcer.onFinalChange(entry);
     }
     if (entry.kind === 'message') this.#tellListeners(entry, { stage: 'final', entry, isReplay });
   }
 
   #applyUncommitted(message: Message, stage: 'detached' | 'pending', isReplay = false): void {
-    const { access, directories } = this.#deps;
-    if (directories.applyPending(message) && !isReplay) access.onPendingChange(message);
+    const { accessEnforcer, directories } = this.#deps;
+    if (directories.applyPending(message) && !isReplay) accessEnforcer.onPendingChange(message);
     this.#tellListeners(message, { stage, entry: null, isReplay });
   }
 
@@ -105,9 +105,9 @@ export class RecordApplier {
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
   applySubmitted(submission: SignedSubmission): void {
-    const { access, cascadingDeletion, group } = this.#deps;
+    const { accessEnforcer, cascadingDeletion, group } = this.#deps;
     cascadingDeletion.track(submission);
-    access.applyRemovals([{ ...submission, author: group.self }]);
+    accessEnforcer.applyExclusions([{ ...submission, author: group.self }]);
   }
 
   /** A detached message takes effect like a pending one. */
@@ -136,7 +136,7 @@ export class RecordApplier {
       }
     }
     const pending = uncommittedOnDisk(durable);
-    const detached = await this.#deps.detached.load(pending);
+    const detached = await this.#deps.detachedMessages.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
     this.#deps.infoIndex.refresh();
@@ -151,7 +151,7 @@ export class RecordApplier {
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
     const deferred: Message[] = [];
     for (const message of detached) {
-      if (this.#deps.group.roster.isMember(message.author))
+      if (this.#deps.group.roster.isAuthorised(message.author))
         this.#applyUncommitted(message, 'detached', true);
       else deferred.push(message);
     }
@@ -160,7 +160,7 @@ export class RecordApplier {
   }
 
   #applyEvent(event: CoreEvent): void {
-    const { detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
+    const { detachedMessages, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'durable':
         outbox.markDurable(event.message);
@@ -175,7 +175,7 @@ export class RecordApplier {
         return;
       }
       case 'detached':
-        detached.add(event.messages);
+        detachedMessages.add(event.messages);
         return;
       case 'progress':
         lifecycle.emit({ kind: 'progress', at: event.at, target: event.target });

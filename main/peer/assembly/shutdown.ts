@@ -3,10 +3,10 @@ import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/util/result.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { rejoinWithNewId } from '../data-folder/rejoin.ts';
-import type { FeatureParts } from './parts.ts';
+import type { TopLayerParts } from './parts.ts';
 
 /** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the rest of them is reserved for closing. */
 const LEAVE_MS = 2_300;
@@ -21,13 +21,13 @@ const OUTCOME_UNKNOWN: PeerError = {
 export type StopMode = 'graceful' | 'depart';
 
 export class Shutdown {
-  readonly #deps: FeatureParts;
+  readonly #deps: TopLayerParts;
   #hasStarted = false;
   #onLeft: (() => void) | null = null;
   #stopping: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
-  constructor(deps: FeatureParts) {
+  constructor(deps: TopLayerParts) {
     this.#deps = deps;
   }
 
@@ -59,11 +59,11 @@ export class Shutdown {
   /** Call when this peer is removed or retired. It becomes read-only with `staysReadable`, and otherwise fails with REMOVED. */
   stopAsRemoved(): void {
     const { group, lifecycle, options, status } = this.#deps;
-    if (options.staysReadable === true) {
+    if (options.staysOpenAfterRemoval === true) {
       this.#becomeReadOnly();
       return;
     }
-    const removal = group.roster.removed.get(group.self);
+    const removal = group.roster.excluded.get(group.self);
     const by = status.current().members.find(({ key }) => key === removal?.author)?.name ?? null;
     const what =
       recordTypeOf(removal?.body) === RETIREMENT ? 'retired this device in' : 'removed you from';
@@ -94,7 +94,7 @@ export class Shutdown {
   async #stop(): Promise<void> {
     this.#deps.runner.runTurn();
     this.#deps.outbox.rejectQueued(CLOSED_BEFORE_STORED);
-    await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
+    await waitAtMost(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
   }
 
@@ -132,7 +132,7 @@ export class Shutdown {
     await this.#deps.mailbox.close();
     await files.close();
     await network.close();
-    await this.#deps.detached.close();
+    await this.#deps.detachedMessages.close();
     const { rollbackPromisedEpoch } = lifecycle;
     if (rollbackPromisedEpoch !== null) {
       await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromisedEpoch);

@@ -22,7 +22,7 @@ import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { DEFAULT_HOST } from '../peer-options.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
-import type { FeatureParts } from './parts.ts';
+import type { TopLayerParts } from './parts.ts';
 import type { RecordApplier } from './record-applier.ts';
 
 /** The error for starting a peer that has left its group. Without it, a service that restarts automatically would rejoin the group. */
@@ -33,7 +33,7 @@ const LEFT_PERMANENTLY: PeerError = {
   fatal: true,
 };
 
-export interface StartupDeps extends FeatureParts {
+export interface StartupDeps extends TopLayerParts {
   readonly applier: Pick<RecordApplier, 'replay'>;
 }
 
@@ -59,7 +59,7 @@ export class Startup {
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
-    if (group.roster.departed.has(group.self) && options.staysReadable !== true)
+    if (group.roster.departed.has(group.self) && options.staysOpenAfterRemoval !== true)
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;
@@ -124,7 +124,7 @@ export class Startup {
   async *#fileRecords(durable: DurableState): AsyncIterable<readonly Message[]> {
     yield* this.#deps.history.all('files', durable.commitIndex);
     yield uncommittedOnDisk(durable);
-    yield this.#deps.detached.all();
+    yield this.#deps.detachedMessages.all();
   }
 
   /** Writes entry 1: a voter set with the founder alone. */
@@ -152,8 +152,16 @@ export class Startup {
 
   /** Starts the replica and opens the outbox. */
   #startReplica(group: GroupIdentity, durable: DurableState): void {
-    const { access, checkedOptions, identity, lifecycle, metadata, network, nonce, outbox } =
-      this.#deps;
+    const {
+      accessEnforcer,
+      checkedOptions,
+      identity,
+      lifecycle,
+      metadata,
+      network,
+      nonce,
+      outbox,
+    } = this.#deps;
     // The peer or its store may have failed during the startup.
     if (lifecycle.isClosingOrFailed) return;
     const self = network.member;
@@ -189,11 +197,11 @@ export class Startup {
       commit,
     });
     const writer = new RecordWriter(group.origin, identity, durable.lastOwn);
-    outbox.open((requests) => writer.write(requests));
+    outbox.setSigner((requests) => writer.write(requests));
     // Submits the greetings now: the replica must hold them as pending before it receives their entries, which remove them from
     // pending.
     outbox.flush();
-    access.enforce();
+    accessEnforcer.enforce();
     this.#announceName();
     this.#deps.mailbox.afterStart();
   }

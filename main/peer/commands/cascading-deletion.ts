@@ -37,7 +37,7 @@ function ownDeletionOf(message: MessageId): DeletionRecord {
 }
 
 export class CascadingDeletion implements MessageListener {
-  readonly wantsTexts = false;
+  readonly wantsPlainTexts = false;
   readonly #deps: CascadingDeletionDeps;
   /** The user's additions, by message id and then by addition id. The value is the URL for a link preview, and otherwise null. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
@@ -91,7 +91,7 @@ export class CascadingDeletion implements MessageListener {
     const deleted = this.#delete(message, deletion.value);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
-      if (record.ok) void outbox.trySendAutomatic(record.value.type, record.value.content);
+      if (record.ok) void outbox.sendWithoutEvent(record.value.type, record.value.content);
     }
     return deleted;
   }
@@ -153,7 +153,7 @@ export class CascadingDeletion implements MessageListener {
   apply(message: Message, { isReplay, stage }: Arrival): void {
     const { author, body } = message;
     const { group } = this.#deps;
-    if (stage === 'detached' || !group.isOwnPerson(author)) return;
+    if (stage === 'detached' || !group.isSelfPerson(author)) return;
     if (isReplay && stage === 'pending' && author === group.self) this.track(message);
     const isOwnAddition = author === group.self && isAddition(body);
     const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
@@ -176,7 +176,7 @@ export class CascadingDeletion implements MessageListener {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
     for (const id of this.#takeUndeletedAdditions(message))
-      void outbox.trySendAutomatic(DELETION, encodeDeletion(id));
+      void outbox.sendWithoutEvent(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -71,7 +71,7 @@ export class DeviceCommands {
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
     const { group, membership, network, outbox, status } = this.#deps;
-    if (!group.roster.isMember(group.self)) return err(STILL_JOINING);
+    if (!group.roster.isAuthorised(group.self)) return err(STILL_JOINING);
     const older = errorForOlderApps(status.current().members);
     if (older !== null) return err(older);
     await network.listenBeyondLoopback();
@@ -81,7 +81,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, ticket } = this.#createInvite({ device, until, uses });
-    if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
+    if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
@@ -99,7 +99,7 @@ export class DeviceCommands {
   invites(): InviteView[] {
     const { group, membership } = this.#deps;
     return this.#deviceInvites()
-      .filter(({ maker }) => group.isOwnPerson(maker))
+      .filter(({ maker }) => group.isSelfPerson(maker))
       .map((invite) => membership.toInviteView(invite));
   }
 
@@ -111,7 +111,7 @@ export class DeviceCommands {
     const { group, outbox, runner, status } = this.#deps;
     if (device === group.self)
       return badCommand('a device can not retire itself: leave the group on it');
-    if (!group.roster.isMember(device)) return badCommand('there is no such device');
+    if (!group.roster.isAuthorised(device)) return badCommand('there is no such device');
     if (!group.roster.mayRetire(group.self, device)) {
       return badCommand('only its owner and admins can retire a device');
     }

@@ -14,7 +14,7 @@ const RETAINED_MAX = 256;
 
 export type DeviceDeletionsDeps = Pick<
   ServiceParts,
-  'detached' | 'files' | 'group' | 'history' | 'store'
+  'detachedMessages' | 'files' | 'group' | 'history' | 'store'
 >;
 
 interface AuthorisedDeletion {
@@ -25,7 +25,7 @@ interface AuthorisedDeletion {
 }
 
 export class DeviceDeletions implements MessageListener {
-  readonly wantsTexts = true;
+  readonly wantsPlainTexts = true;
   readonly #deps: DeviceDeletionsDeps;
   readonly #byTarget = new Map<MessageId, readonly AuthorisedDeletion[]>();
 
@@ -71,9 +71,9 @@ export class DeviceDeletions implements MessageListener {
   }
 
   #erase({ deletion, devices, target }: AuthorisedDeletion): void {
-    const { detached, files, store } = this.#deps;
+    const { detachedMessages, files, store } = this.#deps;
     store.erase(deletion);
-    detached.applyDeviceDeletion(target, deletion);
+    detachedMessages.applyDeviceDeletion(target, deletion);
     files.onMessageDeleted(target, devices);
   }
 }

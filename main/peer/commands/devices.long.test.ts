@@ -169,7 +169,9 @@ test('two devices that retire each other apart: afterwards exactly one is in', a
     await peer.close();
   }
   const all = await Promise.all(
-    [laptop, phone, ben].map(({ data }, i) => startPeer(i + 1, { data, staysReadable: true })),
+    [laptop, phone, ben].map(({ data }, i) =>
+      startPeer(i + 1, { data, staysOpenAfterRemoval: true }),
+    ),
   );
   await until(() => {
     const out = all.map(({ peer }) =>

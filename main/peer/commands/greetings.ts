@@ -17,7 +17,7 @@ import { type RecordRequest, RecordWriter } from '../record/record-writer.ts';
 import type { Outbox } from '../runtime/outbox.ts';
 
 export interface GreetingsDeps {
-  readonly early: EarlyMessageStore | undefined;
+  readonly earlyMessages: EarlyMessageStore | undefined;
   readonly identity: Identity;
   readonly outbox: Pick<Outbox, 'sendFirst'>;
 }
@@ -66,12 +66,12 @@ export class Greetings {
    * If `hasWritten`, this peer submitted them before its last restart, so they are only removed.
    */
   submit(hasWritten: boolean): void {
-    const { early, outbox } = this.#deps;
+    const { earlyMessages, outbox } = this.#deps;
     this.#stored = outbox
       .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
       .then((outcomes) => {
         if (outcomes.every(({ ok }) => ok))
-          early?.write(early.read().filter(({ kind }) => kind === 'queued'));
+          earlyMessages?.write(earlyMessages.read().filter(({ kind }) => kind === 'queued'));
       });
   }
 
@@ -81,7 +81,9 @@ export class Greetings {
   }
 
   #greetings(): readonly Greeting[] {
-    return (this.#deps.early?.read() ?? []).filter((message) => message.kind === 'greeting');
+    return (this.#deps.earlyMessages?.read() ?? []).filter(
+      (message) => message.kind === 'greeting',
+    );
   }
 
   /**
@@ -92,7 +94,7 @@ export class Greetings {
     if (this.#stored !== null) return this.#greetings();
     const fitting: Greeting[] = [];
     let bytesLeft = GREETINGS_BYTES_MAX;
-    for (const message of this.#deps.early?.read() ?? []) {
+    for (const message of this.#deps.earlyMessages?.read() ?? []) {
       bytesLeft -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(message.text).length);
       if (bytesLeft < 0 || message.text === '') break;
       fitting.push(message.kind === 'greeting' ? message : greetingOf(message.text));
@@ -101,8 +103,8 @@ export class Greetings {
   }
 
   #replaceFirst(greetings: readonly Greeting[]): void {
-    const { early } = this.#deps;
-    early?.write([...greetings, ...early.read().slice(greetings.length)]);
+    const { earlyMessages } = this.#deps;
+    earlyMessages?.write([...greetings, ...earlyMessages.read().slice(greetings.length)]);
   }
 }
 

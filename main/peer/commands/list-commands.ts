@@ -10,7 +10,13 @@ import {
   OPTIONS_MAX,
   listOptionProblem,
 } from '../../../shared/record/list.ts';
-import { ADMIN_CLOSING, CLOSING, LIST, OPTION, PICK } from '../../../shared/record/record-types.ts';
+import {
+  ADMIN_LIST_CLOSING,
+  LIST_CLOSING,
+  LIST,
+  LIST_OPTION,
+  LIST_PICK,
+} from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { badCommand } from '../command-errors.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -25,7 +31,7 @@ export interface ListCommandsDeps extends Pick<ServiceParts, 'group' | 'history'
 }
 
 export const NO_LIST = 'that message is no list';
-export const IS_CLOSED = { reason: 'list-closed', message: 'that list is closed' } as const;
+export const CLOSED_REJECTION = { reason: 'list-closed', message: 'that list is closed' } as const;
 
 export class ListCommands {
   readonly #deps: ListCommandsDeps;
@@ -38,14 +44,14 @@ export class ListCommands {
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the rejection. */
   pick(pick: OptionPick): Promise<SendOutcome> {
-    return this.#deps.outbox.send(PICK, encodePick(pick));
+    return this.#deps.outbox.send(LIST_PICK, encodePick(pick));
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. */
   async checkedPick(pick: OptionPick): Promise<SendOutcome> {
-    const list = (await this.#deps.listIndex.outlineOf(pick.message))?.list;
+    const list = (await this.#deps.listIndex.listStateOf(pick.message))?.list;
     if (list === undefined) return badCommand(NO_LIST);
-    if (list.isClosed) return badCommand(IS_CLOSED);
+    if (list.isClosed) return badCommand(CLOSED_REJECTION);
     const hasOption = list.options.some(({ number }) => number === pick.option);
     return hasOption ? this.pick(pick) : badCommand(`that list has no option ${pick.option}`);
   }
@@ -55,17 +61,17 @@ export class ListCommands {
     const { message } = added;
     const problem = listOptionProblem(added);
     if (problem !== null) return badCommand(problem);
-    const result = await this.#deps.listIndex.outlineOf(message);
+    const result = await this.#deps.listIndex.listStateOf(message);
     if (result === null || this.#deps.cascadingDeletion.hasDeleted(message))
       return badCommand(NO_LIST);
-    if (!this.#deps.group.isOwnPerson(result.author))
+    if (!this.#deps.group.isSelfPerson(result.author))
       return badCommand('only its author adds options to a list');
-    if (result.list.isClosed) return badCommand(IS_CLOSED);
+    if (result.list.isClosed) return badCommand(CLOSED_REJECTION);
     const numbers = result.list.options.map(({ number }) => number);
     const option = Math.max(...numbers, this.#lastOptionNumbers.get(message) ?? 0) + 1;
     if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
     this.#lastOptionNumbers.set(message, option);
-    return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }));
+    return this.#deps.outbox.send(LIST_OPTION, encodeOption({ ...added, option }));
   }
 
   /** Only the list's author and admins may close it. */
@@ -73,9 +79,9 @@ export class ListCommands {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found === null || recordTypeOf(found.body) !== LIST) return badCommand(NO_LIST);
-    const isOwn = group.isOwnPerson(found.author);
+    const isOwn = group.isSelfPerson(found.author);
     if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
-    return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }));
+    return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, encodeClosing({ message }));
   }
 
   resultOf(message: MessageId): Promise<ListResult | null> {

@@ -4,13 +4,13 @@ import { type Entry, type Message, messageOf } from '../../../shared/protocol/ty
 import type { List } from '../../../shared/record/list.ts';
 import { payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import {
-  ADMIN_CLOSING,
-  CLOSING,
+  ADMIN_LIST_CLOSING,
+  LIST_CLOSING,
   DELETION,
   DEPARTURE,
   HIDING,
   LIST,
-  OPTION,
+  LIST_OPTION,
   DEVICE_DELETION,
   REMOVAL,
 } from '../../../shared/record/record-types.ts';
@@ -21,8 +21,8 @@ import {
   type MessageChange,
 } from '../../../shared/view/changes.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
-import { leaverIn } from '../../../shared/view/row.ts';
-import type { MemberGoneStep } from '../../../shared/view/seats.ts';
+import { formerMemberIn } from '../../../shared/view/row.ts';
+import type { MemberLeftEvent } from '../../../shared/view/seats.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -37,9 +37,13 @@ export interface ListResult {
   readonly seq: Seq;
 }
 
-type ListChange = MessageChange | MemberGoneStep;
+type ListChange = MessageChange | MemberLeftEvent;
 
-const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
+const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([
+  LIST_OPTION,
+  LIST_CLOSING,
+  ADMIN_LIST_CLOSING,
+]);
 /**
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
  * or the roster reports it as hidden.
@@ -47,7 +51,7 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_
 const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
 export class ListIndex implements MessageListener {
-  readonly wantsTexts = false;
+  readonly wantsPlainTexts = false;
   readonly #deps: ListIndexDeps;
   /**
    * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, by list id and record id. They are kept so that
@@ -93,7 +97,7 @@ export class ListIndex implements MessageListener {
   /**
    * A list's options and closed state, pending records included, without picks and edits. Null as in {@link resultOf}.
    */
-  async outlineOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
+  async listStateOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
     const list = await this.#find(message);
     if (list === null) return null;
@@ -160,8 +164,8 @@ export class ListIndex implements MessageListener {
     const { changes } = foldEntries(view, entries, history.hasValidSignature, verdicts);
     return changes.flatMap((change): readonly ListChange[] => {
       if (change.kind !== 'added') return [change];
-      const author = leaverIn(change.row);
-      return author === null ? [] : [{ kind: 'gone', author }];
+      const author = formerMemberIn(change.row);
+      return author === null ? [] : [{ kind: 'member-left', author }];
     });
   }
 }

@@ -8,7 +8,7 @@ import {
   type InviteTerms,
   type InviteView,
   isCurrentMember,
-  isMember,
+  isAuthorised,
   type JoinCode,
   type MemberDevice,
   type PeerError,
@@ -37,7 +37,13 @@ import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
-import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../keys/invite.ts';
+import {
+  createInvite,
+  formatInvite,
+  seedsFor,
+  type BearerInvite,
+  ticketOf,
+} from '../keys/invite.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -80,7 +86,7 @@ export class MembershipCommands {
     if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
-    if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
+    if (!(await outbox.sendWithoutEvent(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
@@ -128,7 +134,7 @@ export class MembershipCommands {
     const { group, outbox } = this.#deps;
     const invite = group.roster.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
-    if (!group.isOwnPerson(invite.maker) && !group.isAdmin) {
+    if (!group.isSelfPerson(invite.maker) && !group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key));
@@ -158,10 +164,10 @@ export class MembershipCommands {
     const { group, outbox, runner } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
-    if (group.isOwnPerson(who)) {
+    if (group.isSelfPerson(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
-    if (!group.roster.hasPersonOf(who)) return badCommand('there is no such member');
+    if (!group.roster.isPersonAuthorised(who)) return badCommand('there is no such member');
     if (!group.roster.mayRemoveOrDemote(group.self, who))
       return badCommand(EARLIER_ADMIN_REJECTION);
     const devices = group.roster.unretiredDevicesOf(who);
@@ -188,7 +194,7 @@ export class MembershipCommands {
         invite.key === usedInvite ||
         (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== who);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
-      void this.#deps.outbox.trySendAutomatic(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
     }
   }
 
@@ -196,8 +202,8 @@ export class MembershipCommands {
   async setAdmin({ isAdmin, who }: Appointment): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
-    if (!group.roster.hasPersonOf(who)) return badCommand('there is no such member');
-    if (group.isOwnPerson(who)) {
+    if (!group.roster.isPersonAuthorised(who)) return badCommand('there is no such member');
+    if (group.isSelfPerson(who)) {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !group.roster.mayRemoveOrDemote(group.self, who))
@@ -217,11 +223,11 @@ export class MembershipCommands {
 
   /** The safety number that members compare to verify each other's keys. */
   safetyNumber(): SafetyNumber {
-    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isMember));
+    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAuthorised));
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
-  inviteLinkOf(ticket: Ticket): string | null {
+  inviteLinkOf(ticket: BearerInvite): string | null {
     const [group, listening] = [this.#deps.group.knownGroup, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();

@@ -44,7 +44,7 @@ import {
   LINK_PREVIEW,
   LIST,
   REACTION,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX } from '../../../shared/record/record.ts';
@@ -52,7 +52,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { IS_CLOSED } from './list-commands.ts';
+import { CLOSED_REJECTION } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
@@ -64,7 +64,7 @@ export interface MessageCommandsDeps extends Pick<
 > {
   readonly cascadingDeletion: CascadingDeletion;
   readonly listIndex: ListIndex;
-  readonly reduced: Pick<ReducedPictures, 'offer'>;
+  readonly reducedPictures: Pick<ReducedPictures, 'sendIfNeeded'>;
   readonly topics: TopicCommands;
 }
 
@@ -81,10 +81,13 @@ interface NewText extends MessagePlacement {
 interface FileCaption extends NewText {
   readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
-  readonly reduced?: Uint8Array | undefined;
+  readonly reducedPicture?: Uint8Array | undefined;
 }
 
-const IS_DELETED = { reason: 'message-deleted', message: 'that message is deleted' } as const;
+const DELETED_REJECTION = {
+  reason: 'message-deleted',
+  message: 'that message is deleted',
+} as const;
 
 type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
@@ -140,20 +143,26 @@ export class MessageCommands {
     const encoded = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
     if (!encoded.ok) await this.#deps.files.dropUnsent(file.digest);
     const sent = await this.#send(encoded);
-    if (sent.ok && caption.reduced !== undefined)
-      await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
+    if (sent.ok && caption.reducedPicture !== undefined)
+      await this.#deps.reducedPictures.sendIfNeeded({
+        message: sent.value,
+        picture: caption.reducedPicture,
+      });
     return sent;
   }
 
   #encodeFile(
     file: Attachment,
-    { withoutMentions = false, replyTo, reduced, text }: FileCaption,
+    { withoutMentions = false, replyTo, reducedPicture, text }: FileCaption,
   ): EncodeResult {
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
     if (!isFileName(file.name)) return badCommand('a file can’t have this name');
     if (!isValidThumbnail(file.thumbnail)) return badCommand('a thumbnail is a small WebP picture');
-    if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
+    if (
+      reducedPicture !== undefined &&
+      !(file.media === 'picture' && isValidReducedPicture(reducedPicture))
+    )
       return badCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({
       ...checked.value,
@@ -178,10 +187,11 @@ export class MessageCommands {
     if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([
       this.#deps.history.isErased(message),
-      this.#deps.listIndex.outlineOf(message),
+      this.#deps.listIndex.listStateOf(message),
     ]);
-    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message)) return badCommand(IS_DELETED);
-    if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
+    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message))
+      return badCommand(DELETED_REJECTION);
+    if (outline?.list.isClosed === true) return badCommand(CLOSED_REJECTION);
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
@@ -201,7 +211,8 @@ export class MessageCommands {
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
-    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message)) return badCommand(IS_DELETED);
+    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message))
+      return badCommand(DELETED_REJECTION);
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }
 
@@ -236,7 +247,7 @@ export class MessageCommands {
       return ok({ type: TEXT, content: runtime.toUtf8(text) });
     }
     const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { replyTo }) });
-    return ok({ type: REFERRING_TEXT, content });
+    return ok({ type: TEXT_WITH_REFERENCES, content });
   }
 
   /** Unlike a caption, a text must not be empty. */

@@ -46,7 +46,7 @@ function adaWith(change: object = {}) {
     status: { current: () => status as unknown as PeerStatus },
   });
   const offer = async (count: number) => {
-    for (let n = 1; n <= count; n++) await pictures.offer({ message: idOf(n), picture });
+    for (let n = 1; n <= count; n++) await pictures.sendIfNeeded({ message: idOf(n), picture });
   };
   return { deleted, erased, offer, written };
 }

@@ -42,7 +42,7 @@ export class ReducedPictures {
    * Resolves once the picture is durable, delayed by the rate limit, or dropped. If the group has file servers it resolves at
    * once, and the picture is written later unless they deliver the whole file.
    */
-  async offer(reduced: ReducedPicture): Promise<void> {
+  async sendIfNeeded(reduced: ReducedPicture): Promise<void> {
     const { reachesAllDevices, status } = this.#deps;
     if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);
     void reachesAllDevices(reduced.message).then((isWhole) =>

@@ -2,13 +2,18 @@
 import type {
   MessageId,
   PeerError,
-  Rejection,
+  CommandRejection,
   SendOutcome,
   TopicId,
   TopicView,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { ADMIN_MOVE, TOPIC_ASSIGNMENT, MOVE, TOPIC } from '../../../shared/record/record-types.ts';
+import {
+  ADMIN_TOPIC_MOVE,
+  TOPIC_ASSIGNMENT,
+  TOPIC_MOVE,
+  TOPIC,
+} from '../../../shared/record/record-types.ts';
 import {
   findTopicByName,
   normalizeTopicName,
@@ -33,11 +38,11 @@ export type TopicCommandsDeps = Pick<ServiceParts, 'directories' | 'group' | 'hi
 export type TopicRef = TopicId | { readonly name: string };
 
 export const NO_TOPIC = 'the group has no such topic';
-const NAME_TAKEN: Rejection = {
+const NAME_TAKEN: CommandRejection = {
   message: 'another topic has this name',
   reason: 'topic-name-taken',
 };
-const CLOSED: Rejection = { message: 'that topic is closed', reason: 'topic-closed' };
+const CLOSED: CommandRejection = { message: 'that topic is closed', reason: 'topic-closed' };
 
 export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
@@ -67,7 +72,7 @@ export class TopicCommands {
   }
 
   /** Opens a topic unless one has this name. Resolves with its id once it is durable. */
-  async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
+  async getOrCreateTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
     const topic = this.#findOrOpen(name);
     const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
     return opened?.ok === false ? opened : topic;
@@ -118,12 +123,15 @@ export class TopicCommands {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null) return badCommand('this peer has no message with that id');
-    const isOwn = group.isOwnPerson(message.author);
+    const isOwn = group.isSelfPerson(message.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }));
+    return outbox.send(
+      isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE,
+      encodeMove({ ...move, topic: topic.value }),
+    );
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
@@ -137,7 +145,7 @@ export class TopicCommands {
   #changeError(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
-    const mayChange = this.#deps.group.isOwnPerson(known.by) || this.#deps.group.isAdmin;
+    const mayChange = this.#deps.group.isSelfPerson(known.by) || this.#deps.group.isAdmin;
     return mayChange ? null : 'only admins and the member who has opened a topic can change it';
   }
 
@@ -150,6 +158,6 @@ export class TopicCommands {
   }
 }
 
-function topicNameError(name: string): Rejection | null {
+function topicNameError(name: string): CommandRejection | null {
   return nameError(name) ?? (normalizeTopicName(name) === '' ? EMPTY_NAME : null);
 }

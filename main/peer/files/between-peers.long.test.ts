@@ -64,7 +64,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isClosingOrFailed: fals
     connections: () => links,
     isClosingOrFailed: () => life.isClosingOrFailed,
     isLearner: (key: string) => key === keyOf(LEARNER),
-    isOwnPerson: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
+    isSelfPerson: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
     hasValidSignature: () => ++signaturesChecked > 0,
     options: { data, quota, logger: { warn: () => undefined } },

@@ -31,7 +31,7 @@ const COMPLETE_SUFFIX = '.list';
 const PARTIAL_SUFFIX = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */
-const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
+const BLOB_FILE_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
 /** Delay before a failed removal is retried. */
 const RETRY_MS = 60_000;
 
@@ -92,7 +92,7 @@ export class BlobStore {
     const names = new Set(entries.filter((entry) => !entry.isFolder).map(({ name }) => name));
     const unfinished: string[] = [];
     for (const name of names) {
-      const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
+      const [isOwn, digest = ''] = BLOB_FILE_NAME.exec(name) ?? [];
       if (isOwn === undefined) continue;
       const sizes = sizesOf(digest);
       if (sizes.length === 0) await tryRemove(files.join(folder, name));

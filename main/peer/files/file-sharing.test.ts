@@ -83,7 +83,7 @@ function filesIn({
     connections: () => links,
     isClosingOrFailed: () => false,
     isLearner: () => false,
-    isOwnPerson: () => false,
+    isSelfPerson: () => false,
     onPicture: () => undefined,
     self: keyOf(self),
     hasValidSignature: () => hasValidSignature,

@@ -64,7 +64,7 @@ export interface FileSharingDeps {
   /** A learner (a non-voting member, such as a browser) may serve a file, but its copy never counts, because its storage can vanish. */
   readonly isLearner: (key: PeerKey) => boolean;
   /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. */
-  readonly isOwnPerson: (key: PeerKey) => boolean;
+  readonly isSelfPerson: (key: PeerKey) => boolean;
   /** Whether a peer has been a voter for at least `newVoterMs`. Only such a peer's copy counts. */
   readonly isLongTimeVoter: (key: PeerKey) => boolean;
   /** The picture of the group or of a member may have arrived or vanished. */
@@ -198,7 +198,7 @@ export class FileSharing implements QuotaTenant {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
         const hasChanged = holders.track(digest, key, hasAll, this.#isOwn(digest));
-        const isOtherPerson = !this.#deps.isOwnPerson(key);
+        const isOtherPerson = !this.#deps.isSelfPerson(key);
         const isFirstDelivery = hasAll && isOtherPerson && holders.markDelivered(digest);
         if (hasChanged || isFirstDelivery) this.#changes.add(digest, 'holders');
       },
@@ -256,7 +256,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Downloads these pictures of the group and its members, and frees the earlier ones. */
-  keepPictures(pictures: readonly PictureRecord[]): void {
+  retainPictures(pictures: readonly PictureRecord[]): void {
     const idsOf = (all: readonly PictureRecord[]): string =>
       all.map(({ message }) => message).join();
     if (idsOf(pictures) === idsOf(this.#pictures)) return;

@@ -1,5 +1,5 @@
 /** Serves the renderer only the first frame of an animated picture. */
-import { assemble } from '../../../shared/files/bytes.ts';
+import { concatParts } from '../../../shared/files/bytes.ts';
 import { firstFrameOf } from '../../../shared/files/first-frame.ts';
 import { HEAD_BYTES, sniffMedia } from '../../../shared/files/sniff.ts';
 import type { CompleteFile } from './complete-file.ts';
@@ -14,7 +14,7 @@ export async function firstFrameFile(file: CompleteFile, type: string): Promise<
     const head = await file.read(0, Math.min(length, file.size));
     const parts = firstFrameOf(type, head, file.size);
     if (parts === null) return file;
-    if (parts !== 'more') return assemble(file, parts);
+    if (parts !== 'more') return concatParts(file, parts);
     if (length >= Math.min(file.size, PREFIX_BYTES_MAX)) return file;
   }
 }

@@ -1,6 +1,6 @@
 /** The interfaces between a group's file sharing and the mailbox, which transfers files through file servers. */
 import type { PeerKey } from '../../../shared/model.ts';
-import type { FileMail } from '../../../shared/status/mailbox.ts';
+import type { FileServerState } from '../../../shared/status/mailbox.ts';
 import type { BlobStore } from './blob-store.ts';
 import type { DownloadQueue } from './download-queue.ts';
 import type { FileExchange } from './exchange.ts';
@@ -9,7 +9,7 @@ import type { HolderRegistry } from './holders.ts';
 
 /** The mailbox operations that file sharing calls. */
 export interface FileMailer {
-  readonly transferStateOf: (digest: string) => FileMail | null;
+  readonly transferStateOf: (digest: string) => FileServerState | null;
   /** A file's record, local copy or download has changed. */
   readonly onFileChanged: () => void;
   /** A connected device, which may be a browser, has all of a file. */

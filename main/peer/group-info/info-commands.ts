@@ -5,7 +5,7 @@ import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import {
   type MessageId,
   type PeerError,
-  type Rejection,
+  type CommandRejection,
   type SendOutcome,
   isCurrentMember,
 } from '../../../shared/model.ts';
@@ -38,21 +38,21 @@ import type { ServiceParts } from '../services/parts.ts';
 
 export interface InfoCommandsDeps extends Pick<
   ServiceParts,
-  'directories' | 'files' | 'group' | 'history' | 'metadata' | 'online' | 'outbox' | 'status'
+  'directories' | 'files' | 'group' | 'history' | 'metadata' | 'onlinePeers' | 'outbox' | 'status'
 > {
   readonly info: GroupInfo;
 }
 
-const ADMINS_ONLY: Rejection = {
+const ADMINS_ONLY: CommandRejection = {
   message: 'in this group only admins can pin, and change its description and picture',
   reason: 'info-restricted',
 };
-const FIRST_RELEASE: Rejection = {
+const FIRST_RELEASE: CommandRejection = {
   message:
     'a member has the first Lockstep, which can not take this until messages are final again',
   reason: 'first-release',
 };
-const DESCRIPTION_TOO_LONG: Rejection = {
+const DESCRIPTION_TOO_LONG: CommandRejection = {
   message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
   reason: 'text-too-long',
 };
@@ -177,10 +177,10 @@ export class InfoCommands {
    * that has never seen a quorum has announced none either, so non-voters and members with mail keys are assumed to be newer.
    */
   #wouldShowPlaceholder(): boolean {
-    const { directories, online, status } = this.#deps;
+    const { directories, onlinePeers, status } = this.#deps;
     const { established, members: all } = status.current();
     if (established) return false;
-    const connected = new Set(online.connected.values());
+    const connected = new Set(onlinePeers.connected.values());
     return all
       .filter(isCurrentMember)
       .filter(

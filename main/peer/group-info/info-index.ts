@@ -11,7 +11,7 @@ import type { ServiceParts } from '../services/parts.ts';
 export type InfoIndexDeps = Pick<ServiceParts, 'files' | 'group' | 'status'>;
 
 export class InfoIndex implements MessageListener, StatusExtension {
-  readonly wantsTexts = false;
+  readonly wantsPlainTexts = false;
   readonly info: GroupInfo;
   readonly #deps: InfoIndexDeps;
   /** A cache; null after a change of the roster. */
@@ -41,7 +41,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
     const people = kept.length === 0 ? new Set() : this.#currentPeople();
     const pictures = kept.filter(({ of }) => of === null || people.has(of));
     this.#pictureOwners = new Set(pictures.map(({ of }) => of));
-    this.#deps.files.keepPictures(pictures.map(({ picture }) => picture));
+    this.#deps.files.retainPictures(pictures.map(({ picture }) => picture));
   }
 
   #currentPeople(): ReadonlySet<PersonKey> {

@@ -7,9 +7,9 @@ test('a peer whose catch-up is held has the newest messages and can write, and l
   for (let i = 0; i < LAG_THRESHOLD + 400; i++) ada.messages.enqueueText({ text: 'y' }, () => {});
   await finalAt(ada, ada.messages.sendText({ text: 'The newest' }));
   const [consent, asked] = [Promise.withResolvers(), []];
-  const holdCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
+  const delayCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
   const invite = await linkOf(ada);
-  const { peer: mia } = await startPeer(1, { invite, learner: true, holdCatchUp });
+  const { peer: mia } = await startPeer(1, { invite, learner: true, delayCatchUp });
   await until(() =>
     expect(mia.history.pending().map(({ payload }) => payload.text)).toContain('The newest'),
   );

@@ -11,7 +11,7 @@ type Send = Ready['sends'][number];
 export interface CatchUpGateDeps {
   readonly runner: Pick<CoreRunner, 'replica'>;
   readonly send: (send: Send) => void;
-  readonly holdCatchUp: PeerOptions['holdCatchUp'];
+  readonly delayCatchUp: PeerOptions['delayCatchUp'];
 }
 
 export class CatchUpGate {
@@ -28,7 +28,7 @@ export class CatchUpGate {
 
   /** Returns the frames of one `Ready` that may be sent now, and withholds the others. */
   pass(sends: readonly Send[]): readonly Send[] {
-    if (this.#deps.holdCatchUp === undefined || !sends.some(isCatchUp)) return sends;
+    if (this.#deps.delayCatchUp === undefined || !sends.some(isCatchUp)) return sends;
     if (this.#held === null && !this.#askHostToHold()) return sends;
     this.#held = sends.filter(isCatchUp);
     return sends.filter((send) => !isCatchUp(send));
@@ -36,9 +36,9 @@ export class CatchUpGate {
 
   /** Returns whether the host wants the catch-up held. If so, the gate opens when the host's promise resolves. */
   #askHostToHold(): boolean {
-    const { holdCatchUp, runner } = this.#deps;
+    const { delayCatchUp, runner } = this.#deps;
     const progress = runner.replica?.status().progress ?? null;
-    const allowed = progress === null ? null : (holdCatchUp?.(progress) ?? null);
+    const allowed = progress === null ? null : (delayCatchUp?.(progress) ?? null);
     void allowed?.then(() => this.#open());
     return allowed !== null;
   }

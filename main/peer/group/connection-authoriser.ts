@@ -76,7 +76,7 @@ export class ConnectionAuthoriser {
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const { admissionControl, roster } = this.#deps.group;
-    const isOld = !hasFeature(features, FEATURE.devices) && !roster.isMember(key);
+    const isOld = !hasFeature(features, FEATURE.devices) && !roster.isAuthorised(key);
     if (!isOld || admissionControl?.requiresMultiDevice !== true) {
       this.#outdatedPeers.delete(key);
       return;

@@ -29,7 +29,11 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
         return status.progress === null;
       },
     },
-    group: { self: '', personOf: (key) => key, roster: { isMember: (key) => key !== stranger } },
+    group: {
+      self: '',
+      personOf: (key) => key,
+      roster: { isAuthorised: (key) => key !== stranger },
+    },
     store: {
       erase: () => undefined,
       findIds: async (ids) => ids.filter((id) => logged.includes(id)),

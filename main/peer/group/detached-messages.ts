@@ -28,7 +28,7 @@ export interface DetachedMessagesDeps extends Pick<RuntimeParts, 'logger' | 'run
 }
 
 export class DetachedMessages implements MessageListener {
-  readonly wantsTexts = true;
+  readonly wantsPlainTexts = true;
   readonly #deps: DetachedMessagesDeps;
   readonly #file: DetachedFile;
   readonly #byId = new Map<MessageId, Message>();
@@ -100,7 +100,7 @@ export class DetachedMessages implements MessageListener {
       if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
     }
     for (const message of messages) {
-      if (!isControlRecord(message.body) && group.roster.isMember(message.author))
+      if (!isControlRecord(message.body) && group.roster.isAuthorised(message.author))
         addIfNew(message);
     }
     if (added.length === 0) return;

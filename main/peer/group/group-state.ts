@@ -58,7 +58,7 @@ export class GroupState {
   );
   readonly turnedAway = new TurnedAwayLog({
     roster: () => this.roster,
-    isOwnPerson: (key) => this.isOwnPerson(key),
+    isSelfPerson: (key) => this.isSelfPerson(key),
     onChange: () => this.#deps.onTurnedAway(),
   });
   readonly #deps: GroupStateDeps;
@@ -133,13 +133,13 @@ export class GroupState {
   }
 
   /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
-  readonly wasNeverVoter = (key: PeerKey): boolean =>
+  readonly isKnownNeverToHaveVoted = (key: PeerKey): boolean =>
     (this.isOwnIdCommitted || this.learners.isFinalLearner(this.self)) &&
     !this.#deps.runner.wasEverVoter(key);
 
   /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
   readonly isStranger = (key: PeerKey): boolean =>
-    this.wasNeverVoter(key) && !this.learners.isFinalLearner(key);
+    this.isKnownNeverToHaveVoted(key) && !this.learners.isFinalLearner(key);
 
   /** Whether `key` is in the newest voter set. */
   readonly hasVote = (who: PeerKey): boolean =>
@@ -182,7 +182,7 @@ export class GroupState {
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
     const proof = deviceDeletionIn(deletion.body);
-    if (proof?.by !== deletion.author || !this.roster.isMember(proof.by)) return [];
+    if (proof?.by !== deletion.author || !this.roster.isAuthorised(proof.by)) return [];
     const devices = proof.path.flatMap(({ invite, joiner }) => [invite.maker, joiner]);
     const person = this.personOf(proof.by);
     const isOnePerson = devices.every((device) => this.personOf(device) === person);
@@ -192,7 +192,7 @@ export class GroupState {
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
-  isOwnPerson(key: DeviceOrPersonKey): boolean {
+  isSelfPerson(key: DeviceOrPersonKey): boolean {
     return this.personOf(key) === this.selfPerson;
   }
 
@@ -223,7 +223,7 @@ export class GroupState {
       hasQuorum: () => runner.replica?.status().established === true,
       isCatchingUp: () => !runner.isCaughtUp,
       wouldBeRefused: this.#deps.wouldBeRefused,
-      writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
+      writeRecord: (type, content) => outbox.sendWithoutEvent(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);

@@ -3,7 +3,7 @@ import { type MessageId, type PersonKey, type Seq } from '../../../shared/model.
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
-import { PICK } from '../../../shared/record/record-types.ts';
+import { LIST_PICK } from '../../../shared/record/record-types.ts';
 import {
   isErased,
   isServerChoice,
@@ -25,7 +25,7 @@ import type { GroupState } from './group-state.ts';
 const PACKED_READ_BYTES = 256 * 1024;
 
 export interface HistoryDeps extends Pick<RuntimeParts, 'runner' | 'store'> {
-  readonly detached: Pick<DetachedMessages, 'all' | 'get'>;
+  readonly detachedMessages: Pick<DetachedMessages, 'all' | 'get'>;
   readonly group: GroupState;
 }
 
@@ -56,7 +56,7 @@ export class History {
     const { author, body } = message;
     const roster = this.#deps.group.roster;
     if (roster.isRetired(author)) return false;
-    if (recordTypeOf(body) === PICK) return roster.isMember(author);
+    if (recordTypeOf(body) === LIST_PICK) return roster.isAuthorised(author);
     if (isServerChoice(body)) return roster.mayChooseServers(author);
     return !needsAdmin(body) || roster.admins.has(author);
   };
@@ -71,7 +71,7 @@ export class History {
     const pending = this.#deps.runner.pendingMessage(message);
     if (pending !== undefined) return pending;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
-    return this.#deps.detached.get(message) ?? null;
+    return this.#deps.detachedMessages.get(message) ?? null;
   }
 
   /**
@@ -90,7 +90,7 @@ export class History {
     for await (const entries of this.all({ message }, Infinity)) {
       for (const { body } of entries) if (isErased(body)) return true;
     }
-    const detached = this.#deps.detached.get(message);
+    const detached = this.#deps.detachedMessages.get(message);
     return detached !== undefined && isErased(detached.body);
   }
 
@@ -149,7 +149,7 @@ export class History {
     if (inspection === undefined) return [];
     const found = uncommittedInReplica(inspection);
     const attached = new Set(found.map(({ id }) => id));
-    const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
+    const detached = this.#deps.detachedMessages.all().filter(({ id }) => !attached.has(id));
     return [
       ...found
         .filter(({ body }) => isWanted(body))

@@ -13,14 +13,14 @@ function olgas(
   { hasMailKeys = false, isLearner = false } = {},
 ) {
   const admittedDevices = new Map(
-    admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, voucher: { sentAt } }]),
+    admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, record: { sentAt } }]),
   );
   const personOf = (key: string) => key;
   const roster = {
     admittedDevices,
     personOf,
     admins: new Set(),
-    removed: new Map(),
+    excluded: new Map(),
     departed: new Set(),
   };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };

@@ -80,16 +80,16 @@ export class MemberDescriber {
     const { group } = this.#deps;
     const person = group.personOf(key);
     if (firstDeviceOf(person) === key) return {};
-    const { admission, voucher } = group.roster.admittedDevices.get(key) ?? {};
+    const { admission, record } = group.roster.admittedDevices.get(key) ?? {};
     const link = admission &&
-      voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
+      record && { linkedBy: admission.invite.maker, linkedAt: record.sentAt };
     return { person, ...link };
   }
 
   #membershipOf(key: PeerKey): Partial<MemberDevice> {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
-    const removal = roster.removed.get(key);
+    const removal = roster.excluded.get(key);
     const inviter = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission
       ?.invite.maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.

@@ -37,7 +37,7 @@ export interface PeerNetworkDeps extends Pick<
 > {
   readonly authoriser: ConnectionAuthoriser;
   readonly group: GroupState;
-  readonly holdCatchUp: PeerOptions['holdCatchUp'];
+  readonly delayCatchUp: PeerOptions['delayCatchUp'];
   /** The host on which the data folder's peer listened last. */
   readonly previousHost: string | null;
   readonly events: () => NetworkEvents;
@@ -59,7 +59,7 @@ export class PeerNetwork {
     this.#deps = deps;
     this.#gate = new CatchUpGate({
       runner: deps.runner,
-      holdCatchUp: deps.holdCatchUp,
+      delayCatchUp: deps.delayCatchUp,
       send: ({ frame, to }) => this.#connections?.send(to, frame),
     });
     this.#natTraversal = deps.metadata.current.usesNatTraversal ? 'seeking' : 'off';

@@ -13,12 +13,12 @@ import type { StatusReporter } from './status-reporter.ts';
 /** Adds the group with its log, its connections and its members. */
 export interface GroupParts extends RuntimeParts {
   readonly authoriser: ConnectionAuthoriser;
-  readonly detached: DetachedMessages;
+  readonly detachedMessages: DetachedMessages;
   readonly directories: Directories;
   readonly group: GroupState;
   readonly history: History;
   readonly memberDescriber: MemberDescriber;
   readonly network: PeerNetwork;
-  readonly online: OnlinePeers;
+  readonly onlinePeers: OnlinePeers;
   readonly status: StatusReporter;
 }

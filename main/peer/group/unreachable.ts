@@ -5,8 +5,8 @@ const FAILURE_TEXTS: Readonly<Record<JoinFailureCause, string>> = {
   silent: 'does not answer',
   'no-peer': 'is no Lockstep peer',
   joining: 'has no group itself yet',
-  itself: 'is the address of this computer itself',
-  others: 'belongs to somebody who does not let this peer in',
+  'own-address': 'is the address of this computer itself',
+  'other-group': 'belongs to somebody who does not let this peer in',
 };
 
 /** `why` is the system's error for an address that does not answer. */

@@ -46,7 +46,7 @@ import {
 export const INVITE_SEEDS_MAX = 16;
 
 /** An invite with its private key. Anyone who has it can join. */
-export interface Ticket {
+export interface BearerInvite {
   readonly invite: Invite;
   /** The private key of `invite.key`. */
   readonly privateKey: Uint8Array;
@@ -54,7 +54,7 @@ export interface Ticket {
 
 export interface ParsedInviteLink {
   readonly groupId: Uint8Array;
-  readonly ticket: Ticket;
+  readonly ticket: BearerInvite;
   /** In a device link: the person who made it. The log confirms this later. */
   readonly person?: PersonKey;
   /** The group's name when the link was made, or empty. Not authenticated. */
@@ -93,7 +93,7 @@ export function createInvite(maker: Identity, { device, until, uses }: InviteLim
 export function createRecoveryInvite(
   maker: Identity,
   { until, uses }: InviteLimits,
-): { readonly made: MadeInvite; readonly ticket: Ticket } {
+): { readonly made: MadeInvite; readonly ticket: BearerInvite } {
   const { privateKey, publicKey: key } = createIdentity();
   const terms = { key, device: 'recovery' as const, until, uses };
   const signed = { ...terms, signature: maker.sign(inviteSignedBytes(terms)) };
@@ -107,7 +107,7 @@ export function createRecoveryInvite(
  * Rebuilds the ticket of an invite that `maker` has created. The invite's private key is stored nowhere: it is derived from the
  * maker's private key and the invite's random `nonce`.
  */
-export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
+export function ticketOf(maker: Identity, made: MadeInvite): BearerInvite {
   const { device, key, signature, until, uses } = made;
   const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
   return { invite, privateKey: deriveInviteKeyPair(maker, made.nonce).privateKey };
@@ -120,7 +120,10 @@ function deriveInviteKeyPair(maker: Identity, nonce: Uint8Array): Identity {
 }
 
 /** The admission that the peer `who` presents to join with this invite. */
-export function admissionFromTicket({ invite, privateKey }: Ticket, joiner: PeerKey): Admission {
+export function admissionFromTicket(
+  { invite, privateKey }: BearerInvite,
+  joiner: PeerKey,
+): Admission {
   return {
     invite,
     joiner,
@@ -129,7 +132,7 @@ export function admissionFromTicket({ invite, privateKey }: Ticket, joiner: Peer
 }
 
 /** Like {@link admissionFromTicket}, and countersigned if the ticket is for a device. */
-export function admissionFor(ticket: Ticket, joiner: Identity): Admission {
+export function admissionFor(ticket: BearerInvite, joiner: Identity): Admission {
   const admission = admissionFromTicket(ticket, joiner.publicKey);
   if (ticket.invite.device === undefined) return admission;
   return { ...admission, countersignature: joiner.sign(countersignedBytes(ticket.invite)) };

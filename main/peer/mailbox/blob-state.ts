@@ -87,7 +87,7 @@ export const BLOB_STATE = v.object({
 export type BlobState = v.InferOutput<typeof BLOB_STATE>;
 export type UploadState = v.InferOutput<typeof upload>;
 export type OwnHistory = v.InferOutput<typeof ownHistory>;
-export type ReceivedOffer = v.InferOutput<typeof receivedOffer>;
+export type ReceivedHistoryPointer = v.InferOutput<typeof receivedOffer>;
 
 /** A fork keeps only what is needed to delete this device's uploads. */
 export function blobStateAfterFork({ deletions, files, histories }: BlobState): BlobState {

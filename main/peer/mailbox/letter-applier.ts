@@ -36,7 +36,13 @@ const ADOPTIONS_AT_ONCE = 64;
 
 export interface LetterApplierDeps extends Pick<
   ServiceParts,
-  'access' | 'detached' | 'directories' | 'forkAnnouncements' | 'group' | 'runner' | 'store'
+  | 'accessEnforcer'
+  | 'detachedMessages'
+  | 'directories'
+  | 'forkAnnouncements'
+  | 'group'
+  | 'runner'
+  | 'store'
 > {
   readonly topology: Pick<MailTopology, 'mailGroup'>;
   readonly mailStore: MailStore;
@@ -62,19 +68,19 @@ export class LetterApplier {
     const { directories, group } = this.#deps;
     const { key } = letter.sender;
     const device = directories.mail.deviceOf(key);
-    return device?.nostr === nostr && device.box === box && group.roster.isMember(key);
+    return device?.nostr === nostr && device.box === box && group.roster.isAuthorised(key);
   }
 
   /** The caller has authenticated the senders. */
   async apply(received: readonly ReceivedLetter[]): Promise<void> {
-    const { access, group } = this.#deps;
+    const { accessEnforcer, group } = this.#deps;
     const valid = received.filter(
       ({ letter }) =>
         this.#isOfGroup(letter) && this.#isWithinRate(letter) && this.#isIntact(letter),
     );
-    access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
+    accessEnforcer.applyExclusions(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
     const kept = valid
-      .filter(({ letter }) => !group.roster.removed.has(letter.sender.key))
+      .filter(({ letter }) => !group.roster.excluded.has(letter.sender.key))
       .map((mail) => ({ ...mail, letter: withSignedCheckpoints(mail.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const letters = kept.map(({ letter }) => letter);
@@ -83,11 +89,11 @@ export class LetterApplier {
     this.adopt();
     this.#applyCheckpoints(letters);
     this.#applyRecords(letters);
-    // Pass the letters to the state machine before the next await. Otherwise a plan could see the records without their deposits, and post
-    // them again.
+    // Pass the letters to the state machine before the next await. Otherwise it would not know that relays already hold these
+    // records, and would post them again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.mailGroup);
     for (const mail of kept) this.#trackLetter(mail);
-    await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detached.flush()]);
+    await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detachedMessages.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
   }
 
@@ -100,7 +106,7 @@ export class LetterApplier {
       letter.fork.length > 0 &&
       group.knownGroup.forkEvidence.refusalIfForked(letter.groupId) === null
     ) {
-      mailStore.keepForkEvidence(letter.fork);
+      mailStore.saveForkEvidence(letter.fork);
       forkAnnouncements.receive(letter.fork);
     }
     return false;
@@ -134,11 +140,11 @@ export class LetterApplier {
   }
 
   async #unknownAmong(messages: readonly Message[]): Promise<ReadonlySet<MessageId>> {
-    const { detached, runner, store } = this.#deps;
+    const { detachedMessages, runner, store } = this.#deps;
     const ids = new Set(
       messages
         .map(({ id }) => id)
-        .filter((id) => runner.pendingMessage(id) === undefined && !detached.has(id)),
+        .filter((id) => runner.pendingMessage(id) === undefined && !detachedMessages.has(id)),
     );
     for (const id of ids.size === 0 ? [] : await store.findIds([...ids])) ids.delete(id);
     return ids;
@@ -153,7 +159,7 @@ export class LetterApplier {
     });
     for (const { by, hash, seq, signature } of letter.checkpoints)
       if (runner.wasEverVoter(by))
-        mailStore.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
+        mailStore.saveCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
     for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
       this.#entries.addCheckpoint(checkpoint);
     if (welcome?.hasHistory === true)
@@ -257,7 +263,7 @@ export class LetterApplier {
 
   /** Entries that no checkpoint has made final count as pending. */
   #applyRecords(letters: readonly Letter[]): void {
-    const { detached, group } = this.#deps;
+    const { detachedMessages, group } = this.#deps;
     const commit = this.#deps.runner.commitIndex;
     const isOpen = (record: Message | Entry): boolean =>
       (!('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
@@ -268,7 +274,7 @@ export class LetterApplier {
         .filter(isOpen),
     ) as [Message[], Message[]];
     // The membership records of a welcome must keep their order, whether or not they have predecessors.
-    if (partial.length > 0 && commit === 0) detached.add(partial);
+    if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
     if (whole.length > 0) this.#step({ kind: 'messages', messages: this.#ordered(whole) });
   }
 

@@ -15,7 +15,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
   return new LetterComposer({
     history: { snapshot: () => ({ commit: 0, uncommitted: pending }) },
     runner: { whenDurable: () => Promise.resolve() },
-    detached: { all: () => detached, flush },
+    detachedMessages: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],
       knownGroup: { id: GROUP },

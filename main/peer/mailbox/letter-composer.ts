@@ -38,7 +38,7 @@ const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps extends Pick<
   ServiceParts,
-  'detached' | 'group' | 'history' | 'identity' | 'network' | 'runner' | 'store'
+  'detachedMessages' | 'group' | 'history' | 'identity' | 'network' | 'runner' | 'store'
 > {
   readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
@@ -63,14 +63,14 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { detached, group, history, mailStore, network, readReceipts, runner, topology } =
+    const { detachedMessages, group, history, mailStore, network, readReceipts, runner, topology } =
       this.#deps;
     const [log, current] = [history.snapshot(), group.knownGroup];
     if (log === null || current === null) return null;
     const { commit, hash, promised, uncommitted } = log;
-    const pending = withoutDeletedContent(uncommitted, detached.all(), group);
+    const pending = withoutDeletedContent(uncommitted, detachedMessages.all(), group);
     const coveredTo = Math.max(commit, mailStore.data.coveredTo);
-    const ackRanges = ackRangesOf(pending, detached.all(), coveredTo > commit);
+    const ackRanges = ackRangesOf(pending, detachedMessages.all(), coveredTo > commit);
     const receipt = {
       commit,
       promised,
@@ -96,7 +96,7 @@ export class LetterComposer {
       welcome: null,
       ...(pendingReads && { pendingReads }),
     };
-    await Promise.all([runner.whenDurable(), detached.flush()]);
+    await Promise.all([runner.whenDurable(), detachedMessages.flush()]);
     return { commit, pending, blank };
   }
 
@@ -135,7 +135,7 @@ export class LetterComposer {
     { blank, commit, pending }: ReplicaSnapshot,
     given: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
   ): Promise<PlannerDecision> {
-    const { detached, topology, mailStore, store } = this.#deps;
+    const { detachedMessages, topology, mailStore, store } = this.#deps;
     const ackRanges = (
       pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent
     )
@@ -164,7 +164,7 @@ export class LetterComposer {
       isPoster,
       canWelcome: commit > 0 && commit >= mailStore.data.coveredTo,
       readTo: blank.receipt.readTo,
-      detached: new Set(detached.all().map(({ id }) => id)),
+      detached: new Set(detachedMessages.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
     });
     let step = planning.next([]);

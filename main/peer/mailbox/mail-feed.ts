@@ -1,5 +1,5 @@
 /** One group's subscription at its relays. It keeps the filter current, and tells the state machine what the relays serve. */
-import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
+import type { SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import { isRelayUnavailable } from '../../../shared/status/mailbox.ts';
@@ -19,7 +19,7 @@ export interface MailFeedDeps {
 
 export class MailFeed {
   readonly #deps: MailFeedDeps;
-  #watch: WatchedKeys = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
   #subscription: RelaySubscription | null = null;
 
   constructor(deps: MailFeedDeps) {
@@ -46,7 +46,7 @@ export class MailFeed {
     return { url, state, tokens: relays.tokensOf(url) };
   }
 
-  update(watch: WatchedKeys): void {
+  update(watch: SubscriptionTargets): void {
     if (JSON.stringify(watch) === JSON.stringify(this.#watch)) return;
     const { machine, onChange, onEvent, relays } = this.#deps;
     this.#watch = watch;

@@ -5,13 +5,13 @@ import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Relays } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { BanNotices } from './ban-notice.ts';
+import { BrowserBanMail } from './browser-ban-mail.ts';
 import { Sealer } from '../sealing/envelope.ts';
 import { FileServerTransfers, type FileServerTransfersDeps } from './file-servers/transfers.ts';
 import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
-import { RefusalNotices } from './joining/refusal-notice.ts';
+import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
 import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
 import { MailFeed } from './mail-feed.ts';
@@ -21,7 +21,7 @@ import { MailPoster } from './mail-poster.ts';
 import { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
-import { NoticePoster } from './notice-poster.ts';
+import { RefusalPoster } from './refusal-poster.ts';
 import type { MailPushSender } from './mail-push-sender.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
@@ -32,8 +32,8 @@ export interface RunningMailboxDeps
   extends
     Pick<
       ServiceParts,
-      | 'access'
-      | 'detached'
+      | 'accessEnforcer'
+      | 'detachedMessages'
       | 'directories'
       | 'files'
       | 'forkAnnouncements'
@@ -44,7 +44,7 @@ export interface RunningMailboxDeps
       | 'logger'
       | 'memberDescriber'
       | 'network'
-      | 'online'
+      | 'onlinePeers'
       | 'outbox'
       | 'readReceipts'
       | 'runner'
@@ -91,9 +91,9 @@ interface CommonDeps
 interface AdmissionParts {
   readonly admitter: MailAdmitter;
   readonly previewPoster: InvitePreviewPoster;
-  readonly notices: NoticePoster;
-  readonly bans: BanNotices;
-  readonly refusals: RefusalNotices;
+  readonly notices: RefusalPoster;
+  readonly bans: BrowserBanMail;
+  readonly refusals: JoinRefusalMail;
 }
 
 export interface MailParts extends AdmissionParts {
@@ -197,21 +197,21 @@ function assembleAdmission(
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const { group, network, topology } = common;
-  const notices = new NoticePoster(common);
-  const bans = new BanNotices({
+  const notices = new RefusalPoster(common);
+  const bans = new BrowserBanMail({
     ...common,
     notices,
     groupId: () => group.id,
     isLearner: network.isLearner,
   });
-  const refusals = new RefusalNotices({ group, notices, topology });
+  const refusals = new JoinRefusalMail({ group, notices, topology });
   const admitter = new MailAdmitter({
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
       if (signed !== undefined) pushSubscriptions.merge([signed]);
       if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
     },
-    onBanned: () => bans.post(),
+    onBrowserBanned: () => bans.post(),
     onRefused: (request) => {
       refusals.add(request.admission);
       group.turnedAway.track(request.admission, request.keys.member.name);

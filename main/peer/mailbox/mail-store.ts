@@ -230,7 +230,7 @@ export class MailStore {
   }
 
   /** Keeps the checkpoint unless a newer one is stored. */
-  keepCheckpoint(checkpoint: NonNullable<MailData['checkpoint']>): void {
+  saveCheckpoint(checkpoint: NonNullable<MailData['checkpoint']>): void {
     if (checkpoint.seq > (this.#data.checkpoint?.seq ?? 0)) this.#update({ checkpoint });
   }
 
@@ -276,7 +276,7 @@ export class MailStore {
     this.#data.withoutQuorumSince = hasQuorum ? null : (this.#data.withoutQuorumSince ?? wallNow());
   }
 
-  keepForkEvidence(evidence: Uint8Array): void {
+  saveForkEvidence(evidence: Uint8Array): void {
     this.#update({ fork: hexOf(evidence) });
   }
 

@@ -1,7 +1,7 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
 import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
-import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
+import { isLowOrderKey } from '../../../shared/mailbox/low-order-keys.ts';
 import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';

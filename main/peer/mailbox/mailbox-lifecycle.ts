@@ -11,7 +11,7 @@ import { MAIL_FETCH_TIMEOUT_MS } from '../../../shared/status/mailbox.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
@@ -266,15 +266,15 @@ export class MailboxLifecycle {
     )
       return;
     this.#hasWithdrawn = true;
-    if (!(await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(null)))) return;
-    if (this.#running !== null) await withTimeout(this.#running.flush(), FLUSH_TIMEOUT_MS);
+    if (!(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }
 
   /** Flushes the running mailbox, after any start or stop that is under way. Resolves with false if the mailbox is off. */
   async flush(): Promise<boolean> {
     if (this.#running === null && !this.#isSwitching) return false;
     const flushed = this.#switching.then(() => this.#running?.flush());
-    await withTimeout(flushed, FLUSH_TIMEOUT_MS);
+    await waitAtMost(flushed, FLUSH_TIMEOUT_MS);
     return true;
   }
 

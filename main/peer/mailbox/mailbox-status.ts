@@ -8,7 +8,7 @@ import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
-interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
+interface StatusSources extends Pick<GroupParts, 'onlinePeers' | 'status'> {
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
   readonly running: RunningMailbox | null;
@@ -52,11 +52,11 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
 }
 
 /** Whether a computer must send the pushes for some member's phone, because that phone can't. Its HELLO says so, or else its newest letter. */
-function phonesNeedComputer({ online, mailStore, status }: StatusSources): boolean {
+function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): boolean {
   const members = status.current().members.filter((member) => !hasLeftOrWasRemoved(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
-    if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);
+    if (onlinePeers.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);
     const { letterAt = 0, push } = mailStore.data.members[key] ?? {};
     return letterAt > 0 && push?.canPush !== true;
   });

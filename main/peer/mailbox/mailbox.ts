@@ -2,7 +2,7 @@
  * A peer's mailbox: sealed envelopes on Nostr relays for members that are offline (docs/mailbox.md). This class is its API and reports its
  * status; `MailboxLifecycle` turns it on and off.
  */
-import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
+import type { DeliveryStatus } from '../../../shared/mailbox/machine.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -91,7 +91,7 @@ export class Mailbox implements StatusExtension {
   }
 
   deliveries(): readonly MailDelivery[] {
-    return this.#deliveryReport().deliveries;
+    return this.#deliveryStatus().deliveries;
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
@@ -104,10 +104,10 @@ export class Mailbox implements StatusExtension {
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
   async bootstrapRecords(): Promise<readonly Message[]> {
     const { bootstrapRecordsOf } = await import('./joining/welcome.ts');
-    const { detached, history } = this.#deps;
+    const { detachedMessages, history } = this.#deps;
     const log = history.snapshot();
     if (log === null) return [];
-    const pending = [...detached.all(), ...log.uncommitted];
+    const pending = [...detachedMessages.all(), ...log.uncommitted];
     return bootstrapRecordsOf(this.#deps, { commit: log.commit, pending });
   }
 
@@ -155,13 +155,13 @@ export class Mailbox implements StatusExtension {
     return this.#mailboxLifecycle.close();
   }
 
-  #deliveryReport(): DeliveryReport {
+  #deliveryStatus(): DeliveryStatus {
     const machine = this.#mailboxLifecycle.mailStore?.machine;
     if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
-    return machine.deliveryReport(this.topology.mailGroup, wallNow());
+    return machine.deliveryStatus(this.topology.mailGroup, wallNow());
   }
 
-  #statusWith(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
+  #statusWith(due: Omit<DeliveryStatus, 'deliveries'>): MailboxStatus | null {
     const { isFetching, isOn, mailStore, running, shouldRun, takesPart } = this.#mailboxLifecycle;
     if (mailStore === null || !(isOn || shouldRun)) return null;
     const parts = { ...this.#deps, topology: this.topology, mailStore, running };
@@ -172,7 +172,7 @@ export class Mailbox implements StatusExtension {
   #report(): void {
     const { group, lifecycle, status } = this.#deps;
     if (this.#mailboxLifecycle.isClosed) return;
-    const { deliveries, ...due } = this.#deliveryReport();
+    const { deliveries, ...due } = this.#deliveryStatus();
     this.#status = this.#statusWith(due);
     const before = this.#reported;
     this.#reported = {

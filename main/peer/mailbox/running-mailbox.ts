@@ -209,7 +209,7 @@ export class RunningMailbox {
       this.renewSubscription();
       groupSync.update();
     }
-    bans.trackBan();
+    bans.trackBrowserBan();
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     refusals.post();

@@ -3,15 +3,15 @@ import { PushSubscriptionStore } from './subscription-store.ts';
 import { expect, test, vi } from 'vitest';
 
 function device() {
-  const [identity, data, removed] = [createIdentity(), { subscriptions: {} }, new Set()];
+  const [identity, data, excluded] = [createIdentity(), { subscriptions: {} }, new Set()];
   const store = new PushSubscriptionStore({
-    group: { roster: { isMember: () => true, removed, departed: new Set() } },
+    group: { roster: { isAuthorised: () => true, excluded, departed: new Set() } },
     identity,
     mailStore: { data, scheduleSave: vi.fn() },
   });
   const sign = (subscription) =>
     store.setOwn(subscription) && data.subscriptions[identity.publicKey];
-  return { all: () => Object.values(data.subscriptions), removed, sign, store };
+  return { all: () => Object.values(data.subscriptions), removed: excluded, sign, store };
 }
 
 test('only its owner can replace or withdraw a subscription, and a removal forgets it', () => {

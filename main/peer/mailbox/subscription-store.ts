@@ -43,7 +43,7 @@ export class PushSubscriptionStore {
     for (const signed of received) {
       const { owner, signature, version } = signed;
       const hasRoom =
-        group.roster.isMember(owner) || Object.keys(subscriptions).length < DEVICES_MAX;
+        group.roster.isAuthorised(owner) || Object.keys(subscriptions).length < DEVICES_MAX;
       if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
       if (!verifySignature(owner, subscriptionSignedBytes(signed), bytesOfHex(signature))) continue;
       subscriptions[owner] = signed;
@@ -56,7 +56,7 @@ export class PushSubscriptionStore {
     const { group, mailStore } = this.#deps;
     const { subscriptions } = mailStore.data;
     for (const owner of Object.keys(subscriptions))
-      if (group.roster.removed.has(owner) || group.roster.departed.has(owner))
+      if (group.roster.excluded.has(owner) || group.roster.departed.has(owner))
         Reflect.deleteProperty(subscriptions, owner);
   }
 }

@@ -27,6 +27,6 @@ export class VoterCheckpoints {
     const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
     for (const { key } of fresh) this.#voters.add(key);
     if (fresh.length > 0 && entry.author === group.self && isMailboxOn)
-      void outbox.trySendAutomatic(CHECKPOINT, encodeCheckpointRecord(entry));
+      void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 }

@@ -31,7 +31,7 @@ export interface CircuitRelayOwner extends Pick<TransportOwner, 'enter' | 'accep
   readonly hasRoom: (to: PeerId) => boolean;
 }
 
-/** Identifies the stream of a segment. */
+/** The id of the relayed stream to which a segment belongs. */
 interface Call {
   /** The peer at the other end. */
   readonly peer: PeerId;

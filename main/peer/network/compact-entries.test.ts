@@ -1,6 +1,6 @@
-import type { Entries } from '../../../shared/protocol/messages.ts';
+import type { Entries } from '../../../shared/protocol/frames.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
 import { chainedPart, encodeDeletion } from '../../../shared/record/record.ts';
@@ -56,9 +56,9 @@ function frameOf(messages: readonly (Message | null)[]): Entries {
 const expand = (bytes: Uint8Array): Entries | null =>
   decodeCompactEntries(bytes)?.expand(GROUP) ?? null;
 const plain = (frame: Entries | null): string | null =>
-  frame && Buffer.from(encodeMessage(frame)).toString('hex');
+  frame && Buffer.from(encodeProtocolFrame(frame)).toString('hex');
 const share = (frame: Entries): number =>
-  encodeCompactEntries(frame).length / encodeMessage(frame).length;
+  encodeCompactEntries(frame).length / encodeProtocolFrame(frame).length;
 
 /** Batches and lone texts, long and erased ones, elections, and clocks that are months apart. */
 function conversation(random: Random, turns: number): Entries {

@@ -12,7 +12,7 @@
  * The last entry is in full. Its hash vouches for the derived ones before it.
  */
 import { TIME_MAX } from '../../../shared/model.ts';
-import type { Entries } from '../../../shared/protocol/messages.ts';
+import type { Entries } from '../../../shared/protocol/frames.ts';
 import {
   bytesEqual,
   compareEpochs,
@@ -21,7 +21,7 @@ import {
 } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { decodeMessage, encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import { decodeProtocolFrame, encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import {
   framedBytes,
   HASH_BYTES,
@@ -88,7 +88,7 @@ const writer = new ByteWriter();
 /** The frame must have an entry. The result is valid until the next call. */
 export function encodeCompactEntries(frame: Entries): Uint8Array {
   const { entries } = frame;
-  const head = encodeMessage({ ...frame, entries: entries.slice(0, 1) });
+  const head = encodeProtocolFrame({ ...frame, entries: entries.slice(0, 1) });
   writer.reset();
   writer.u32(head.length);
   writer.bytes(head);
@@ -152,7 +152,7 @@ export interface CompactEntries {
 /** Null if malformed. `content` must not change before `expand` has returned. */
 export function decodeCompactEntries(content: Uint8Array): CompactEntries | null {
   const reader = new ByteReader(content);
-  const decoded = decodeMessage(reader.bytes(reader.u32()));
+  const decoded = decodeProtocolFrame(reader.bytes(reader.u32()));
   if (!decoded.ok || decoded.value.kind !== 'entries' || decoded.value.entries.length !== 1)
     return null;
   const head = decoded.value;

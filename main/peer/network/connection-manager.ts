@@ -6,10 +6,10 @@
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type Member, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type PeerId, type PeerKey } from '../../../shared/protocol/types.ts';
-import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import { encodeProtocolFrame } from '../../../shared/protocol/wire/codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { IndirectConnection } from '../../../shared/status/peer.ts';
 import { assert } from '../../../shared/util/assert.ts';
@@ -278,7 +278,7 @@ export class ConnectionManager {
    */
   #bytesOf(frame: ProtocolFrame): Uint8Array {
     for (const cached of this.#encoded) if (cached.frame === frame) return cached.bytes;
-    const bytes = sealFrame(encodeMessage(frame, FRAME_HEADER_BYTES));
+    const bytes = sealFrame(encodeProtocolFrame(frame, FRAME_HEADER_BYTES));
     this.#encoded[this.#encodedNext] = { frame, bytes };
     this.#encodedNext = (this.#encodedNext + 1) % ENCODED_CACHE_SIZE;
     return bytes;

@@ -4,7 +4,7 @@
  */
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { PeerId, PeerKey } from '../../../shared/protocol/types.ts';

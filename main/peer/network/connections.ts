@@ -7,7 +7,7 @@
  */
 import type { Features, JoinFailureCause } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -18,7 +18,7 @@ import type { AttachEndpoint } from './pages/group-endpoint.ts';
 import type { TransportOwner } from './transport.ts';
 
 /** Why a connection is refused. */
-export type RefusalCode =
+export type ConnectionRefusalCode =
   /** The program that is refused speaks older versions of the protocol only, and needs an update. */
   | 'TOO_OLD'
   /** The other side speaks only newer versions: the peer that refuses it needs an update. */
@@ -58,7 +58,7 @@ export type RefusalCode =
 
 /** The content of a REFUSE frame. The other side logs `message`, but never shows it to its user. */
 export interface Refusal {
-  readonly code: RefusalCode;
+  readonly code: ConnectionRefusalCode;
   readonly message: string;
   /** Records or keys by which the other side can check the reason. */
   readonly evidence?: Uint8Array;

@@ -18,13 +18,13 @@ import {
 } from '../../util/addresses.ts';
 import type { CircuitRelay } from './circuit-relay.ts';
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
-import type { ConnectionManagerDeps, RefusalCode } from './connections.ts';
+import type { ConnectionManagerDeps, ConnectionRefusalCode } from './connections.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
 import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
 
 /** Refusals that occur in a healthy group, and are no errors. */
-export const BENIGN_REFUSALS: ReadonlySet<RefusalCode> = new Set([
+export const BENIGN_REFUSALS: ReadonlySet<ConnectionRefusalCode> = new Set([
   'DUPLICATE',
   'SELF',
   'JOINING',
@@ -148,7 +148,7 @@ export class OutboundConnections {
   #dialSeeds(): void {
     for (const seed of this.#seeds) this.#dialSeed(seed);
     if (!this.#owner.isJoining() || !this.#seeds.every((seed) => this.#isOwn(seed))) return;
-    for (const seed of this.#seeds) this.#reportJoinFailure(seed, 'itself');
+    for (const seed of this.#seeds) this.#reportJoinFailure(seed, 'own-address');
   }
 
   #isOwn(seed: SeedAddress): boolean {
@@ -303,5 +303,5 @@ function joinFailureOf(
   if (refusal === null) return stage === 'knock' ? 'silent' : null;
   if (refusal.code === 'JOINING') return 'joining';
   if (refusal.code === 'BAD_FRAME') return stage === 'knock' ? 'no-peer' : null;
-  return isJoining && !BENIGN_REFUSALS.has(refusal.code) ? 'others' : null;
+  return isJoining && !BENIGN_REFUSALS.has(refusal.code) ? 'other-group' : null;
 }

@@ -35,13 +35,13 @@ export interface NoteQuery {
 
 export type NotesDeps = Pick<
   ServiceParts,
-  'detached' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox' | 'runner'
+  'detachedMessages' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox' | 'runner'
 >;
 
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
 
 export class Notes implements MessageListener {
-  readonly wantsTexts = false;
+  readonly wantsPlainTexts = false;
   readonly #deps: NotesDeps;
   readonly #subscribers = new Set<(message: Message, seq: Seq | null) => void>();
   readonly #sealer: () => Promise<NoteSealer>;
@@ -142,11 +142,11 @@ export class Notes implements MessageListener {
     open: Opener<Opened>,
     { from = 1 }: NoteQuery,
   ): AsyncGenerator<Opened> {
-    const { detached, history } = this.#deps;
+    const { detachedMessages, history } = this.#deps;
     const log = history.snapshot();
     if (log === null) return;
     const pending = new Map(
-      [...log.uncommitted, ...detached.all()].map((message) => [message.id, message]),
+      [...log.uncommitted, ...detachedMessages.all()].map((message) => [message.id, message]),
     );
     for await (const entries of history.all('notes', log.commit, from)) {
       for (const entry of entries) {

@@ -23,14 +23,14 @@ export interface StoragePort extends WorkerPort<StorageRequest, StorageReply> {
 }
 
 /** The client's port to `serveViews` (view/view-server.ts). */
-export interface ViewPort extends WorkerPort<ViewRequest, ViewReply> {
+export interface ViewWorkerPort extends WorkerPort<ViewRequest, ViewReply> {
   readonly terminate: () => Promise<void>;
 }
 
 export interface Workers {
   /** Starts a storage server. Its first reply is `opened` or `refused`. */
   readonly startStorage: (folder: string, tail: TailLimits) => Promise<StoragePort>;
-  readonly startViews: () => ViewPort;
+  readonly startViews: () => ViewWorkerPort;
   /** The absolute form of a folder's path, which identifies its storage server in this process. */
   readonly absolutePath: (folder: string) => string;
 }

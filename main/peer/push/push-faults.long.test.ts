@@ -190,7 +190,9 @@ test('waiting guests ring each other once for a greeting, unless they want only 
     return () => ringsAt(service, target);
   };
   const [ben, cleo] = [await wait(1, 'Ben'), await wait(2, 'Cleo', { level: 'calls' })];
-  const mia = await world.person(3, 'Mia').start({ ...asPhone, early: earlyStore('Hello') });
+  const mia = await world
+    .person(3, 'Mia')
+    .start({ ...asPhone, earlyMessages: earlyStore('Hello') });
   await until(() => expect(ben()).toEqual(['Mia (guest): Hello']));
   await mia.ownSubscription.publish(subscriptionOf(await service.newTarget()));
   await mia.mailbox.flush();
@@ -203,7 +205,7 @@ test('guests who come in the same hour ring a member once, also if they come bac
   const ben = await addPhone('Ben');
   const guests = [8, 9, 10].map((id) => world.person(id, `Guest ${id}`));
   const arrive = async (index, others = index) => {
-    const guest = await guests[index].start({ ...asPhone, early: earlyStore('Hi') });
+    const guest = await guests[index].start({ ...asPhone, earlyMessages: earlyStore('Hi') });
     await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(others));
     await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
     await guest.stop();
@@ -226,7 +228,7 @@ test('guests who come in the same hour ring a member once, also if they come bac
 test('a guest rings if the one before her was killed before its ring', async () => {
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
-  const eva = await world.person(8, 'Eva').start({ ...asPhone, early: earlyStore('Hi') });
+  const eva = await world.person(8, 'Eva').start({ ...asPhone, earlyMessages: earlyStore('Hi') });
   await until(() => expect(eva.status().mailbox?.isRequestPosted).toBe(true));
   await eva.close();
   letPass(2_000);

@@ -76,7 +76,7 @@ export class PushRecipients {
     const person = group.personOf(key);
     const siblings = group
       .devicesOf(key)
-      .filter((device) => device !== key && group.roster.isMember(device));
+      .filter((device) => device !== key && group.roster.isAuthorised(device));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
     const { ackRanges = [], coveredTo = 0 } = mail.members[key] ?? {};
     const knownTo = Math.max(

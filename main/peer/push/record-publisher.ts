@@ -48,7 +48,7 @@ export class PushRecordPublisher {
     const { directories, group, identity, mailbox, memberDescriber, status, transport } =
       this.#deps;
     const [wanted, published] = [this.#encodedSubscription, directories.push.all.get(group.self)];
-    if (this.#isWriting || !group.roster.isMember(group.self)) return;
+    if (this.#isWriting || !group.roster.isAuthorised(group.self)) return;
     const older = new Set(
       membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),
     );
@@ -75,7 +75,7 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isAccepted = await this.#deps.outbox.trySendAutomatic(
+    const isAccepted = await this.#deps.outbox.sendWithoutEvent(
       PUSH,
       encodeSealedSubscription(sealed),
     );

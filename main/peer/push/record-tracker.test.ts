@@ -8,7 +8,7 @@ const [ADMIN, BEN, CLEO] = [1, 2, 3];
 /** Mia has written every message that is answered. */
 function tracker(hasValidSignature = true) {
   return new PushRecordTracker({
-    group: { roster: { isMember: () => true }, personOf: (key) => key },
+    group: { roster: { isAuthorised: () => true }, personOf: (key) => key },
     history: { find: async () => ({ author: 'mia' }), hasEffect: () => hasValidSignature },
   });
 }

@@ -128,7 +128,7 @@ export class PushRecordTracker {
       isValid: () =>
         tracked.isHidden !== true &&
         tracked.deleters?.includes(group.personOf(author)) !== true &&
-        group.roster.isMember(author) &&
+        group.roster.isAuthorised(author) &&
         (hasValidSignature ??= history.hasEffect(record)),
     };
     if (replyTo !== undefined)

@@ -10,13 +10,13 @@ import {
   encodeRecord,
   RECORD_OVERHEAD_MAX,
   recordId,
-  type RecordContext,
+  type DigestScope,
   textIn,
 } from '../../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import { describe, expect, test } from 'vitest';
 
-const saying: RecordContext = {
+const saying: DigestScope = {
   origin: new Uint8Array(16).fill(1),
   author: keyOf(1),
   after: '01890a5d-ac96-774b-bcce-b302099a8057',
@@ -55,7 +55,7 @@ describe('an id', () => {
     expect(id).toMatch(/^01a3185c-5000-7/);
   });
 
-  test.each<[string, Partial<RecordContext>, Partial<UnsignedRecord>]>([
+  test.each<[string, Partial<DigestScope>, Partial<UnsignedRecord>]>([
     ['another group', { origin: new Uint8Array(16) }, {}],
     ['another author', { author: keyOf(2) }, {}],
     ['another place in the order', { after: null }, {}],

@@ -3,7 +3,7 @@
  * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
  * is verified lazily, when it is read, and does not affect the order.
  */
-import type { ProtocolFrame } from '../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import {
   bytesEqual,
   type ChainHash,

@@ -12,7 +12,7 @@ export type Arrival = {
 
 export interface MessageListener {
   /** Whether {@link apply} is also called for plain texts, the bulk of a log. Only a listener that waits for messages by id needs them. */
-  readonly wantsTexts: boolean;
+  readonly wantsPlainTexts: boolean;
   /** Called after the roster and the directories have applied the message. */
   readonly apply: (message: Message, arrival: Arrival) => void;
 }

@@ -55,7 +55,7 @@ function write(records: readonly RecordRequest[]): readonly SignedSubmission[] {
 
 /** Opens the outbox and flushes it. */
 function open(): void {
-  own.open(write);
+  own.setSigner(write);
   own.flush();
 }
 
@@ -131,7 +131,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   told.length = 0;
   own.rejectQueued(closing);
   joiner.rejectQueued(closing);
-  joiner.open(write);
+  joiner.setSigner(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);
   expect([own.notYetDurableCount, joiner.notYetDurableCount]).toEqual([1, 0]);

@@ -84,7 +84,7 @@ export class Outbox {
    * Like {@link send}, for a record that the peer writes by itself: no `durable` event, and wall-clock time. Resolves
    * with false if it was rejected.
    */
-  trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  sendWithoutEvent(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
       this.enqueue({ type, content, sentAt }, { settle, isAutomatic: true });
@@ -102,7 +102,7 @@ export class Outbox {
   }
 
   /** Supplies the record signer once the replica runs. Until then, {@link flush} does nothing. */
-  open(sign: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
+  setSigner(sign: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#sign = sign;
   }
 

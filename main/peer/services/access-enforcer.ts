@@ -11,7 +11,7 @@ import { fatalError } from './refusal-handler.ts';
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
-  'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'runner' | 'status'
+  'directories' | 'group' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner' | 'status'
 > {
   readonly learnerEnforcer: LearnerEnforcer;
   readonly ownRemoval: OwnRemoval;
@@ -21,7 +21,7 @@ export interface AccessEnforcerDeps extends Pick<
  * This device was admitted for another person than its device link names: the link is wrong, or a malicious member has admitted
  * this key with its own invite.
  */
-const NOT_LINKED: PeerError = {
+const ADMITTED_AS_OTHER_PERSON: PeerError = {
   code: 'NOT_INVITED',
   message:
     'The group has not admitted this peer as a device of the person in its link. Link it again, in an empty folder.',
@@ -65,12 +65,12 @@ export class AccessEnforcer {
    * Applies the removals and retirements among `messages` on receipt, before they are final, so that the removed member takes no part in
    * committing them. Removals without effect are skipped, because any peer can send any number of them.
    */
-  applyRemovals(messages: readonly Message[]): void {
+  applyExclusions(messages: readonly Message[]): void {
     const { directories, group } = this.#deps;
     // `messages` may include `voters` and `leader` entries. Their first byte is never a removal's record type.
     let isChanged = false;
     for (const message of messages) {
-      if (!group.roster.wouldRemove(message) || !directories.applyPending(message)) continue;
+      if (!group.roster.wouldExclude(message) || !directories.applyPending(message)) continue;
       this.onPendingChange(message);
       isChanged = true;
     }
@@ -79,37 +79,38 @@ export class AccessEnforcer {
 
   /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
   #enforceAdmission(entry: Entry): void {
-    const { group, lifecycle, online } = this.#deps;
+    const { group, lifecycle, onlinePeers } = this.#deps;
     if (
-      group.roster.isFinalMember(group.self) &&
+      group.roster.isFinallyAuthorised(group.self) &&
       group.roster.finalPersonOf(group.self) !== group.selfPerson
     ) {
-      lifecycle.fail(NOT_LINKED);
+      lifecycle.fail(ADMITTED_AS_OTHER_PERSON);
       return;
     }
-    const isPresent = (who: PeerKey): boolean => who === group.self || online.hasConnectionTo(who);
+    const isPresent = (who: PeerKey): boolean =>
+      who === group.self || onlinePeers.hasConnectionTo(who);
     const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
-    for (const [id, key] of online.connected) if (key === who) this.#disconnect(id, refusal);
+    for (const [id, key] of onlinePeers.connected) if (key === who) this.#disconnect(id, refusal);
   }
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
-    const { group, lifecycle, online, runner } = this.#deps;
+    const { group, lifecycle, onlinePeers, runner } = this.#deps;
     this.#needsEnforcing = false;
-    const { removed } = group.roster;
-    if (removed.has(group.self)) {
+    const { excluded } = group.roster;
+    if (excluded.has(group.self)) {
       lifecycle.stopAsRemoved();
       return;
     }
-    for (const [id, key] of online.connected) {
+    for (const [id, key] of onlinePeers.connected) {
       const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learnerEnforcer.enforce();
-    const former = new Set([...group.roster.departed, ...removed.keys()]);
+    const former = new Set([...group.roster.departed, ...excluded.keys()]);
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;
@@ -118,10 +119,10 @@ export class AccessEnforcer {
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   #disconnectUnconfirmed(): void {
-    const { group, online } = this.#deps;
-    const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
+    const { group, onlinePeers } = this.#deps;
+    const unconfirmed = group.admissionControl?.takeExpiredClaims(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;
-    for (const [id, key] of online.connected)
+    for (const [id, key] of onlinePeers.connected)
       if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
   }
 

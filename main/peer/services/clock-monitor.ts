@@ -31,7 +31,9 @@ export class ClockMonitor {
   }
 
   receiveTime(from: PeerKey, at: number): void {
-    this.#warn(this.#skew.addSample(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
+    this.#warn(
+      this.#skew.addSample(from, at, wallNow(), !this.#deps.group.isKnownNeverToHaveVoted(from)),
+    );
   }
 
   onDisconnected(key: PeerKey): void {
@@ -47,7 +49,7 @@ export class ClockMonitor {
   /** Warns if this computer's clock looks wrong, or if skew makes one of the user's invites expire early. */
   check(): void {
     this.#checkedAt = monotonicNow();
-    this.#warn(this.#skew.includeNewVoters(this.#deps.group.wasNeverVoter));
+    this.#warn(this.#skew.includeNewVoters(this.#deps.group.isKnownNeverToHaveVoted));
   }
 
   #warn(behindMs: number | null): void {
@@ -65,7 +67,7 @@ export class ClockMonitor {
     const { aheadMs, who } = fastest;
     const expired = [...group.roster.invites.values()].filter(
       (invite) =>
-        group.isOwnPerson(invite.maker) &&
+        group.isSelfPerson(invite.maker) &&
         isInviteUsable(invite, now) &&
         !isInviteUsable(invite, now + aheadMs),
     );

@@ -54,8 +54,8 @@ export class ClockSkew {
   }
 
   /** Starts counting the offsets of peers that have become voters. Returns the same as `addSample`. */
-  includeNewVoters(wasNeverVoter: (who: PeerKey) => boolean): number | null {
-    const members = [...this.#nonVoters].filter((who) => !wasNeverVoter(who));
+  includeNewVoters(isKnownNeverToHaveVoted: (who: PeerKey) => boolean): number | null {
+    const members = [...this.#nonVoters].filter((who) => !isKnownNeverToHaveVoted(who));
     const behind = members.map((who) => this.addSample(who, this.#offsetsMs.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }

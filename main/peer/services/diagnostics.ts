@@ -4,7 +4,7 @@
  */
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../shared/diagnostics/findings.ts';
-import { isCurrentMember, isMember, type PeerId, type PeerKey } from '../../../shared/model.ts';
+import { isCurrentMember, isAuthorised, type PeerId, type PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import {
   type Address,
@@ -123,7 +123,7 @@ export class Diagnostics {
 
   #findingIfAllConnected(): Finding {
     const { id, members } = this.#deps.status.current();
-    const isAlone = members.every((member) => member.id === id || !isMember(member));
+    const isAlone = members.every((member) => member.id === id || !isAuthorised(member));
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 

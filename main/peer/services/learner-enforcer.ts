@@ -6,7 +6,7 @@ import type { GroupParts } from '../group/parts.ts';
 
 export interface LearnerEnforcerDeps extends Pick<
   GroupParts,
-  'authoriser' | 'group' | 'network' | 'online' | 'outbox' | 'runner'
+  'authoriser' | 'group' | 'network' | 'onlinePeers' | 'outbox' | 'runner'
 > {
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
@@ -26,9 +26,9 @@ export class LearnerEnforcer {
   enforce(): void {
     this.#reportToReplica();
     this.#correctOwnRecord();
-    const { authoriser, network, online } = this.#deps;
-    for (const [id, key] of online.connected) {
-      const refusal = online.hasAnnouncedLearner(key)
+    const { authoriser, network, onlinePeers } = this.#deps;
+    for (const [id, key] of onlinePeers.connected) {
+      const refusal = onlinePeers.hasAnnouncedLearner(key)
         ? authoriser.refusalIfBrowsersForbidden(key)
         : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
@@ -50,10 +50,10 @@ export class LearnerEnforcer {
    */
   #correctOwnRecord(): void {
     const { group, isLearner, network, outbox } = this.#deps;
-    if (this.#hasRecordedSelf || !group.roster.isMember(group.self)) return;
+    if (this.#hasRecordedSelf || !group.roster.isAuthorised(group.self)) return;
     const { member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
-    void outbox.trySendAutomatic(LEARNER, encodeLearner({ member, isLearner }));
+    void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member, isLearner }));
   }
 }

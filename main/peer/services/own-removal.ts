@@ -27,13 +27,13 @@ export class OwnRemoval {
       return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
     });
     const evidence = { isFinal, message, vouchers: newVouchers };
-    if (roster.wouldRemove(message)) {
+    if (roster.wouldExclude(message)) {
       if (directories.applyEvidence(message, 'pending')) this.persist(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self)) {
-      // The removal is void in this roster if two admins have removed each other. Apply it anyway, because it was committed first.
+    } else if (isFinal && !roster.excluded.has(self)) {
+      // If two admins remove each other, this peer's pending removal voids the other one here. That one was committed first, so it wins.
       if (directories.applyEvidence(message, 'final-elsewhere')) this.persist(evidence, 'front');
     }
-    if (!roster.removed.has(self)) return false;
+    if (!roster.excluded.has(self)) return false;
     this.#deps.lifecycle.stopAsRemoved();
     return true;
   }
@@ -48,7 +48,7 @@ export class OwnRemoval {
   persist(evidence: RemovalEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;
     const { group, runner } = this.#deps;
-    if (group.roster.removed.get(group.self)?.id !== message.id) return;
+    if (group.roster.excluded.get(group.self)?.id !== message.id) return;
     if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
     const records = [...vouchers, message];
     for (const record of at === 'front' ? records.toReversed() : records)

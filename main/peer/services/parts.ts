@@ -14,7 +14,7 @@ import type { RefusalHandler } from './refusal-handler.ts';
 
 /** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
-  readonly access: AccessEnforcer;
+  readonly accessEnforcer: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;
   readonly diagnostics: Diagnostics;
   readonly featureAnnouncer: FeatureAnnouncer;
@@ -22,7 +22,7 @@ export interface ServiceParts extends GroupParts {
   readonly forkAnnouncements: ForkAnnouncements;
   readonly ownRemoval: OwnRemoval;
   readonly readReceipts: ReadReceipts;
-  readonly recent: RecentMessagesExchange;
+  readonly recentExchange: RecentMessagesExchange;
   readonly recentSource: RecentMessagesSource;
   readonly refusalHandler: RefusalHandler;
 }

@@ -19,7 +19,7 @@ export class ReadReceipts {
     return this.#deps.options.readMark?.().receipt ?? readReceiptOf(0);
   }
 
-  /** How far a device's user has read, as far as this peer knows. For this device, also if receipts are private. */
+  /** How far a device's user has read, as far as this peer knows. This device's own mark is returned even if read receipts are off. */
   readBy(device: PeerKey): Seq {
     const { group, options } = this.#deps;
     return (device === group.self ? options.readMark?.().readTo : this.#readTo.get(device)) ?? 0;

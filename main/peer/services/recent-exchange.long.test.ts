@@ -9,7 +9,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
   const { peer: ada } = await startPeer(1, { name: 'Ada', groupName: 'Choir' });
   const topic = { name: 'Trip' };
   await finalAt(ada, ada.info.renameGroup({ name: 'Our choir' }));
-  valueOf(await ada.topics.openTopic(topic));
+  valueOf(await ada.topics.getOrCreateTopic(topic));
   for (let i = 0; i < LAG_THRESHOLD + 400; i++)
     ada.messages.enqueueText({ text: i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y' }, () => {});
   const newest = valueOf(await ada.messages.sendText({ text: 'The newest' }));
@@ -36,13 +36,13 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
 });
 
 describe('the limits of the exchange', () => {
-  function connect({ features = OWN_FEATURES, isMember = true, isIntact = true } = {}) {
+  function connect({ features = OWN_FEATURES, isAuthorised = true, isIntact = true } = {}) {
     const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
     const exchange = new RecentMessagesExchange({
       runner: { commitIndex: 10 },
-      detached: { addUnlessLogged },
+      detachedMessages: { addUnlessLogged },
       group: {
-        roster: { isMember: () => isMember },
+        roster: { isAuthorised: () => isAuthorised },
         isIntact: () => isIntact,
         hasValidSignature: () => true,
       },
@@ -88,7 +88,7 @@ describe('the limits of the exchange', () => {
   });
 
   test('a burst of requests gets two answers, and none if they are not a member’s', () => {
-    const [member, other] = [connect(), connect({ isMember: false })];
+    const [member, other] = [connect(), connect({ isAuthorised: false })];
     for (let i = 0; i < 20; i++)
       for (const { take } of [member, other]) take({ kind: 'request', after: 0 });
     expect([member, other].map(({ select }) => select.mock.calls.length)).toEqual([2, 0]);

@@ -28,7 +28,7 @@ const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
 export interface RecentMessagesExchangeDeps extends Pick<
   GroupParts,
-  'detached' | 'group' | 'network' | 'runner'
+  'detachedMessages' | 'group' | 'network' | 'runner'
 > {
   readonly source: Pick<RecentMessagesSource, 'select'>;
 }
@@ -99,17 +99,17 @@ export class RecentMessagesExchange {
     }
     for (const { body } of frame.messages) partner.expectedBytes -= framedBytes(body);
     if (partner.expectedBytes < 0) return true;
-    const { detached, group } = this.#deps;
+    const { detachedMessages, group } = this.#deps;
     if (!frame.messages.every((message) => group.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
     // Drop badly signed records without disconnecting, because an honest sender's log may contain them.
-    void detached.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
+    void detachedMessages.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
     return true;
   };
 
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, source } = this.#deps;
-    if (!group.roster.isMember(key)) return;
+    if (!group.roster.isAuthorised(key)) return;
     const bucket =
       this.#answerBuckets.get(key) ?? new TokenBucket(ANSWER_RATE_LIMIT, monotonicNow());
     this.#answerBuckets.set(key, bucket);

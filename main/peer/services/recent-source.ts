@@ -21,7 +21,7 @@ export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 export type RecentMessagesSourceDeps = Pick<GroupParts, 'group' | 'store'>;
 
 export class RecentMessagesSource implements MessageListener {
-  readonly wantsTexts = false;
+  readonly wantsPlainTexts = false;
   readonly #deps: RecentMessagesSourceDeps;
   /** Membership and topic records, and the latest record of each name, in log order. */
   readonly #context = new Map<string, Message & { readonly seq: Seq }>();
@@ -75,8 +75,8 @@ export class RecentMessagesSource implements MessageListener {
     const { roster } = this.#deps.group;
     const payload = payloadOf(body);
     if (payload.kind === 'admission')
-      return roster.admittedDevices.get(payload.joiner)?.voucher?.id !== id;
+      return roster.admittedDevices.get(payload.joiner)?.record?.id !== id;
     if (payload.kind === 'retirement') return !roster.isRetirementFinal(payload.who);
-    return payload.kind === 'removal' && roster.removed.get(firstDeviceOf(payload.who))?.id !== id;
+    return payload.kind === 'removal' && roster.excluded.get(firstDeviceOf(payload.who))?.id !== id;
   }
 }

@@ -3,7 +3,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
 import { keyOf, memberOf } from '../../../shared/protocol/testing/entries.ts';
 import { refusalForIdConflict } from '../group/connection-authoriser.ts';
-import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
+import type { ConnectionRefused, ConnectionRefusalCode } from '../network/connections.ts';
 import {
   fatalErrorFor,
   mayRefuseFatally,
@@ -16,7 +16,10 @@ import { describe, expect, test } from 'vitest';
 /** Every member that answers refuses, and is trusted. */
 const sure: RefusalContext = { mayBeFatal: true, isInviteInvalid: false, isUnanimous: true };
 
-function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
+function refused(
+  code: ConnectionRefusalCode,
+  fields: Partial<ConnectionRefused> = {},
+): ConnectionRefused {
   return {
     code,
     message: 'why',
@@ -161,7 +164,7 @@ describe('refusalForIdConflict', () => {
   const known: KnownPeer = { member, bound: true, promised: { number: 5, leader: 3 }, nonce: 7 };
   const peer: ConnectedPeer = { ...member, promised: { number: 5, leader: 3 }, nonce: 8 };
 
-  test.each<[string, ConnectedPeer, KnownPeer | undefined, RefusalCode | null]>([
+  test.each<[string, ConnectedPeer, KnownPeer | undefined, ConnectionRefusalCode | null]>([
     ['never met', peer, undefined, null],
     ['as it was', peer, known, null],
     ['another key', { ...peer, key: keyOf(2) }, known, 'ID_TAKEN'],

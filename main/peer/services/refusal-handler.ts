@@ -14,12 +14,12 @@ import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { isBrowserBanRefusal } from '../admission/admission-refusals.ts';
 import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
+import type { ConnectionRefused, ConnectionRefusalCode } from '../network/connections.ts';
 
 /** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;
 
-const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
+const MESSAGES: Readonly<Partial<Record<ConnectionRefusalCode, string>>> = {
   ID_TAKEN: 'This id belongs to someone else in the group. Join with another id.',
   ID_IN_USE:
     'The same identity is up elsewhere: this data folder is a copy. Close the other one, or join ' +
@@ -37,7 +37,7 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
  * Refusal codes about which a single member may be wrong, because its log is behind or its clock is off. The joining peer tries
  * other members first.
  */
-const INCONCLUSIVE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
+const INCONCLUSIVE: ReadonlySet<ConnectionRefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
 /** An {@link INCONCLUSIVE} refusal becomes fatal once every member that answers has refused this peer for this long. */
 const REFUSAL_GRACE_MS = 60_000;
@@ -124,7 +124,7 @@ export function versionError(refused: ConnectionRefused): PeerError | null {
 
 /** `detail` must be a local text: what the other side sends is never shown. */
 export function fatalError(code: FatalCode, detail: string | null = null): PeerError {
-  const text = MESSAGES[code as RefusalCode] ?? null;
+  const text = MESSAGES[code as ConnectionRefusalCode] ?? null;
   const message = text !== null && detail !== null ? `${text} (${detail})` : (text ?? detail);
   return { code, message: message ?? code, fatal: true };
 }

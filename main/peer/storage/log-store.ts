@@ -81,21 +81,21 @@ export interface EntryRange {
 }
 
 /** Callbacks of a store. They are never called synchronously from one of its methods. */
-export interface StoreHandlers {
+export interface LogStoreHandlers {
   /** Every write up to this number is durable. */
   readonly persisted: (upTo: number) => void;
   /** A write failed (DISK), or corruption was found (CORRUPT). Called once; no later write is stored. */
   readonly failed: (error: PeerError) => void;
 }
 
-export interface StoreOptions {
+export interface LogStoreOptions {
   /** Data folder; created if it is missing. */
   readonly folder: string;
   readonly tail: TailLimits;
-  readonly handlers: StoreHandlers;
+  readonly handlers: LogStoreHandlers;
 }
 
-export type StoreOpener = (options: StoreOptions) => Promise<Result<LogStore, PeerError>>;
+export type LogStoreOpener = (options: LogStoreOptions) => Promise<Result<LogStore, PeerError>>;
 
 /**
  * Durable state behind one FIFO queue: a read sees every write queued before it. After a failure or `close`, writes are

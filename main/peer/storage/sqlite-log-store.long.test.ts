@@ -11,7 +11,7 @@ import type { Result } from '../../../shared/util/result.ts';
 import { LogDatabase } from './database.ts';
 import { DATABASE_FILE } from './file-names.ts';
 import { checkInSteps } from './integrity-check.ts';
-import type { LogStore, StoreHandlers } from './log-store.ts';
+import type { LogStore, LogStoreHandlers } from './log-store.ts';
 import { SCHEMA_VERSION, UNRELEASED } from './migrations/index.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import {
@@ -57,7 +57,7 @@ function newFolder(): string {
   return join(root, String(folders));
 }
 
-const ignore: StoreHandlers = { persisted: () => {}, failed: () => {} };
+const ignore: LogStoreHandlers = { persisted: () => {}, failed: () => {} };
 
 function tryOpen(folder: string, handlers = ignore): Promise<Result<LogStore, PeerError>> {
   return openSqliteLogStore({ folder, tail: wideTail, handlers });

@@ -17,8 +17,8 @@ import type {
   LogStore,
   StoredState,
   StoredGroup,
-  StoreHandlers,
-  StoreOptions,
+  LogStoreHandlers,
+  LogStoreOptions,
 } from './log-store.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
@@ -43,7 +43,7 @@ export async function pinDatabase(folder: string): Promise<Pin | null> {
 
 /** Opens a data folder. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK. */
 export async function openSqliteLogStore(
-  options: StoreOptions,
+  options: LogStoreOptions,
 ): Promise<Result<LogStore, PeerError>> {
   const { folder, tail, handlers } = options;
   const port = await workers.startStorage(folder, tail);
@@ -60,7 +60,7 @@ export async function openSqliteLogStore(
 class SqliteLogStore implements LogStore {
   readonly stored: StoredState;
   readonly #port: StoragePort;
-  readonly #handlers: StoreHandlers;
+  readonly #handlers: LogStoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #pendingRequests = new Map<number, (bytes: Uint8Array) => void>();
   #lastToken = 0;
@@ -73,7 +73,7 @@ class SqliteLogStore implements LogStore {
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor(port: StoragePort, stored: PackedStoredState, handlers: StoreHandlers) {
+  constructor(port: StoragePort, stored: PackedStoredState, handlers: LogStoreHandlers) {
     this.stored = unpackStored(stored);
     this.#port = port;
     this.#handlers = handlers;

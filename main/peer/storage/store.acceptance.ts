@@ -17,14 +17,14 @@ import type {
   FolderMetadata,
   LogStore,
   StoredGroup,
-  StoreHandlers,
+  LogStoreHandlers,
   TailLimits,
 } from './log-store.ts';
 import { unpackEntries } from './write-codec.ts';
 import { expect, test } from 'vitest';
 
 /** Opens a store on the folder of one test. */
-export type OpenStore = (handlers: StoreHandlers, tail: TailLimits) => Promise<LogStore>;
+export type OpenStore = (handlers: LogStoreHandlers, tail: TailLimits) => Promise<LogStore>;
 
 export const wideTail: TailLimits = { entries: 1_000, bytes: 1_000_000 };
 

@@ -20,7 +20,7 @@ import type {
   Route,
 } from '../../peer/network/transport.ts';
 import type { DhtOptions } from '../../peer/platform/network.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 
@@ -173,7 +173,7 @@ export class DhtTransport implements Transport {
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
     // Closing the server withdraws the announcement, if there is time.
-    await withTimeout(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
+    await waitAtMost(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
     await dht.destroy({ force: true });
   }
 

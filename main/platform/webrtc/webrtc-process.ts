@@ -7,16 +7,16 @@ import {
   DATA_CHANNEL,
   FLUSH_MS,
   GATHERING_MS,
-  type HostCommand,
-  type HostEvent,
+  type WebRtcCommand,
+  type WebRtcEvent,
   UNSENT_BYTES_MAX,
 } from '../../peer/network/webrtc/peer-connections.ts';
 import { pickRespondingStunServer } from './stun-choice.ts';
 
 /** What Electron gives a utility process in place of Node's IPC channel. */
 interface ParentPort {
-  postMessage(event: HostEvent): void;
-  on(type: 'message', listener: (message: { readonly data: HostCommand }) => void): void;
+  postMessage(event: WebRtcEvent): void;
+  on(type: 'message', listener: (message: { readonly data: WebRtcCommand }) => void): void;
 }
 
 const { parentPort } = process as { readonly parentPort?: ParentPort };
@@ -24,7 +24,7 @@ const stunServers = process.argv.slice(2);
 /** The open connections by id. An entry is empty while its STUN server is being chosen. */
 const open = new Map<number, { connection?: PeerConnection; channel?: DataChannel }>();
 
-function emit(event: HostEvent): void {
+function emit(event: WebRtcEvent): void {
   if (parentPort === undefined) process.send?.(event);
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- the receiver is a process
   else parentPort.postMessage(event);
@@ -88,7 +88,7 @@ function send(id: number, bytes: Uint8Array): void {
   else channel.sendMessageBinary(bytes);
 }
 
-function execute(command: HostCommand): void {
+function execute(command: WebRtcCommand): void {
   const { id } = command;
   try {
     if (command.kind === 'send') send(id, command.bytes);

@@ -11,19 +11,19 @@ import { SILENT } from '../../peer/testing/peers.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { pickRespondingStunServer } from './stun-choice.ts';
 import { stunResponseTo } from './testing/stun-response.ts';
-import { createWebRtcAnswerer, forkHostProcess, type HostProcess } from './webrtc-host.ts';
+import { createWebRtcAnswerer, forkWebRtcProcess, type WebRtcProcess } from './webrtc-runner.ts';
 
 /** ICE gathers no candidate on loopback. */
 const hasInterface = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ internal }) => !internal),
 );
-const processes: HostProcess[] = [];
+const processes: WebRtcProcess[] = [];
 afterAll(() => processes.forEach(({ kill }) => kill()));
 
 function host(stunServers: readonly string[] = [], replacement?: string) {
-  const start: typeof forkHostProcess = (program, args, listener) => {
-    processes.push(forkHostProcess(replacement ?? program, args, listener));
-    return processes.at(-1) as HostProcess;
+  const start: typeof forkWebRtcProcess = (program, args, listener) => {
+    processes.push(forkWebRtcProcess(replacement ?? program, args, listener));
+    return processes.at(-1) as WebRtcProcess;
   };
   return must(createWebRtcAnswerer(stunServers, start, SILENT), 'it is on').connections;
 }

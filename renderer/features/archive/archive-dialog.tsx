@@ -3,7 +3,7 @@ import { Info } from 'lucide-react';
 import { useCallback } from 'react';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { readArchiveFile } from '../../../shared/archive/read-export.ts';
-import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -47,7 +47,7 @@ function Contents(props: {
   const { readFilePart, saveFileOf } = useActions();
   const task = useTask(
     useCallback(
-      (host: ReaderHost) => {
+      (host: ReaderDeps) => {
         const read = async (at: number, length: number): Promise<Uint8Array> =>
           (await readFilePart({ message, at, length })) ?? new Uint8Array(0);
         return readArchiveFile({ size, read }, host);

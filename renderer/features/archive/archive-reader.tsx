@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
 import { searchArchive } from '../../../shared/archive/search.ts';
-import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isEmptySearch, parseSearch } from '../../../shared/view/search-text.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -23,7 +23,7 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
   const isSearching = !isEmptySearch(search);
   const found = useTask(
     useCallback(
-      ({ pause }: ReaderHost) =>
+      ({ pause }: ReaderDeps) =>
         isSearching ? searchArchive(messages, search, pause) : Promise.resolve([]),
       [isSearching, messages, search],
     ),

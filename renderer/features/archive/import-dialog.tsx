@@ -2,7 +2,7 @@
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive/archive.ts';
 import { readExport } from '../../../shared/archive/read-export.ts';
-import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import type { ListedChat } from '../../../shared/archive/telegram.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -76,7 +76,7 @@ function ChosenFile(props: {
   const [chat, setChat] = useState('');
   const task = useTask(
     useCallback(
-      (host: ReaderHost) => {
+      (host: ReaderDeps) => {
         const read = async (from: number, length: number): Promise<Uint8Array> =>
           new Uint8Array(await file.slice(from, from + length).arrayBuffer());
         const latestDay = new Date(Date.now() + CLOCK_SLACK_MS).toISOString().slice(0, 10);

@@ -1,11 +1,11 @@
 /** The browser's primitives for reading exports and archives on the page's own thread, in slices. */
-import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 
 /** Length of a time slice, after which the reader yields to rendering. */
 const SLICE_MS = 12;
 
 /** After `signal` aborts, the next pause throws. */
-export function createReaderHost(signal: AbortSignal): ReaderHost {
+export function createReaderHost(signal: AbortSignal): ReaderDeps {
   let sliceEnd = performance.now() + SLICE_MS;
   return {
     inflate,

@@ -1,6 +1,6 @@
 /** Runs sliced work for a component, and cancels it when the work changes or the component unmounts. */
 import { useEffect, useState } from 'react';
-import type { ReaderHost } from '../../../shared/archive/streams.ts';
+import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { createReaderHost } from './reader-host.ts';
 
 export type TaskState<Value> =
@@ -10,7 +10,7 @@ export type TaskState<Value> =
 const RUNNING = { kind: 'running' } as const;
 
 /** `work` must be memoised. It fails if a file cannot be read any more. */
-export function useTask<Value>(work: (host: ReaderHost) => Promise<Value>): TaskState<Value> {
+export function useTask<Value>(work: (host: ReaderDeps) => Promise<Value>): TaskState<Value> {
   const [ended, setEnded] = useState<{
     readonly work: unknown;
     readonly state: TaskState<Value>;

@@ -186,7 +186,7 @@ test('a reduced picture is made before the tap on Send, and not again', async ()
   await waitFor(() => expect(widths).toEqual([256, 1024]));
   send();
   await waitFor(() =>
-    expect(sendFile.mock.calls).toMatchObject([[{ reduced: latin1Bytes('small') }]]),
+    expect(sendFile.mock.calls).toMatchObject([[{ reducedPicture: latin1Bytes('small') }]]),
   );
   expect(widths).toEqual([256, 1024]);
 });

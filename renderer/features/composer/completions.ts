@@ -10,7 +10,7 @@ import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
 import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { isOwnPerson } from '../../store/selectors.ts';
+import { isSelfPerson } from '../../store/selectors.ts';
 import { commandsFor } from '../../store/palette-items.ts';
 import type { NamedEmoji } from '../emoji/best-match.ts';
 
@@ -77,7 +77,7 @@ function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
     personsOf(members).flatMap((member) => (hasLeftOrWasRemoved(member) ? [member.key] : [])),
   );
   const names = mentionCandidates(members)
-    .filter(({ who }) => who === null || !(isOwnPerson(status, who) || gone.has(who)))
+    .filter(({ who }) => who === null || !(isSelfPerson(status, who) || gone.has(who)))
     .filter(({ name }) => ` ${foldCaseAndDiacritics(name)}`.includes(` ${wanted}`))
     .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
   // The name is already complete: suggest nothing.

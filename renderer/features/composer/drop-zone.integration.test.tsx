@@ -64,7 +64,7 @@ test('a list entry of a group that is still joining refuses files, and says why'
 });
 
 test('a selected group that is still joining refuses files, and says why', async () => {
-  const phase = { kind: 'joining', target: 'a:1', hint: null } as const;
+  const phase = { kind: 'joining', joinLabel: 'a:1', hint: null } as const;
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByRole('main');
   expect(drag(document.body, transferOf([list]))).toMatch(/as soon as the group is open/);

@@ -24,6 +24,6 @@ test('if the file was not stored whole, the app names it, and the caption return
   const field = await screen.findByRole('textbox', { name: 'Message' });
   await expect.poll(() => field.value).toBe('For the tent');
   await screen.findByText(t.files.unreadable('list.txt'));
-  const stored = fake.requests.filter(({ name }) => name === 'keepDraftFile');
+  const stored = fake.requests.filter(({ name }) => name === 'saveDraftFile');
   expect(stored.map(({ args }) => args)).toEqual([file]);
 });

@@ -160,7 +160,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
 /** The input's text: the stored draft until the user types. */
 function useDraftText() {
   const { scheduleDraftSave, setTextToAppend } = useActions();
-  const addition = useChat((state) => state.textToAppend);
+  const textToAppend = useChat((state) => state.textToAppend);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
   const hasTyped = useRef(false);
@@ -181,11 +181,11 @@ function useDraftText() {
   }
 
   useEffect(() => {
-    if (addition === '') return;
+    if (textToAppend === '') return;
     setTextToAppend('');
-    updateText(joinLines(latest.current, addition));
+    updateText(joinLines(latest.current, textToAppend));
     // oxlint-disable-next-line react/exhaustive-deps -- `updateText` is new at each render, and the text must be added once.
-  }, [addition]);
+  }, [textToAppend]);
 
   return { text, latest, updateText };
 }

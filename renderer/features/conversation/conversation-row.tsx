@@ -17,7 +17,7 @@ import {
   describeProtocolSummary,
   newestOwnMessage,
   type SystemRow,
-  type RowWithContext,
+  type RowWithNeighbours,
   type ShownRow,
   effectiveStateOf,
 } from '../../store/conversation/rows.ts';
@@ -31,7 +31,7 @@ import { RowNumber } from '../message/row-number.tsx';
 import { useSeqGap } from '../message/use-seq-gap.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
-export interface ConversationRowProps extends RowWithContext {
+export interface ConversationRowProps extends RowWithNeighbours {
   readonly selfPerson: PersonKey;
   /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
@@ -86,7 +86,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           above={above}
           seqAbove={seqAbove}
           showsProtocol={showsProtocol}
-          foldedJoins={showsProtocol ? null : props.foldedJoins}
+          collapsedJoins={showsProtocol ? null : props.collapsedJoins}
         />
       )}
       {row.kind === 'message' && display !== null && (
@@ -232,17 +232,17 @@ function SystemLine(props: {
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
   readonly showsProtocol: boolean;
-  readonly foldedJoins: readonly PersonKey[] | null;
+  readonly collapsedJoins: readonly PersonKey[] | null;
 }) {
-  const { above, foldedJoins, showsProtocol, row, seqAbove } = props;
+  const { above, collapsedJoins, showsProtocol, row, seqAbove } = props;
   const { content, id, writtenAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
   const words = useChat(({ status }) =>
-    foldedJoins === null ? describeRow(status, content) : describeJoin(status, foldedJoins),
+    collapsedJoins === null ? describeRow(status, content) : describeJoin(status, collapsedJoins),
   );
   const isImplied = useChat(({ status }) => !showsProtocol && isImpliedIn(status, row, above));
-  if (isImplied || foldedJoins?.length === 0) return null;
+  if (isImplied || collapsedJoins?.length === 0) return null;
   const pinned =
     content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
   const Icon = pinned === null ? SYSTEM_ICONS[content.kind] : Pin;

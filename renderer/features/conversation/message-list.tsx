@@ -86,7 +86,7 @@ export function MessageList(props: MessageListProps) {
 function VirtualMessageList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { dividerIndex, hasMissedMessages, unreadCount } = useChat((state) => state.attention);
-  const { setViewingEnd, setPresent } = useActions();
+  const { setViewingEnd, setConversationVisible } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const list = useList(conversation, hasMissedMessages ? dividerIndex : null);
@@ -97,7 +97,7 @@ function VirtualMessageList(props: MessageListProps) {
   const announcement = useAnnouncement(props.selfPerson);
   const isOpening = totalRowCount(conversation) === 0;
 
-  useEffect(() => setPresent(focused), [focused, setPresent]);
+  useEffect(() => setConversationVisible(focused), [focused, setConversationVisible]);
 
   const { atEnd, jumping, showsEnd } = list;
   // Don't report the read mark while the list moves: rows may yet be measured taller, and push the end out of the viewport.

@@ -10,7 +10,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
 import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
-import { OfferDialog } from './offer-dialog.tsx';
+import { PairingDialog } from './pairing-dialog.tsx';
 import { MoveDialog, RetireDialog } from './retire-dialog.tsx';
 
 const ICONS: Readonly<Record<DeviceKind, LucideIcon>> = {
@@ -25,7 +25,9 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   if (devices === undefined) return null;
   const { leftOut, list, offer } = devices;
   if (offer !== null)
-    return <OfferDialog devices={devices} offer={offer} onRetire={setRetiring} onClose={onClose} />;
+    return (
+      <PairingDialog devices={devices} offer={offer} onRetire={setRetiring} onClose={onClose} />
+    );
   const back = (): void => setRetiring(null);
   const device = list.find(({ id }) => id === retiring);
   if (device?.isSelf === true) return <MoveDialog onClose={back} />;
@@ -79,7 +81,7 @@ function DeviceActions(props: {
 }
 
 function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
-  const { offerPairingLink } = useActions();
+  const { createPairingLink } = useActions();
   const hasGroups = useChat(({ app }) => app.groups.some(({ phase }) => phase === 'open'));
   if (routes.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
@@ -88,12 +90,12 @@ function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
   return (
     <div className="device-links">
       {forPhone !== undefined && (
-        <Button onClick={() => void offerPairingLink({ route: forPhone })}>
+        <Button onClick={() => void createPairingLink({ route: forPhone })}>
           <Smartphone size={18} aria-hidden />
           {t.devices.addPhone}
         </Button>
       )}
-      <Button onClick={() => void offerPairingLink({ route: 'computer' })}>
+      <Button onClick={() => void createPairingLink({ route: 'computer' })}>
         <Laptop size={18} aria-hidden />
         {t.devices.linkComputer}
       </Button>

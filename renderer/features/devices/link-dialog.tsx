@@ -2,7 +2,7 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
+import type { PairingResponderView } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -64,7 +64,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
 }
 
 interface StepProps {
-  readonly request: LinkRequestView;
+  readonly request: PairingResponderView;
   readonly onEnd: () => void;
 }
 

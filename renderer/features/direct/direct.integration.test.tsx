@@ -77,20 +77,20 @@ test('an invitation opens as a chat, with the question in place of the composer'
 
 test('an accepted chat has faces, ticks and a composer before it opens, and loses no answer meanwhile', async () => {
   const card = groupCard({
-    sharedId: 'c',
+    crossDeviceId: 'c',
     name: ben.name,
     phase: 'joining',
     isDirect: true,
     colours: { own: 2, partner: 9 },
   });
   const greeting = { kind: 'greeting', sentAt: Date.now(), salt: '' } as const;
-  const early = [
+  const earlyMessages = [
     { ...greeting, text: 'Yes', isPosted: true },
     { ...greeting, text: 'At nine', isPosted: false },
   ];
-  const phase = { kind: 'joining', target: '', hint: null, mail: 'posted' } as const;
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail: 'posted' } as const;
   const direct = { ...NO_CHATS, chats: [CHAT] };
-  const app = appView({ groups: [{ ...card, early }], direct });
+  const app = appView({ groups: [{ ...card, earlyMessages }], direct });
   const fake = createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) });
   renderApp(fake);
   await screen.findByRole('textbox', { name: t.composer.field });

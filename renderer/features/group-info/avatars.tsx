@@ -7,7 +7,7 @@ import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/dir
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
-import { authorName, groupColours, isOwnPerson, shownColourOf } from '../../store/selectors.ts';
+import { authorName, groupColours, isSelfPerson, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 
@@ -28,7 +28,7 @@ export function MemberAvatar({
     if (picture?.isDownloaded === true)
       return attachmentUrl(app.selected, picture.message, ['avatar']);
     const chat = shownDirectChat(state);
-    return pictureAddressOf(chat, isOwnPerson(status, who) ? chat?.own : chat);
+    return pictureAddressOf(chat, isSelfPerson(status, who) ? chat?.own : chat);
   });
   return <Avatar name={name} colour={colour} size={size} picture={useLoadableUrl(address)} />;
 }

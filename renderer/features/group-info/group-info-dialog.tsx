@@ -48,7 +48,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       </div>
       <Description key={group.ref} group={group.ref} description={description} mayEdit={mayEdit} />
       <p className="info-small">
-        {infoRestricted ? t.groupInfo.adminsMay : t.groupInfo.everybodyMay}
+        {infoRestricted ? t.groupInfo.adminsOnly : t.groupInfo.everybodyMay}
       </p>
       {mayEdit && isAdmin(status) && (
         <ToggleField

@@ -46,7 +46,7 @@ test('in a restricted group a member is offered nothing, and is told why and who
   expect(screen.queryByRole('menuitem', { name: t.pins.unpin })).toBeNull();
   await userEvent.click(bar.getByText('Hut 4'));
   const dialog = within(await screen.findByRole('dialog'));
-  expect(dialog.getByText(t.groupInfo.adminsMay)).toBeTruthy();
+  expect(dialog.getByText(t.groupInfo.adminsOnly)).toBeTruthy();
   expect(dialog.getByText(t.groupInfo.olderApps([members[1]!.name]))).toBeTruthy();
   for (const name of [t.pictures.add, t.groupInfo.editDescription])
     expect(dialog.queryByRole('button', { name })).toBeNull();

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
-import { canSendToGroup, isOwnPerson } from '../../store/selectors.ts';
+import { canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { MemberAvatar } from './avatars.tsx';
@@ -14,7 +14,7 @@ export function MemberPortrait({ who }: { readonly who: PersonKey }) {
   const { run } = useActions();
   const status = useChat((state) => state.status);
   const picture = memberPictureOf(status, who);
-  const isOwn = isOwnPerson(status, who) && canSendToGroup(status);
+  const isOwn = isSelfPerson(status, who) && canSendToGroup(status);
   return (
     <>
       <div className="portrait">

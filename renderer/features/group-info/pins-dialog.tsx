@@ -30,7 +30,7 @@ export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
         </ul>
       )}
       <p className="info-small">
-        {isRestricted ? t.groupInfo.adminsMay : t.groupInfo.everybodyMay}
+        {isRestricted ? t.groupInfo.adminsOnly : t.groupInfo.everybodyMay}
       </p>
       <OlderAppsHint />
     </Dialog>

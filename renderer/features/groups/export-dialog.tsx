@@ -17,14 +17,14 @@ const FORMATS: readonly ExportFormat[] = ['page', 'text', 'json'];
 export function ExportDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const { exportConversation, showExportInFolder } = useActions();
-  const [form, setForm] = useState<ExportFormat>('page');
+  const [format, setForm] = useState<ExportFormat>('page');
   /** Null unless the last export was saved. */
   const [path, setPath] = useState<string | null>(null);
   const { isBusy: isWriting, problem, run } = useCommand();
 
   function save(): void {
     setPath(null);
-    void run(() => exportConversation({ group: group.ref, form }), setPath);
+    void run(() => exportConversation({ group: group.ref, format }), setPath);
   }
 
   return (
@@ -36,7 +36,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
             <input
               type="radio"
               name="form"
-              checked={form === value}
+              checked={format === value}
               onChange={() => setForm(value)}
             />
             <span>

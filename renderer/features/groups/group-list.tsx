@@ -113,7 +113,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
   );
   // An accepted invitation stays in `invitations` for a moment after its group has appeared; don't list both.
   const invitations = (direct?.invitations ?? []).filter(
-    ({ chat }) => query === '' && !groups.some(({ sharedId }) => sharedId === chat),
+    ({ chat }) => query === '' && !groups.some(({ crossDeviceId }) => crossDeviceId === chat),
   );
   const archived = query === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
@@ -189,9 +189,9 @@ function GroupLine(props: {
   readonly onChoose: () => void;
 }) {
   const { group, isSelected } = props;
-  const { early, newest, problem } = group;
+  const { earlyMessages, newest, problem } = group;
   const writtenAt =
-    newest?.writtenAt ?? early?.findLast((message) => message.kind === 'greeting')?.sentAt;
+    newest?.writtenAt ?? earlyMessages?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
@@ -272,9 +272,9 @@ function GroupLine(props: {
 
 /** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
 function GroupPreview({ group }: { readonly group: GroupCard }) {
-  const { early, isDirect, name, ref, phase, problem } = group;
+  const { earlyMessages, isDirect, name, ref, phase, problem } = group;
   const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
-  const own = early?.at(-1);
+  const own = earlyMessages?.at(-1);
   const beforeAdmission = own
     ? { ...own, author: '', isSelf: true }
     : first && { ...first, author: name, isSelf: false };

@@ -32,7 +32,7 @@ import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { MarkItems, MuteMenu } from './mark-items.tsx';
 import '../../ui/menu/menu.css';
-import { ownMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import type { NotificationLevel } from '../../../shared/mute.ts';
 
 /** Group actions that open a dialog first. */
@@ -186,7 +186,7 @@ export function GroupDialog(props: {
 }) {
   const { group, onClose, kind } = props;
   const { renameGroup, renameSelf } = useActions();
-  const ownName = useChat(({ status }) => ownMemberOf(status)?.name ?? '');
+  const ownName = useChat(({ status }) => selfMemberOf(status)?.name ?? '');
   switch (kind) {
     case 'name-group':
       return (

@@ -51,7 +51,7 @@ test('a browser’s first invitation says where messages wait, and only creating
   );
   expect(asked(fake, 'chooseRelays')).toEqual([]);
   await userEvent.click(create);
-  expect(asked(fake, 'chooseRelays')).toMatchObject([{ args: { own: null } }]);
+  expect(asked(fake, 'chooseRelays')).toMatchObject([{ args: { customUrls: null } }]);
 });
 
 test('an open invitation for fewer people is neither reused nor revoked', async () => {
@@ -145,7 +145,7 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   };
   own('computer');
   await press(t.mailbox.invite.addPhone);
-  expect(asked(fake, 'offerPairingLink')).toMatchObject([{ args: { route: 'site' } }]);
+  expect(asked(fake, 'createPairingLink')).toMatchObject([{ args: { route: 'site' } }]);
   await screen.findByRole('img', { name: t.devices.offer.code });
   own('computer', 'phone');
   await screen.findByRole('button', { name: t.invite.copy });

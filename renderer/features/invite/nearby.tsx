@@ -22,10 +22,13 @@ export function NearbyGroups(props: {
 }) {
   const name = props.name.trim();
   const { askToJoinNearby, searchNearby } = useActions();
-  const { asked, groups, search } = useChat((state) => state.app.nearby);
-  if (asked !== null)
+  const { outgoingRequest, groups, search } = useChat((state) => state.app.nearby);
+  if (outgoingRequest !== null)
     return (
-      <InviteRequestStatus asked={asked} onEnd={() => void askToJoinNearby({ id: null, name })} />
+      <InviteRequestStatus
+        asked={outgoingRequest}
+        onEnd={() => void askToJoinNearby({ id: null, name })}
+      />
     );
   if (groups.length === 0) {
     if (search === null) return null;
@@ -77,7 +80,7 @@ export function NearbyGroups(props: {
 
 /** Status of an invite request. */
 function InviteRequestStatus(props: {
-  readonly asked: NonNullable<NearbyView['asked']>;
+  readonly asked: NonNullable<NearbyView['outgoingRequest']>;
   readonly onEnd: () => void;
 }) {
   const { asked, onEnd } = props;
@@ -103,7 +106,7 @@ export function DiscoverableToggle() {
   const { advertiseNearby } = useActions();
   const { nearby, selected, settings } = useChat((state) => state.app);
   const title = useChat(groupTitle);
-  const isShown = nearby.visible.some(({ group }) => group === selected);
+  const isShown = nearby.advertised.some(({ group }) => group === selected);
   return (
     <ToggleField
       label={t.nearby.visible}

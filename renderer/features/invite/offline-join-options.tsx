@@ -13,7 +13,7 @@ export function OfflineJoinOptions({
   readonly link: string;
   readonly isInviteCopied: boolean;
 }) {
-  const { offerPairingLink, openDialog } = useActions();
+  const { createPairingLink, openDialog } = useActions();
   const isOffered = useChat(
     ({ app: { devices } }) =>
       devices?.routes.includes('site') === true &&
@@ -22,7 +22,7 @@ export function OfflineJoinOptions({
   if (!isOffered || !isSiteLink(link))
     return <p className="invite-hosts">{t.mailbox.invite.anyTime}</p>;
   const add = (): void => {
-    void offerPairingLink({ route: 'site' });
+    void createPairingLink({ route: 'site' });
     openDialog({ kind: 'devices', returnTo: 'invite' });
   };
   return (

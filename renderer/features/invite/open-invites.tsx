@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { InviteView, InviteKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorName, isAdmin, isOwnPerson } from '../../store/selectors.ts';
+import { authorName, isAdmin, isSelfPerson } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { describeTerms } from './invite-terms.tsx';
@@ -20,7 +20,7 @@ export function OpenInvites(props: {
       <ul>
         {invites.map((invite) => {
           const { key, maker, used } = invite;
-          const isOwn = isOwnPerson(status, maker);
+          const isOwn = isSelfPerson(status, maker);
           const { people, time } = describeTerms(invite, now);
           return (
             <li key={key} className="open-invite">

@@ -23,7 +23,7 @@ export function useInviteLocation(self: PeerProfile) {
     const placed = await setInviteReach({ reach: where });
     if (placed.ok && where === 'here') await advertiseNearby({ isOn: true });
     if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
-      await mailbox.run(() => chooseRelays({ own: null }));
+      await mailbox.run(() => chooseRelays({ customUrls: null }));
     if (!placed.ok) setChosen(null);
     return placed;
   }

@@ -7,7 +7,7 @@ import { BrowserLink } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
-import type { OfferedPreview } from './use-link-preview.ts';
+import type { DraftPreview } from './use-link-preview.ts';
 import './link-preview.css';
 
 /** Card height and range of thumbnail widths, pixels. */
@@ -62,7 +62,7 @@ function hostOf(address: string): string {
 
 /** Offers a preview above the composer and shows the one to be sent. Each click returns the focus to the input. */
 export function OfferedLinkPreview(props: {
-  readonly offer: OfferedPreview | null;
+  readonly offer: DraftPreview | null;
   readonly refocus: () => void;
 }) {
   if (props.offer === null) return null;

@@ -22,7 +22,7 @@ type PreviewRequest = { readonly address: string } & (
   | { readonly kind: 'ready'; readonly preview: LinkPreview }
 );
 
-export interface OfferedPreview {
+export interface DraftPreview {
   readonly address: string;
   /** Null before the click. */
   readonly request: PreviewRequest | null;
@@ -31,12 +31,12 @@ export interface OfferedPreview {
 }
 
 /** The preview to attach if the text is sent now. */
-export function previewIn(offered: OfferedPreview | null): LinkPreview | null {
+export function previewIn(offered: DraftPreview | null): LinkPreview | null {
   return offered?.request?.kind === 'ready' ? offered.request.preview : null;
 }
 
 /** Returns null if the text has no link that can have a preview. */
-export function useLinkPreview(text: string, isPossible: boolean): OfferedPreview | null {
+export function useLinkPreview(text: string, isPossible: boolean): DraftPreview | null {
   const { getLinkPreview } = useActions();
   const isOn = useChat(
     ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,

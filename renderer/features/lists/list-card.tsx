@@ -8,7 +8,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
-import { authorName, canSendToGroup, isOwnPerson } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
@@ -157,7 +157,7 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
   const isOwn =
-    useChat(({ status }) => isOwnPerson(status, author)) && content.hasInvalidSignature !== true;
+    useChat(({ status }) => isSelfPerson(status, author)) && content.hasInvalidSignature !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.

@@ -36,7 +36,7 @@ export function FileServerPrompt() {
         <Button
           look="link"
           aria-disabled={isBusy}
-          onClick={() => void run(() => chooseFileServers({ own: null }))}
+          onClick={() => void run(() => chooseFileServers({ customUrls: null }))}
         >
           {t.mailbox.files.switchOn}
         </Button>

@@ -200,7 +200,7 @@ test.each([
 test('an admin of an undecided group can accept the offer, or decline it', async () => {
   const fake = show({ status: alone({}) });
   await click(t.mailbox.files.switchOn);
-  expect(fake.asked('chooseFileServers')).toMatchObject([{ own: null }]);
+  expect(fake.asked('chooseFileServers')).toMatchObject([{ customUrls: null }]);
   await userEvent.click(within(offer().closest('[role=status]')).getAllByRole('button').at(-1));
   expect(fake.asked('switchFileServersOff')).toHaveLength(1);
 });
@@ -220,7 +220,7 @@ test('in the settings an admin names own servers, or switches them off', async (
   await userEvent.click(screen.getByText(t.mailbox.files.own.title));
   await userEvent.type(screen.getByLabelText(t.mailbox.files.own.field), 'x.example{Enter}');
   await click(t.mailbox.files.switchOff);
-  expect(fake.asked('chooseFileServers')).toMatchObject([{ own: 'x.example' }]);
+  expect(fake.asked('chooseFileServers')).toMatchObject([{ customUrls: 'x.example' }]);
   expect(fake.asked('switchFileServersOff')).toHaveLength(1);
 });
 

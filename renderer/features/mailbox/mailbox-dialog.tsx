@@ -120,7 +120,7 @@ function ServerChoices(props: {
 }) {
   const { isOn, texts } = props;
   const { isBusy, problem, run } = useCommand();
-  const choose = (own: string | null): void => void run(() => props.choose({ own }));
+  const choose = (customUrls: string | null): void => void run(() => props.choose({ customUrls }));
   return (
     <>
       <div className="mailbox-buttons">
@@ -135,14 +135,14 @@ function ServerChoices(props: {
           </Button>
         )}
       </div>
-      {props.offersOwn && <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />}
+      {props.offersOwn && <CustomServers texts={texts.own} isBusy={isBusy} onUse={choose} />}
       {isBusy && <ProgressLine words={t.mailbox.probing} />}
       {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
 }
 
-function OwnServers(props: {
+function CustomServers(props: {
   readonly texts: typeof t.mailbox.files.own;
   readonly isBusy: boolean;
   readonly onUse: (addresses: string) => void;
@@ -176,7 +176,7 @@ function OptOut({ isOut }: { readonly isOut: boolean }) {
         label={t.mailbox.stayOut}
         hint={t.mailbox.stayOutHint}
         checked={isOut}
-        onChange={(checked) => void run(() => setMailboxOptOut({ isOut: checked }))}
+        onChange={(checked) => void run(() => setMailboxOptOut({ isOptedOut: checked }))}
       />
       {problem !== null && <p role="alert">{problem}</p>}
     </>

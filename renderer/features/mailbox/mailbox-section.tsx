@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
-import { deviceName } from '../../store/selectors.ts';
+import { deviceOwnerLabel } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { isMailboxAvailable } from './use-mailbox.ts';
@@ -34,7 +34,7 @@ export function MailboxSummary({ status }: { readonly status: PeerStatus }) {
     .filter(
       ({ key }) => key !== self && mailbox?.state === 'on' && mailbox.unreachable.includes(key),
     )
-    .map(({ key }) => deviceName(status, key));
+    .map(({ key }) => deviceOwnerLabel(status, key));
   return (
     <>
       <p>{t.mailbox.standing[summaryKindOf(mailbox)]}</p>

@@ -194,7 +194,7 @@ test('a member who is no admin can stay out, but not decide for the group', asyn
   screen.getByText(t.mailbox.onlyAdmins([ben.name]));
   expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
   await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));
-  expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOut: true } }]);
+  expect(fake.asked('setMailboxOptOut')).toMatchObject([{ args: { isOptedOut: true } }]);
 });
 
 test('“Somewhere else” explains the mailbox first, and says so if no relay passes', async () => {

@@ -37,7 +37,7 @@ export function adminNames(status: PeerStatus): readonly string[] {
 export function useMailboxCommand() {
   const { chooseRelays } = useActions();
   const { isBusy, problem, run } = useCommand();
-  const switchOn = (): void => void run(() => chooseRelays({ own: null }));
+  const switchOn = (): void => void run(() => chooseRelays({ customUrls: null }));
   return { isBusy, problem, switchOn };
 }
 

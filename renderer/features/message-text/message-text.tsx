@@ -7,7 +7,7 @@ import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import type { Mention, PersonKey, Seq } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
-import { isOwnPerson } from '../../store/selectors.ts';
+import { isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
@@ -165,7 +165,7 @@ function hangingIndent(characters: number): CSSProperties {
 /** A mention, shown with the member's current name. */
 function MentionedName(props: { readonly who: PersonKey | null; readonly children: ReactNode }) {
   const { who } = props;
-  const mentionsUser = useChat(({ status }) => who === null || isOwnPerson(status, who));
+  const mentionsUser = useChat(({ status }) => who === null || isSelfPerson(status, who));
   const name = useChat(({ status }) =>
     status === null || who === null ? undefined : windowNamesOf(status.members).get(who),
   );

@@ -17,7 +17,12 @@ import {
 } from '../../store/conversation/holders.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
-import { authorName, awaitedVoters, canSendToGroup, deviceName } from '../../store/selectors.ts';
+import {
+  authorName,
+  awaitedVoters,
+  canSendToGroup,
+  deviceOwnerLabel,
+} from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
@@ -159,7 +164,9 @@ function explainMissingNumber(status: PeerStatus | null): string {
 }
 
 function deviceNames(status: PeerStatus | null, keys: readonly PeerKey[]): string {
-  return status === null ? '' : t.and([...new Set(keys.map((key) => deviceName(status, key)))]);
+  return status === null
+    ? ''
+    : t.and([...new Set(keys.map((key) => deviceOwnerLabel(status, key)))]);
 }
 
 function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion[] }) {

@@ -437,6 +437,6 @@ function describeState({
   const words = { delivery: delivery === null ? '' : describeDelivery(delivery) };
   if (state === 'unsendable') return { ...words, ...t.states.unsendable };
   if (seq === null) return { ...words, place: '', short: '', long: '' };
-  const { long, short } = t.states[state === 'doubtful' ? 'doubtful' : 'final'];
+  const { long, short } = t.states[state === 'diverged' ? 'diverged' : 'final'];
   return { ...words, place: `#${seq}`, short: short(String(seq)), long: long(seq) };
 }

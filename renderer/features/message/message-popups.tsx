@@ -62,7 +62,7 @@ import { PinItem } from '../group-info/pin-parts.tsx';
 import { BookmarkItem } from '../overview/bookmark.tsx';
 import { MoveMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from './reaction-items.tsx';
-import { usePlainWords } from '../../ui/touch/use-plain-words.ts';
+import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
 import { MessageDetails } from './message-details.tsx';
@@ -339,7 +339,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
 function RareItems({ message, onOpen }: MenuItemsProps) {
   const { beginSelection, copyText } = useActions();
   const { seq } = message;
-  const isPlain = usePlainWords();
+  const isPlain = useHidesProtocolDetails();
   return (
     <>
       {seq !== null && !isPlain && (

@@ -4,7 +4,7 @@ import type { Delivery } from '../../store/conversation/delivery.ts';
 
 type DeliveryTick = Delivery['kind'];
 
-/** Read differs from delivered in weight as well as in colour. */
+/** The “read” tick is bolder than the “delivered” one, so that colour is not the only cue. */
 const TICK_ICONS = {
   sending: { Icon: Clock, size: 12, strokeWidth: 2 },
   refused: { Icon: Clock, size: 12, strokeWidth: 2 },

@@ -26,7 +26,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
   const hostHint = use(HostHint);
   const isTouch = useIsTouch();
   const name = sanitizeLine(card?.name ?? chat?.name ?? '');
-  const isEmpty = (chat?.texts.length ?? 0) === 0 && card?.early === undefined;
+  const isEmpty = (chat?.texts.length ?? 0) === 0 && card?.earlyMessages === undefined;
   return (
     <div className="window">
       <div className="window-centre">

@@ -27,7 +27,7 @@ import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
 export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[] | undefined {
-  return selectedGroup(app)?.early;
+  return selectedGroup(app)?.earlyMessages;
 }
 
 /**

@@ -108,7 +108,9 @@ function InviteSummary({
   // Touch mode omits the instructions: the field and the button are the only things on a phone's screen.
   const isTouch = useIsTouch();
   const whatToDo = !isTouch && (hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin);
-  const known = useChat((state) => state.app.groups.find(({ ref }) => ref === invite.known));
+  const known = useChat((state) =>
+    state.app.groups.find(({ ref }) => ref === invite.existingGroup),
+  );
   const name = sanitizeLine(known?.name ?? invite.name);
   const by = sanitizeLine(invite.by);
   const who = by === '' ? '' : t.invitation.invites(by);

@@ -16,7 +16,7 @@ test.each([
   ['posted', ''],
   ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
-  const phase = { kind: 'joining', target: '', hint: null, mail } as const;
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail } as const;
   const app = appView({ groups: [groupCard({ name: 'Hut', phase: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   const title = await screen.findByRole('heading', { level: 1, name: 'Hut' });
@@ -44,7 +44,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
 
 test('a forbidden browser is told so, also after a change of language', async () => {
   const hint = 'The notice in the earlier language.';
-  const phase = { kind: 'joining', target: '', hint, isLocalProblem: true, isForbidden: true };
+  const phase = { kind: 'joining', joinLabel: '', hint, isLocalProblem: true, isForbidden: true };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByRole('heading', { name: t.browser.forbiddenTitle });
   expect(screen.queryByText(t.browser.keepOpen.title)).toBeNull();
@@ -54,7 +54,7 @@ test('a waiting guest sees who is in the group, who has been notified, and other
   const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
   const phase = {
     kind: 'joining',
-    target: '',
+    joinLabel: '',
     hint: null,
     mail: 'posted',
     invited,
@@ -69,7 +69,7 @@ test('a waiting guest sees who is in the group, who has been notified, and other
 });
 
 test('a guest whose request is about to ring a member is not asked to chase that member', async () => {
-  const phase = { kind: 'joining', target: '', hint: null, mail: 'posted', willNotify: true };
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail: 'posted', willNotify: true };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByText(t.mailbox.joining.next(''));
   expect(screen.queryByRole('button', { name: t.mailbox.joining.tell('') })).toBeNull();
@@ -83,7 +83,7 @@ test.each([
   async (mail, waits) => {
     const intro = { name: 'Ada', colour: 0, texts: [{ sentAt: 1, text: 'Hi' }], isWhole: true };
     const preview = { description: '', pins: [], intro };
-    const phase = { kind: 'joining', target: '', hint: null, mail, preview, notified: ['Ada'] };
+    const phase = { kind: 'joining', joinLabel: '', hint: null, mail, preview, notified: ['Ada'] };
     renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
     await screen.findByText('Hi');
     const { next, notified } = t.mailbox.joining;
@@ -99,7 +99,7 @@ test('a guest who looks for photos is told when they will work', async () => {
 });
 
 test('a guest whose invitation has ended is promised no photos', async () => {
-  const phase = { kind: 'joining', target: '', hint: null, mail: 'refused' };
+  const phase = { kind: 'joining', joinLabel: '', hint: null, mail: 'refused' };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await userEvent.click(await screen.findByRole('button', { name: t.joining.early.files }));
   const composer = screen.getByRole('form', { name: t.composer.title });

@@ -131,7 +131,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
 
 /** Rarely needed information and actions. Open from the start if the user has typed the address, or the obstacle is on this device. */
 function Details({ phase }: { readonly phase: JoiningPhase }) {
-  const { invited, isLocalProblem = false, mail, hint, target } = phase;
+  const { invited, isLocalProblem = false, mail, hint, joinLabel } = phase;
   const { cancelJoin } = useActions();
   const today = useToday();
   // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
@@ -143,7 +143,7 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
       open={(invited === undefined && mail === undefined) || isLocalProblem}
     >
       <summary>{t.common.details}</summary>
-      {!isLocalProblem && <p>{mail === undefined ? (hint ?? target) : t.mailbox.explained}</p>}
+      {!isLocalProblem && <p>{mail === undefined ? (hint ?? joinLabel) : t.mailbox.explained}</p>}
       {mail === 'posted' && <p>{t.mailbox.joining.comeBack}</p>}
       {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
       <div className="joining-buttons">
@@ -254,17 +254,17 @@ function BackgroundJoinHint() {
 
 /** Advice on how to get admitted. */
 function adviceFor(phase: JoiningPhase): string {
-  const { joinFailure, isLocalProblem, hint, target } = phase;
+  const { joinFailure, isLocalProblem, hint, joinLabel } = phase;
   if (isLocalProblem === true) return hint ?? '';
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
-  return t.joining.needed[addressScopeOf([target])](inviterIn(phase));
+  return t.joining.needed[addressScopeOf([joinLabel])](inviterIn(phase));
 }
 
 /** Offers a reminder that asks a member to come online. */
 function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
-  const isNear = addressScopeOf([phase.target]) === 'network' && phase.invited !== undefined;
+  const isNear = addressScopeOf([phase.joinLabel]) === 'network' && phase.invited !== undefined;
   const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
   return <ShareTextButton recipientName={by} label={t.joining.copyNote(by)} text={text} />;
 }

@@ -133,9 +133,9 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
 }
 
 /** The card's heading. */
-function headOf({ isCopied }: StartView, mode: StartMode | null, isPrefilled: boolean) {
+function headOf({ isFromClipboard }: StartView, mode: StartMode | null, isPrefilled: boolean) {
   const { title, body } = t.start[isPrefilled ? 'invited' : (mode ?? 'first')];
-  return { title, body: isPrefilled && isCopied ? t.invitation.copied : body };
+  return { title, body: isPrefilled && isFromClipboard ? t.invitation.copied : body };
 }
 
 function StartHead({ title, body }: ReturnType<typeof headOf>) {
@@ -152,7 +152,7 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
 function namedInviteOf(parsed: InviteParseResult): InviteLinkInfo | null {
   if (parsed.kind !== 'read') return null;
   const { invite } = parsed;
-  return invite.known === null && sanitizeLine(invite.name) !== '' ? invite : null;
+  return invite.existingGroup === null && sanitizeLine(invite.name) !== '' ? invite : null;
 }
 
 function SubmitButton({

@@ -20,8 +20,10 @@ export function StartChoice(
   props: FieldsProps & Pick<ComponentProps<typeof NearbyGroups>, 'onRefuse'>,
 ) {
   const { change, form, onRefuse } = props;
-  const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
-  const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
+  const isAnyNear = useChat(
+    ({ app }) => app.nearby.groups.length > 0 || app.nearby.outgoingRequest !== null,
+  );
+  const isAsking = useChat(({ app }) => app.nearby.outgoingRequest?.state === 'waiting');
   const { discovers } = useCapabilities();
   usePastedInvite((invite) => change({ mode: 'invite', invite }));
   return (

@@ -8,7 +8,7 @@ import {
   authorName,
   describeRoute,
   isAdmin,
-  isOwnPerson,
+  isSelfPerson,
   peopleOf,
   personEntryOf,
 } from '../../store/selectors.ts';
@@ -51,7 +51,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       <ReplacePrompt member={member} onReplace={setRemoving} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        {!isOwnPerson(status, who) && isAdmin(status) && (
+        {!isSelfPerson(status, who) && isAdmin(status) && (
           <>
             <Button onClick={() => setRemoving(who)}>{t.person.remove}</Button>
             <Button
@@ -61,7 +61,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
             </Button>
           </>
         )}
-        {!isOwnPerson(status, who) && member.uninvited !== true && !isVerified && (
+        {!isSelfPerson(status, who) && member.uninvited !== true && !isVerified && (
           <Button
             look={isTouch ? 'plain' : 'soft'}
             onClick={() => openDialog({ kind: 'safety-number' })}
@@ -83,7 +83,7 @@ function ReplacePrompt(props: {
   const status = useChat((state) => state.status);
   if (status === null || !isAdmin(status) || hasTypedIds(status)) return null;
   const earlier = seniorNamesakeOf(status.members, member);
-  if (earlier === null || isOwnPerson(status, earlier.key)) return null;
+  if (earlier === null || isSelfPerson(status, earlier.key)) return null;
   // A removal revokes the removed member's invite, on which a pending admission may depend.
   if (member.admissionSeq === undefined && member.invitedWith === earlier.invitedWith) return null;
   const name = authorName(status, earlier.key);
@@ -103,18 +103,18 @@ function Facts({ member, name }: { readonly member: MemberPerson; readonly name:
   const online =
     status === null ? undefined : peopleOf(status).online.find((person) => person.key === key);
   const route = online === undefined ? '' : describeRoute(status, online);
-  const inviter = isOwnPerson(status, invitedBy)
+  const inviter = isSelfPerson(status, invitedBy)
     ? t.person.invitedByYou
     : t.person.invitedBy(authorName(status, invitedBy ?? ''));
   return (
     <>
       {uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
       {admin === true && <p>{t.person.admin}</p>}
-      {member.learner === true && !isOwnPerson(status, key) && <p>{t.browser.member(name)}</p>}
+      {member.learner === true && !isSelfPerson(status, key) && <p>{t.browser.member(name)}</p>}
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
       {route !== '' && <p>{route}</p>}
-      {!isOwnPerson(status, key) && uninvited !== true && (isVerified || !isTouch) && (
+      {!isSelfPerson(status, key) && uninvited !== true && (isVerified || !isTouch) && (
         <p>{isVerified ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
       )}
     </>

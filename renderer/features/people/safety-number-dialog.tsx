@@ -1,6 +1,6 @@
 /** The group's safety number: if two screens show the same one, both have the same public keys for all members. */
 import { useEffect, useState } from 'react';
-import { isMember, type SafetyNumber } from '../../../shared/model.ts';
+import { isAuthorised, type SafetyNumber } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -14,7 +14,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
   const [result, setResult] = useState<'done' | 'changed' | null>(null);
   const members = useChat(({ status }) =>
     personsOf(status?.members ?? [])
-      .filter(isMember)
+      .filter(isAuthorised)
       .map(({ key }) => key)
       .join(),
   );

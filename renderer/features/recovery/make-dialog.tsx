@@ -11,12 +11,12 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { UncoveredGroups } from './recovery-section.tsx';
 
 export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => void }) {
-  const { keepRecoveryFile, makeRecoveryFile } = useActions();
+  const { finishRecoveryFile, makeRecoveryFile } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const [made, setMade] = useState<NewRecoveryFile | null>(null);
   const { isBusy, problem, run } = useCommand();
   // Discard an unsaved recovery file when the dialog unmounts.
-  useEffect(() => () => void keepRecoveryFile({ isKept: false }), [keepRecoveryFile]);
+  useEffect(() => () => void finishRecoveryFile({ wasSaved: false }), [finishRecoveryFile]);
   if (made !== null) return <PassphraseDialog file={made} onClose={onClose} />;
   if (recovery === undefined) return null;
 
@@ -52,7 +52,7 @@ function PassphraseDialog({
   readonly file: NewRecoveryFile;
   readonly onClose: () => void;
 }) {
-  const { keepRecoveryFile, saveRecoveryFile } = useActions();
+  const { finishRecoveryFile, saveRecoveryFile } = useActions();
   const [isNoted, setNoted] = useState(false);
   const [isSaved, setSaved] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
@@ -61,7 +61,7 @@ function PassphraseDialog({
     const saved = await saveRecoveryFile({ text: file.text });
     setProblem(saved.ok ? null : saved.error.message);
     if (!saved.ok || !saved.value) return;
-    await keepRecoveryFile({ isKept: true });
+    await finishRecoveryFile({ wasSaved: true });
     setSaved(true);
   }
 

@@ -119,9 +119,10 @@ function Confirmation({
   words,
 }: UnlockedFile & { readonly onClose: () => void }) {
   const { restoreFromFile } = useActions();
-  const [retires, setRetires] = useState(true);
+  const [retiresOthers, setRetires] = useState(true);
   const { problem, run } = useCommand();
-  const restore = (): void => void run(() => restoreFromFile({ file, words, retires }), onClose);
+  const restore = (): void =>
+    void run(() => restoreFromFile({ file, words, retiresOthers }), onClose);
   const texts = t.recovery.restore;
   return (
     <Dialog title={texts.title} onClose={onClose}>
@@ -132,7 +133,7 @@ function Confirmation({
       <ToggleField
         label={texts.retires}
         hint={texts.retiresHint}
-        checked={retires}
+        checked={retiresOthers}
         onChange={setRetires}
       />
       <p className="field-hint">

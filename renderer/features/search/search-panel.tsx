@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { searchableTextOf } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
-import { authorName, canSendToGroup, isOwnPerson } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
@@ -20,7 +20,7 @@ import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
 import { describeList } from '../lists/list-summary.ts';
-import { usePlainWords } from '../../ui/touch/use-plain-words.ts';
+import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import type { AnyHit } from './new-hits.ts';
 import { authorQuery, type Search, topicQuery, useSearch } from './use-search.ts';
 import './search-panel.css';
@@ -184,7 +184,7 @@ function HitLine(props: {
   const { author: key, writtenAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
   const canSend = useChat(({ status }) => canSendToGroup(status));
-  const isPlain = usePlainWords();
+  const isPlain = useHidesProtocolDetails();
   const today = useToday();
   return (
     <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
@@ -229,7 +229,7 @@ function Hints(props: {
 
   const exampleName = useChat(({ status }) => {
     const other = status?.members.find(
-      ({ departed, key }) => !isOwnPerson(status, key) && !departed,
+      ({ departed, key }) => !isSelfPerson(status, key) && !departed,
     );
     return authorName(status, other?.key ?? status?.key ?? '');
   });

@@ -27,7 +27,7 @@ import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
 import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
-import { useIsOffline, useIsHostGone } from './connection-notice.tsx';
+import { useIsOffline, useIsServingPeerGone } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
 import { Notices } from './notices.tsx';
@@ -39,7 +39,7 @@ import { useMinute } from '../../hooks/use-today.ts';
 export const HostHint = createContext<ReactNode>(null);
 
 /** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostHint}. */
-export const IsChatLeft = createContext(false);
+export const IsConversationCovered = createContext(false);
 
 export function ChatWindow(props: {
   readonly phase: Extract<GroupPhase, { readonly kind: 'open' }>;
@@ -98,9 +98,11 @@ export function ChatWindow(props: {
               <FileServerPrompt key={`files ${phase.origin}`} />
               <AlwaysOnForPhonesPrompt />
               <RecoveryPrompt />
-              <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
+              <IsConversationCovered
+                value={sides.isCovering && sides.groups.over && sides.groups.shown}
+              >
                 {hostHint}
-              </IsChatLeft>
+              </IsConversationCovered>
               <Composer key={topic} hint={hint} />
             </>
           )}
@@ -115,7 +117,7 @@ export function ChatWindow(props: {
 
 /** The composer's hint. The hint about absent members is omitted while this device is offline: `ConnectionNotice` gives the real cause. */
 function useComposerHint(health: GroupHealth | null): string {
-  const isHostGone = useIsHostGone();
+  const isHostGone = useIsServingPeerGone();
   const hasNoConnection = useIsOffline() || isHostGone;
   return hasNoConnection && health?.kind === 'alone' ? '' : (health?.composerHint ?? '');
 }

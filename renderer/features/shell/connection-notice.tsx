@@ -14,7 +14,7 @@ import { useListener } from '../../hooks/use-listener.ts';
 const SHOWN_AFTER_MS = 3_000;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
-export function useIsHostGone(): boolean {
+export function useIsServingPeerGone(): boolean {
   const isCutOff = useChat((chat) => chat.status !== null && isDisconnectedBrowser(chat));
   // A member's computer serves the page at `/`. The site serves it from a subfolder, and there it depends on no member's computer.
   return isCutOff && location.pathname === '/';
@@ -33,7 +33,7 @@ export function useIsOffline(): boolean {
 }
 
 export function ConnectionNotice() {
-  const isHostGone = useIsHostGone();
+  const isHostGone = useIsServingPeerGone();
   const hasNoConnection = useIsOffline();
   // Show no notice in a hidden tab, because it closes its connections on purpose.
   const isVisible = useIsVisible();

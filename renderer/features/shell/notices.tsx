@@ -28,7 +28,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
-  const { dismissWarning, forkGroup, joinAgain, run } = useActions();
+  const { dismissWarning, forkGroup, prefillRejoin, run } = useActions();
   const alarm = health?.tone === 'alarm';
   const isRemoved = health?.kind === 'removed';
   return (
@@ -40,8 +40,8 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
             <p>
               <strong>{health.headline}</strong> {health.detail}
             </p>
-            <Button onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}>
-              {isRemoved ? t.health.removed.forget : t.cards.joinAgain}
+            <Button onClick={() => (isRemoved ? run('leave-group') : void prefillRejoin())}>
+              {isRemoved ? t.health.removed.forget : t.cards.prefillRejoin}
             </Button>
           </div>
         </Banner>

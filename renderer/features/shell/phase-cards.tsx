@@ -2,11 +2,11 @@
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
 import { createContext, type ReactNode, use } from 'react';
 import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
-import { groupEndingText } from '../../../shared/i18n/endings.ts';
+import { groupEndingText } from '../../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CopiedFolderPrompt } from '../recovery/copy-prompt.tsx';
+import { CopiedFolderPrompt } from '../recovery/copied-folder-prompt.tsx';
 import './start-card.css';
 
 /** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
@@ -55,7 +55,7 @@ export function EndedCard(props: {
   const reopening = { again: t.cards.openAgain, onRetry: () => void reopenGroup() };
   if (error === null) return <PhaseCard isCalm {...t.cards.away} {...reopening} />;
   const rejoining = {
-    again: t.cards.joinAgain,
+    again: t.cards.prefillRejoin,
     onRetry: () => {
       onJoin();
       void selectGroup({ group: null });

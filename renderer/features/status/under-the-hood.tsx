@@ -2,7 +2,7 @@
 import { Check, Copy, Eye } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerView } from '../../../shared/model.ts';
+import type { RemotePeerStatus } from '../../../shared/model.ts';
 import { type QuorumView, statusQuorumOf } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
@@ -185,7 +185,7 @@ function Connections({ status }: { readonly status: PeerStatus }) {
   );
 }
 
-function describeLatency({ connected, rttMs, suspected }: PeerView): ReactNode {
+function describeLatency({ connected, rttMs, suspected }: RemotePeerStatus): ReactNode {
   if (!connected) return t.protocolPanel.notConnected;
   if (suspected) return t.protocolPanel.silent;
   if (rttMs === null) return t.protocolPanel.isConnected;

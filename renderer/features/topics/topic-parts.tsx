@@ -64,10 +64,10 @@ export function MoveMenu(props: { readonly message: TextRow }) {
 
 /** Creates a topic and switches to it. */
 export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
-  const { openTopic, showTopic } = useActions();
+  const { getOrCreateTopic, showTopic } = useActions();
 
   async function open(name: string) {
-    const opened = await openTopic({ name });
+    const opened = await getOrCreateTopic({ name });
     if (opened.ok) await showTopic({ topic: opened.value });
     return opened;
   }

@@ -99,7 +99,13 @@ test.each([
   renderApp(
     createFakeBridge({
       app: appView({ capabilities, groups: [], selected: null, start }),
-      invite: ok({ groupId: 'ab', name: 'Lake', by: 'Ada', seeds: [`${host}:6001`], known: null }),
+      invite: ok({
+        groupId: 'ab',
+        name: 'Lake',
+        by: 'Ada',
+        seeds: [`${host}:6001`],
+        existingGroup: null,
+      }),
     }),
   );
   const { textContent } = await screen.findByRole('heading', { name: /Lake/ });
@@ -114,7 +120,7 @@ test.each([
   ['javascript:alert(1)//#lockstep://join?a', true, 0],
 ])('a page in the Wi-Fi leads on to %s (mailbox: %s) %i times', async (link, mail, count) => {
   vi.spyOn(location, 'hostname', 'get').mockReturnValue('192.168.1.20');
-  const invite = { groupId: 'ab', name: 'Lake', by: 'Ada', seeds: [], known: null };
+  const invite = { groupId: 'ab', name: 'Lake', by: 'Ada', seeds: [], existingGroup: null };
   renderApp(
     createFakeBridge({
       app: appView({
@@ -137,7 +143,14 @@ test('the form says who is in the group', async () => {
   renderApp(
     createFakeBridge({
       app: appView({ capabilities, groups: [], selected: null, start }),
-      invite: ok({ groupId: 'ab', name: 'Lake', by: 'Ada', people, seeds: [], known: null }),
+      invite: ok({
+        groupId: 'ab',
+        name: 'Lake',
+        by: 'Ada',
+        people,
+        seeds: [],
+        existingGroup: null,
+      }),
     }),
   );
   expect(await screen.findByText('Ada, <b>Ben, Cleo and 9 others')).toBeDefined();

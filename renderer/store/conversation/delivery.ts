@@ -5,7 +5,7 @@ import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.t
 import { isOnServer } from '../../../shared/status/mailbox.ts';
 import { hasLeftOrWasRemoved, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
-import { canSendToGroup, isOwnPerson, selectedGroup } from '../selectors.ts';
+import { canSendToGroup, isSelfPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import { type MessageRow, newestMessageIndex, rowAt } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
@@ -37,7 +37,7 @@ const DELIVERED: Delivery = { kind: 'delivered' };
 /** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
 export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | null {
   const { files, status } = inputs;
-  if (status === null || status.diverged || !isOwnPerson(status, row.author)) return null;
+  if (status === null || status.diverged || !isSelfPerson(status, row.author)) return null;
   const ofRecord = deliveryOfRecord(inputs, status, row);
   if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
   const { file, reducedPicture } = row.content;
@@ -58,7 +58,7 @@ function deliveryOfRecord(
   if (by > 0) return { kind: 'read', by, of };
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
-  const isOther = (key: string): boolean => !isOwnPerson(status, key);
+  const isOther = (key: string): boolean => !isSelfPerson(status, key);
   const { lacking, leftFor, storedBy } = holdersOf(inputs, row);
   if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
@@ -68,9 +68,9 @@ function deliveryOfRecord(
   if (leftFor.some(isOther)) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
-  const isLacked = row.seq === null || lacking.some(isOther);
-  if (!usesMailbox(status)) return isLacked ? SENDING : null;
-  return deliveryByMail(inputs, status, row, isLacked);
+  const isMissingAtOthers = row.seq === null || lacking.some(isOther);
+  if (!usesMailbox(status)) return isMissingAtOthers ? SENDING : null;
+  return deliveryByMail(inputs, status, row, isMissingAtOthers);
 }
 
 /**
@@ -86,7 +86,7 @@ function hasPartnerAnswered(
   const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
   const hasAnswer = rows.some(
     (row) =>
-      row.kind === 'message' && row.writtenAt > writtenAt && !isOwnPerson(status, row.author),
+      row.kind === 'message' && row.writtenAt > writtenAt && !isSelfPerson(status, row.author),
   );
   return hasAnswer && app.settings.readReceipts;
 }
@@ -100,8 +100,8 @@ function wasBroadcast(
   status: PeerStatus,
   { id, state }: MessageRow,
 ): boolean {
-  if (state === 'pending' || writtenWhileAlone.has(id)) return false;
-  if (status.peers.some((peer) => isLive(peer) && !isOwnPerson(status, peer.key))) return true;
+  if (state === 'in-flight' || writtenWhileAlone.has(id)) return false;
+  if (status.peers.some((peer) => isLive(peer) && !isSelfPerson(status, peer.key))) return true;
   // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
   return state === 'awaiting-quorum' && !usesMailbox(status) && isOnlyDevice(status);
 }
@@ -109,7 +109,7 @@ function wasBroadcast(
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
     status.members.filter(
-      (member) => !hasLeftOrWasRemoved(member) && isOwnPerson(status, member.key),
+      (member) => !hasLeftOrWasRemoved(member) && isSelfPerson(status, member.key),
     ).length === 1
   );
 }
@@ -119,13 +119,13 @@ function deliveryByMail(
   { deliveries }: DeliveryInputs,
   status: PeerStatus,
   { author, content, id, seq }: MessageRow,
-  isLacked: boolean,
+  isMissingAtOthers: boolean,
 ): Delivery | null {
   const [oldest] = deliveries;
   // `deliveries` covers only recent messages. An author's messages arrive in order and their ids sort by time, so an older message is
   // delivered if the oldest listed one is.
   if (oldest !== undefined && id < oldest.message)
-    return oldest.deliveredTo.some((key) => !isOwnPerson(status, key)) ? DELIVERED : null;
+    return oldest.deliveredTo.some((key) => !isSelfPerson(status, key)) ? DELIVERED : null;
   const isPosted = status.mailbox?.unposted === 0;
   const tracked = deliveries.find(({ message }) => message === id);
   if (tracked !== undefined) {
@@ -139,12 +139,12 @@ function deliveryByMail(
   // Only the writing device tracks delivery by mail. A final row does not name it, so assume this device only if the user has no other.
   const device = ('device' in content ? content.device : undefined) ?? author;
   const isWrittenHere = seq === null ? device === status.key : isOnlyDevice(status);
-  return isWrittenHere && (isLacked || !isPosted) ? SENDING : null;
+  return isWrittenHere && (isMissingAtOthers || !isPosted) ? SENDING : null;
 }
 
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
   const { isUndelivered, mail } = file;
-  if (fileHoldersOf(status, file).some((key) => !isOwnPerson(status, key))) return DELIVERED;
+  if (fileHoldersOf(status, file).some((key) => !isSelfPerson(status, key))) return DELIVERED;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
   if (mail?.kind === 'uploading') return uploadOf(mail.fraction);

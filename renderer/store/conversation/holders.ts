@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, isOwnPerson, readMarkOf } from '../selectors.ts';
+import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { MessageRow } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -41,7 +41,7 @@ export function holdersOf(
   // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
   const writer =
-    isOwnPerson(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
+    isSelfPerson(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
   const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
   const lacks = (key: PeerKey): boolean =>
@@ -76,7 +76,7 @@ export function ownerNamesOf(
     counts.set(owner, (counts.get(owner) ?? 0) + 1);
   }
   return Array.from(counts, ([who, count]) => {
-    const name = isOwnPerson(status, who) ? t.common.you : authorName(status, who);
+    const name = isSelfPerson(status, who) ? t.common.you : authorName(status, who);
     return count === 1 ? name : t.people.withDevices(name, count);
   });
 }
@@ -84,7 +84,7 @@ export function ownerNamesOf(
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
   return personsOf(status?.members ?? [])
-    .filter((person) => !hasLeftOrWasRemoved(person) && !isOwnPerson(status, person.key))
+    .filter((person) => !hasLeftOrWasRemoved(person) && !isSelfPerson(status, person.key))
     .map(({ key }) => key);
 }
 
@@ -93,7 +93,7 @@ export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): readonly PersonKey[] {
-  const marks = isOwnPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
+  const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
   // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.
   const byId = marks.flatMap(([key, last]) =>
     id <= last ? personOf(key, status?.members ?? []) : [],

@@ -16,7 +16,7 @@ import {
   type ShownRow,
   type TextRow,
 } from './rows.ts';
-import { authorName, canSendToGroup, isAdmin, isOwnPerson } from '../selectors.ts';
+import { authorName, canSendToGroup, isAdmin, isSelfPerson } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -109,7 +109,7 @@ export function isEditable(status: PeerStatus | null, message: TextRow): boolean
 /** Whether the user may edit and delete a message. */
 export function isChangeable(status: PeerStatus | null, { author, content }: TextRow): boolean {
   return (
-    canSendToGroup(status) && isOwnPerson(status, author) && content.hasInvalidSignature !== true
+    canSendToGroup(status) && isSelfPerson(status, author) && content.hasInvalidSignature !== true
   );
 }
 
@@ -143,7 +143,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
   const { author, id, content } = row;
   const { file, linkPreview } = content;
   const text = textWithResult(content, (who) => authorName(status, who));
-  const isOwn = isOwnPerson(status, author) || text === '';
+  const isOwn = isSelfPerson(status, author) || text === '';
   const quote = `${t.forwarding.wrote(authorName(status, author))}\n${text}`;
   return {
     text: isOwn ? text : `> ${quote.replaceAll('\n', '\n> ')}`,

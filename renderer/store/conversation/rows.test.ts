@@ -88,7 +88,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
     ['final', 'message 1'],
     ['final', 'erased'],
     ['awaiting-quorum', 'a'],
-    ['pending', 'b'],
+    ['in-flight', 'b'],
     'placeholder',
   ]);
 });

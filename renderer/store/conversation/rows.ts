@@ -32,18 +32,18 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
  * - `written-alone`: no other member has it.
- * - `pending`: it is in flight.
+ * - `in-flight`: it is in flight.
  * - `awaiting-quorum`: the online members have it, or it travels by mail.
  * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
- * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
+ * - `diverged`: it is final here, but this peer's history has diverged from the group's.
  */
 export type MessageState =
   | 'written-alone'
-  | 'pending'
+  | 'in-flight'
   | 'awaiting-quorum'
   | 'unsendable'
   | 'final'
-  | 'doubtful';
+  | 'diverged';
 
 /** A user's message. */
 export interface MessageRow {
@@ -108,7 +108,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     if (pending === undefined) return PLACEHOLDER;
     const state =
       pending.provisionalSeq === null && pending.isDetached !== true
-        ? 'pending'
+        ? 'in-flight'
         : 'awaiting-quorum';
     return toMessageRow(pending, { state, seq: null, protocolEventsBefore: null });
   }
@@ -117,7 +117,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
 }
 
 /** A row with the row above it and the system lines around it. */
-export interface RowWithContext {
+export interface RowWithNeighbours {
   readonly row: ShownRow;
   /** Null for the first row. */
   readonly above: ShownRow | null;
@@ -125,7 +125,7 @@ export interface RowWithContext {
   readonly joinedAbove: readonly PersonKey[] | undefined;
   readonly joinedBelow: readonly PersonKey[] | undefined;
   /** See {@link foldedJoinsAt}. */
-  readonly foldedJoins: readonly PersonKey[] | null;
+  readonly collapsedJoins: readonly PersonKey[] | null;
   /** See {@link calendarTimeAt}. */
   readonly calendarTime: number;
   /** Earlier messages are missing. True for one row at most. */
@@ -139,7 +139,7 @@ export interface RowWithContext {
 export function rowWithContext(
   conversation: ConversationState,
   rowIndex: RowIndex,
-): RowWithContext {
+): RowWithNeighbours {
   const { pendingJoins } = conversation.foldedPending;
   const row = rowAt(conversation, rowIndex);
   return {
@@ -147,7 +147,7 @@ export function rowWithContext(
     above: rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1),
     joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
     joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
-    foldedJoins: foldedJoinsAt(conversation, rowIndex),
+    collapsedJoins: foldedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
     trailingSummary: rowIndex === conversation.rowCount ? conversation.trailingSummary : null,
@@ -318,7 +318,7 @@ export function effectiveStateOf(
   { presence, status, writtenWhileAlone }: ChatState,
   { id, state }: MessageRow,
 ): MessageState {
-  if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
+  if (state === 'final') return status?.diverged === true ? 'diverged' : 'final';
   if (!canSendToGroup(status)) return 'unsendable';
   if (usesMailbox(status)) return 'awaiting-quorum';
   if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))

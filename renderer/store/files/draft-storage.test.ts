@@ -29,7 +29,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
   expect(before('addToDraftFile')).toEqual([]);
   chat.close();
 
-  const stored = { ...(before('keepDraftFile')[0] as StoredDraftFile), isWhole: false };
+  const stored = { ...(before('saveDraftFile')[0] as StoredDraftFile), isWhole: false };
   const asked = await open({ getDraftFiles: async () => [stored] });
   expect(await chat.actions.sendFiles({ text: 'Look', replyTo: null })).toBe('Look');
   expect(chat.store.getState().warning?.message).toBe(t.files.unreadable('trip.bin'));
@@ -45,14 +45,14 @@ test('a caption is stored with the first file only, also after that one is sent'
   const asked = await open();
   chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
   await chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
-  expect(captionsIn(asked('keepDraftFile'))).toEqual([['list.txt', 'For the tent']]);
+  expect(captionsIn(asked('saveDraftFile'))).toEqual([['list.txt', 'For the tent']]);
 });
 
 /** Starts again with what the earlier run has stored. */
 async function restart(before, lost = '') {
   await chat.actions.untilFilesStored();
   chat.close();
-  const newest = new Map(before('keepDraftFile').map((file) => [file.key, file]));
+  const newest = new Map(before('saveDraftFile').map((file) => [file.key, file]));
   return open({
     getDraftFiles: async () =>
       [...newest.values()].map((file) => ({ ...file, isWhole: file.name !== lost })),
@@ -82,7 +82,7 @@ test('the caption of a file that is removed while it waits survives a restart wi
   const before = await open(HANGS);
   chat.actions.attachFiles(twoFiles());
   void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
-  const [removed] = before('keepDraftFile');
+  const [removed] = before('saveDraftFile');
   chat.actions.detachFile(chat.store.getState().draftAttachments[0].id);
   const asked = await restart((name) => before(name).filter(({ key }) => key !== removed.key));
   await expect

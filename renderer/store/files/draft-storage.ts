@@ -1,4 +1,4 @@
-/** Persists draft attachments (main/groups/drafts/draft-files.ts), and restores them at the next start. */
+/** Persists draft attachments (main/groups/group-drafts/draft-files.ts), and restores them at the next start. */
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { IpcRequests } from '../requests.ts';
@@ -79,7 +79,7 @@ export class DraftAttachmentStorage {
     const wave = isRecording && fileMetadata !== null ? [...fileMetadata.thumbnail] : null;
     const { key, size } = stored;
     const metadata = { group, key, topic, name, type, size, isUnchanged, wave };
-    this.#trackWrite(this.#requests.keepDraftFile({ ...metadata, ...(sending && { sending }) }));
+    this.#trackWrite(this.#requests.saveDraftFile({ ...metadata, ...(sending && { sending }) }));
   }
 
   /**

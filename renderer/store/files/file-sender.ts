@@ -176,7 +176,7 @@ export class FileSender {
       isUnchanged && probed.media === 'picture' ? plainFileMetadata(file) : probed;
     const body = isUnchanged ? file : await bodyOf(file);
     const isReduced = fileMetadata.media === 'picture' && batchSize > 0;
-    const reduced = isReduced ? await reducedPictureOf(file, batchSize) : null;
+    const reducedPicture = isReduced ? await reducedPictureOf(file, batchSize) : null;
     const begun = await requests.beginFileImport({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
@@ -193,7 +193,7 @@ export class FileSender {
       group,
       ...fileMetadata,
       ...message,
-      ...(reduced && { reduced }),
+      ...(reducedPicture && { reducedPicture }),
       ...(isResumed && { unlessSentSince: pressedAt }),
     });
   }

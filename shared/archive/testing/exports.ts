@@ -2,11 +2,11 @@
 import { crc32 } from '../../files/crc32.ts';
 import type { ArchivedMessage } from '../archive.ts';
 import { type ExportFile, readExport } from '../read-export.ts';
-import type { ReaderHost } from '../streams.ts';
+import type { ReaderDeps } from '../streams.ts';
 import { pipeline } from 'node:stream';
 import { createInflateRaw, deflateRawSync } from 'node:zlib';
 
-export const nodeHost: ReaderHost = {
+export const nodeHost: ReaderDeps = {
   inflate: (chunks) => pipeline(chunks, createInflateRaw(), () => undefined),
   decoder: (encoding) => new TextDecoder(encoding),
   pause: () => Promise.resolve(),

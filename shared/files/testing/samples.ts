@@ -1,5 +1,5 @@
 /** Small files of each container, laid out as cameras do. Their pixels are placeholders: {@link PIXELS}. */
-import { assemble, type ByteSource, latin1At, latin1Bytes, readRange } from '../bytes.ts';
+import { concatParts, type ByteSource, latin1At, latin1Bytes, readRange } from '../bytes.ts';
 import { type StripOutcome, stripMetadata } from '../strip-metadata.ts';
 import { PLACE } from './photo.ts';
 
@@ -13,7 +13,7 @@ export function sourceOf(file: string | Uint8Array): ByteSource {
 
 export async function strip(file: string): Promise<{ metadata: StripOutcome; sent: string }> {
   const { metadata, parts } = await stripMetadata(sourceOf(file));
-  const sent = await readRange(assemble(sourceOf(file), parts), 0, Infinity);
+  const sent = await readRange(concatParts(sourceOf(file), parts), 0, Infinity);
   return { metadata, sent: latin1At(sent, 0, sent.length) };
 }
 

@@ -93,7 +93,7 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} ist die Nummer dieser Nachricht, für alle dieselbe. ${missingNumbers}`,
     },
-    doubtful: {
+    diverged: {
       short: (number: string) => `hier Nummer ${number}, in der Gruppe vielleicht nicht`,
       long: (number: number) =>
         `Nummer ${count(number)} auf diesem Computer. Der Verlauf hier weicht ab, und in der Gruppe steht dort vielleicht etwas anderes.`,

@@ -14,7 +14,7 @@ export const groupInfo: typeof english = {
     remaining: (left) => (left < 0 ? `${-left} Zeichen zu lang` : `Noch ${left} Zeichen`),
     writtenBy: (who, when) => `Geschrieben von ${who} · ${when}`,
     everybodyMay: 'Alle Mitglieder können Nachrichten anheften und Beschreibung und Bild ändern.',
-    adminsMay: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
+    adminsOnly: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
     restrict: 'Das dürfen nur Admins',
     olderApps: (names) =>
       `Bei ${and(names)} sind angeheftete Nachrichten, Beschreibung und Bilder erst nach einem Update von Lockstep zu sehen.`,

@@ -173,11 +173,12 @@ export const onboarding = {
         `Unter ${address} antwortet ein anderes Programm. Lockstep versucht es weiter.`,
       joining: (address: string) =>
         `Auch unter ${address} sucht jemand die Gruppe. Lockstep versucht es weiter.`,
-      itself: (address: string) => `${address} ist dieser Computer. Lockstep versucht es weiter.`,
-      others: (address: string) =>
+      'own-address': (address: string) =>
+        `${address} ist dieser Computer. Lockstep versucht es weiter.`,
+      'other-group': (address: string) =>
         `Unter ${address} antwortet jemand anderes. Lockstep versucht es weiter.`,
     },
-    nobodyElsewhere: 'Über das Internet antwortet niemand. Lockstep versucht es weiter.',
+    noAnswerOverInternet: 'Über das Internet antwortet niemand. Lockstep versucht es weiter.',
     blocked:
       'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
     damaged: (file: string) =>
@@ -285,7 +286,7 @@ export const onboarding = {
       body: 'Alles bleibt auf diesem Computer. Öffne die Gruppe wieder, und du machst da weiter, wo du aufgehört hast.',
     },
     openAgain: 'Wieder öffnen',
-    joinAgain: 'Neu beitreten …',
+    prefillRejoin: 'Neu beitreten …',
   },
 
   endings: {

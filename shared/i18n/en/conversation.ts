@@ -92,7 +92,7 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} is the number of this message, the same for everybody. ${missingNumbers}`,
     },
-    doubtful: {
+    diverged: {
       short: (number: string) => `number ${number} here, perhaps not in the group`,
       long: (number: number) =>
         `Number ${count(number)} on this computer: the history here differs, and the group may have something else there`,

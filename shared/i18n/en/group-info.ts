@@ -13,7 +13,7 @@ export const groupInfo = {
     remaining: (left: number) => (left < 0 ? `Too long by ${-left}` : `Room for ${left} more`),
     writtenBy: (who: string, when: string) => `Written by ${who} · ${when}`,
     everybodyMay: 'Every member can pin messages, and change the description and the picture.',
-    adminsMay: 'Only admins can pin messages, and change the description and the picture.',
+    adminsOnly: 'Only admins can pin messages, and change the description and the picture.',
     restrict: 'Only admins may do that',
     olderApps: (names: readonly string[]) =>
       `${and(names)} can’t see pins, descriptions or pictures until Lockstep is updated there.`,

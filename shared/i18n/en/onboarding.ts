@@ -162,10 +162,10 @@ export const onboarding = {
       'no-peer': (address: string) => `Another program answers at ${address}; still trying.`,
       joining: (address: string) =>
         `Somebody at ${address} is looking for the group, too; still trying.`,
-      itself: (address: string) => `${address} is this computer; still trying.`,
-      others: (address: string) => `Somebody else answers at ${address}; still trying.`,
+      'own-address': (address: string) => `${address} is this computer; still trying.`,
+      'other-group': (address: string) => `Somebody else answers at ${address}; still trying.`,
     },
-    nobodyElsewhere: 'Nobody answers through the internet; still trying.',
+    noAnswerOverInternet: 'Nobody answers through the internet; still trying.',
     blocked:
       'This computer is offline, or its network keeps Lockstep from the internet. Another network may help, such as a phone’s hotspot. Lockstep keeps trying.',
     damaged: (file: string) =>
@@ -283,7 +283,7 @@ export const onboarding = {
       body: 'Everything is kept on this computer. Open the group again to go on where you stopped.',
     },
     openAgain: 'Open again',
-    joinAgain: 'Join again…',
+    prefillRejoin: 'Join again…',
   },
 
   /** Why a group has stopped on this computer, by error code. */

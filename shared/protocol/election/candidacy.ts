@@ -2,7 +2,7 @@
  * Election timers: when this peer campaigns, and how long it first waits or backs off. Only this file changes them;
  * election.ts decides whether there is a reason to campaign.
  */
-import type { Heartbeat } from '../messages.ts';
+import type { Heartbeat } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';

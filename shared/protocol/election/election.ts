@@ -17,13 +17,13 @@ import type {
   LogSummary,
   Prepare,
   PromiseGranted,
-  Refuse,
+  PreVoteRefusal,
   Reject,
   Support,
-} from '../messages.ts';
+} from '../frames.ts';
 import { afterWrites, nextRequest, markStatusDirty, send, sendAfterWrites } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
-import { adopt } from '../replication/append.ts';
+import { appendFromPeer } from '../replication/append.ts';
 import { stopCatchUp } from '../replication/catch-up.ts';
 import type { PreVoting, Preparing, CampaignReason, Synchronising } from '../roles.ts';
 import {
@@ -277,7 +277,7 @@ function canAnswer(s: ReplicaState, election: Election): boolean {
 export function onPreVoteReply(
   s: ReplicaState,
   peer: PeerState,
-  reply: Answer | Support | Refuse,
+  reply: Answer | Support | PreVoteRefusal,
 ): void {
   const { attempt } = s;
   const from = peer.id;
@@ -532,7 +532,7 @@ export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Ent
     else fetchRest(s, attempt, 'commit');
     return;
   }
-  const adoption = adopt(s, batch);
+  const adoption = appendFromPeer(s, batch);
   // Entries of a higher epoch than the one that was promised make this attempt void.
   const isVoid = compareEpochs(s.promised, attempt.epoch) !== 0;
   if (adoption !== 'adopted' || batch.entries.length === 0 || isVoid) {

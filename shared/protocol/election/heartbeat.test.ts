@@ -1,7 +1,7 @@
 /** Heartbeat rates: slower between followers of a large group, and matched to a faster peer. */
 import { ScriptedCluster } from '../../sim/scripted.ts';
 import { defaultConfig, type ProtocolConfig } from '../config.ts';
-import type { Heartbeat } from '../messages.ts';
+import type { Heartbeat } from '../frames.ts';
 import type { Entry } from '../types.ts';
 import { expect, test } from 'vitest';
 

@@ -4,7 +4,7 @@
  */
 import { assertNever, must } from '../../util/assert.ts';
 import { HEARTBEAT_MS_MIN } from '../config.ts';
-import type { Heartbeat } from '../messages.ts';
+import type { Heartbeat } from '../frames.ts';
 import { markStatusDirty, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';

@@ -5,7 +5,7 @@
  * maintains it).
  */
 import { PEER_ID_MAX } from '../../model.ts';
-import { type ProvisionalRun, sameRun } from '../messages.ts';
+import { type ProvisionalRun, sameRun } from '../frames.ts';
 import { type ReplicaState, isConnected, isSelfVoter, isStandingDown } from '../state.ts';
 import { becomeFollowingProvisionally } from '../transitions.ts';
 import { isKnownVoter } from '../trust.ts';

@@ -7,7 +7,7 @@
  */
 import { type Member, VOTERS_MAX } from '../../model.ts';
 import { leadWaitMs } from '../config.ts';
-import type { Join, JoinRefused } from '../messages.ts';
+import type { Join, JoinRefused } from '../frames.ts';
 import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
@@ -22,7 +22,7 @@ import {
   activeVoterSets,
   newestVoterSet,
   hasKeyOf,
-  wallNow,
+  wallTimeOf,
 } from '../state.ts';
 import {
   type ChainHash,
@@ -219,7 +219,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
     id: entryId(s),
     author: s.self.key,
     after: null,
-    sentAt: wallNow(s),
+    sentAt: wallTimeOf(s),
     body: encodeVoters(members),
   });
   if (voterSet.voters.length === 1) {

@@ -6,7 +6,7 @@
  */
 import { assert, must } from '../../util/assert.ts';
 import { raisePromise } from '../election/promise.ts';
-import type { Accept } from '../messages.ts';
+import type { Accept } from '../frames.ts';
 import { cancelDeferredAcks, write } from '../output.ts';
 import type { Leading } from '../roles.ts';
 import type { ReplicaState } from '../state.ts';
@@ -21,7 +21,7 @@ import {
 } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { HASH_BYTES } from '../wire/entry-codec.ts';
-import { invalidateLookupsAfter, resubmitSoon } from './ordering.ts';
+import { invalidateLookupsAfter, resubmitSoon } from './ordering-state.ts';
 
 /** The result of an attempt to adopt entries. */
 export type Adoption =
@@ -61,7 +61,7 @@ export function appendAsLeader(
  * Adopts the entries that follow `prev` in another peer's log, keeping seq, epoch and hash. The frame also carries that
  * peer's commit index at the time of sending.
  */
-export function adopt(
+export function appendFromPeer(
   s: ReplicaState,
   { prev, entries, commitIndex }: Pick<Accept, 'prev' | 'entries' | 'commitIndex'>,
 ): Adoption {

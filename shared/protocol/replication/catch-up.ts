@@ -5,7 +5,7 @@
  * uses the same frames.
  */
 import { must } from '../../util/assert.ts';
-import type { Entries, Fetch } from '../messages.ts';
+import type { Entries, Fetch } from '../frames.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
@@ -22,7 +22,7 @@ import {
   comparePositions,
 } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
-import { adopt, isInOwnLog } from './append.ts';
+import { appendFromPeer, isInOwnLog } from './append.ts';
 import { commitTo } from './commit.ts';
 import { onDiverged } from './divergence.ts';
 import { orderDeferredFor } from './order-messages.ts';
@@ -44,7 +44,7 @@ interface IncomingFetch {
   readonly to: PeerId;
   readonly request: number;
   readonly after: Position;
-  /** The FETCH's `epoch`: a synchronising winner's, or null for a catch-up. */
+  /** The FETCH's `epoch`: set when an election's winner fetches entries before it leads; null for a catch-up. */
   readonly epoch: Epoch | null;
   /** Last seq that may be served. */
   readonly limit: Seq;
@@ -272,7 +272,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
   }
   const final = batch.entries.filter((entry) => entry.seq <= batch.commitIndex);
   giveUpOutdatedLead(s, final);
-  const adoption = adopt(s, { ...batch, entries: final });
+  const adoption = appendFromPeer(s, { ...batch, entries: final });
   if (adoption !== 'adopted') {
     // Final entries that do not chain to this peer's last final entry belong to another history.
     if (adoption !== 'mismatch') onDiverged(s, from, Math.min(batch.prev.seq + 1, s.commitIndex));

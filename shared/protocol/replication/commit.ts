@@ -9,7 +9,7 @@ import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from 
 import { type ReplicaState, newestVoterSet } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
-import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
+import { dropProvisionalPositions, lookupFloor } from './ordering-state.ts';
 
 /** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */
 export function commitTo(s: ReplicaState, seq: number): void {

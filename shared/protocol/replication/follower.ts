@@ -6,14 +6,14 @@
 import { raisePromise } from '../election/promise.ts';
 import { considerProvisional } from '../election/provisional.ts';
 import { resetRequestTimers } from '../membership/membership.ts';
-import type { Accept, Coordinator, Heartbeat } from '../messages.ts';
+import type { Accept, Coordinator, Heartbeat } from '../frames.ts';
 import { send, sendAfterWrites } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
-import { adopt } from './append.ts';
+import { appendFromPeer } from './append.ts';
 import { sendBehind, startCatchUp } from './catch-up.ts';
 import { commitTo } from './commit.ts';
 import { onDiverged } from './divergence.ts';
@@ -54,7 +54,7 @@ export function onCoordinator(s: ReplicaState, from: PeerId, coordinator: Coordi
 export function onAccept(s: ReplicaState, from: PeerId, accept: Accept): void {
   const role = followEstablished(s, from, accept.epoch);
   if (role === null) return;
-  const adoption = adopt(s, accept);
+  const adoption = appendFromPeer(s, accept);
   if (adoption === 'diverged' || adoption === 'damaged') {
     onDiverged(s, from, Math.min(accept.prev.seq + 1, s.commitIndex));
     return;

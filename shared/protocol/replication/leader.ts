@@ -4,7 +4,7 @@
  * its own epoch (Raft §3.6.2). Its own copy counts only once it is durable (S5).
  */
 import { must } from '../../util/assert.ts';
-import type { Accept, Ack, Behind } from '../messages.ts';
+import type { Accept, Ack, Behind } from '../frames.ts';
 import { send } from '../output.ts';
 import { quorumSeq } from '../quorum.ts';
 import type { Leading, FollowerProgress } from '../roles.ts';

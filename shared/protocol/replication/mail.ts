@@ -22,7 +22,7 @@ import {
   compareEpochs,
 } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
-import { adopt, isChain, rollBackOwnEntries } from './append.ts';
+import { appendFromPeer, isChain, rollBackOwnEntries } from './append.ts';
 import { giveUpOutdatedLead, unfollowOutdatedLeader } from './catch-up.ts';
 import { commitTo } from './commit.ts';
 import { onMailedMessages } from './mailed-messages.ts';
@@ -120,7 +120,7 @@ function adoptSegment(s: ReplicaState, { seq, hash }: Checkpoint, entries: reado
   if (!isChain(s, open) || !isEpochWithinLimit(s, last.epoch)) return;
   dropReusedPositions(s, open);
   giveUpOutdatedLead(s, open);
-  adopt(s, { prev, entries: open, commitIndex: seq });
+  appendFromPeer(s, { prev, entries: open, commitIndex: seq });
 }
 
 /**

@@ -3,8 +3,8 @@ import { trackGroupActivity } from '../election/idle.ts';
 import { emit } from '../output.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Message, MessageId } from '../types.ts';
-import { keepPending, orderAttached, orderSubmissions } from './order-messages.ts';
-import { lookUp, release, resubmitSoon } from './ordering.ts';
+import { keepPending, orderOrDefer, orderSubmissions } from './order-messages.ts';
+import { lookUp, takeDeferredAfter, resubmitSoon } from './ordering-state.ts';
 
 /** Messages from the mail. Those whose predecessors are missing go back to the host (M2). */
 export function onMailedMessages(s: ReplicaState, messages: readonly Message[]): void {
@@ -52,11 +52,11 @@ function receiveMailed(s: ReplicaState, message: Message): void {
   const { id } = message;
   trackGroupActivity(s);
   const leads = s.role.kind === 'leading' || s.role.kind === 'leading-provisionally';
-  if (leads) orderAttached(s, message);
+  if (leads) orderOrDefer(s, message);
   if (s.log.has(id) || s.pending.has(id)) return;
   keepPending(s, message, null);
   emit(s, { kind: 'mailed', message });
   if (leads) return;
-  orderSubmissions(s, release(s, id));
+  orderSubmissions(s, takeDeferredAfter(s, id));
   resubmitSoon(s);
 }

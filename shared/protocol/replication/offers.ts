@@ -1,6 +1,6 @@
 /** OFFER and WANT: a peer announces messages by id, and the receiver requests those that it lacks. */
 import { isFinalLearner } from '../membership/learners.ts';
-import { type Offer, type Want, sameRun } from '../messages.ts';
+import { type PendingOffer, type Want, sameRun } from '../frames.ts';
 import { send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
@@ -15,7 +15,7 @@ import {
 } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { isFinal, orderSubmissions } from './order-messages.ts';
-import { type Submission, lookUp, readMessage, takeReader } from './ordering.ts';
+import { type MessageToOrder, lookUp, readMessage, takeReader } from './ordering-state.ts';
 
 /** Ids in one OFFER: 16 bytes each, well under a frame. */
 const OFFER_IDS_MAX = 8_192;
@@ -56,7 +56,7 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
 }
 
 /** OFFER: requests the messages that are neither here nor already requested. */
-export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
+export function onOffer(s: ReplicaState, from: PeerId, offer: PendingOffer): void {
   const { role } = s;
   s.missingMessages.expire(s.now - WANT_TIMEOUT_FACTOR * s.config.resubmitMs);
   // The sender has had time to answer the last WANT, and replies precede later offers. So it no longer has the
@@ -70,7 +70,7 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   }
   if (role.kind !== 'leading' && role.kind !== 'leading-provisionally') return;
   const unknown: MessageId[] = [];
-  const alreadyHere: Submission[] = [];
+  const alreadyHere: MessageToOrder[] = [];
   for (const id of offer.ids) {
     const message = s.pending.isSendable(id) ? s.pending.get(id) : undefined;
     if (message !== undefined) alreadyHere.push({ message, from: s.self.id, provisionalSeq: null });

@@ -10,7 +10,13 @@ import type { Leading, LeadingProvisionally } from '../roles.ts';
 import type { ReplicaState } from '../state.ts';
 import { type Entry, type Message, type MessageId, messageOf } from '../types.ts';
 import { appendAsLeader } from './append.ts';
-import { type Submission, defer, lookUp, release, setProvisionalPosition } from './ordering.ts';
+import {
+  type MessageToOrder,
+  defer,
+  lookUp,
+  takeDeferredAfter,
+  setProvisionalPosition,
+} from './ordering-state.ts';
 
 /** Messages in the log above the commit index. */
 export function uncommittedMessages({ log, commitIndex }: ReplicaState): readonly Message[] {
@@ -22,12 +28,12 @@ export function uncommittedMessages({ log, commitIndex }: ReplicaState): readonl
  * A new leader first orders the messages that it holds. A provisional leader includes its uncommitted log entries,
  * which no other connected peer may have.
  */
-export function orderHeld(s: ReplicaState): void {
+export function orderOwnBacklog(s: ReplicaState): void {
   const uncommitted = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];
   if (s.orderBacklog !== undefined) {
     // Ordered without disk lookups, whose results could change this order. None is needed: this peer holds the predecessors (I11).
     const backlog = [...uncommitted, ...s.orderBacklog([...s.pending.sendable()])];
-    for (const message of backlog) orderAttached(s, message);
+    for (const message of backlog) orderOrDefer(s, message);
     return;
   }
   const held = [...uncommitted, ...s.pending.sendable()];
@@ -71,16 +77,16 @@ function isPredecessorOrdered({ role, pending, ordering }: ReplicaState, id: Mes
 }
 
 /** Orders the submissions in sequence, as far as their predecessors allow. */
-export function orderSubmissions(s: ReplicaState, submissions: readonly Submission[]): void {
+export function orderSubmissions(s: ReplicaState, submissions: readonly MessageToOrder[]): void {
   const work = [...submissions].reverse();
-  const unknown: Submission[] = [];
+  const unknown: MessageToOrder[] = [];
   for (let sub = work.pop(); sub !== undefined; sub = work.pop()) {
     switch (orderabilityOf(s, sub.message)) {
       case 'ordered':
         break;
       case 'orderable':
         orderByRole(s, sub);
-        work.push(...release(s, sub.message.id));
+        work.push(...takeDeferredAfter(s, sub.message.id));
         break;
       case 'lacks-predecessor':
         waitForPredecessor(s, sub);
@@ -93,7 +99,7 @@ export function orderSubmissions(s: ReplicaState, submissions: readonly Submissi
   if (unknown.length > 0) lookUpSubmissions(s, unknown);
 }
 
-function lookUpSubmissions(s: ReplicaState, submissions: readonly Submission[]): void {
+function lookUpSubmissions(s: ReplicaState, submissions: readonly MessageToOrder[]): void {
   const ids = new Set<MessageId>();
   for (const { message } of submissions) {
     ids.add(message.id);
@@ -103,7 +109,7 @@ function lookUpSubmissions(s: ReplicaState, submissions: readonly Submission[]):
 }
 
 /** Orders the message now, or defers it if its predecessor is here but not ordered yet. */
-export function orderAttached(s: ReplicaState, message: Message): void {
+export function orderOrDefer(s: ReplicaState, message: Message): void {
   const { id, after } = message;
   const sub = { message, from: s.self.id, provisionalSeq: null };
   if (after !== null && s.pending.has(after) && !isPredecessorOrdered(s, after)) {
@@ -111,11 +117,11 @@ export function orderAttached(s: ReplicaState, message: Message): void {
     return;
   }
   orderByRole(s, sub);
-  orderSubmissions(s, release(s, id));
+  orderSubmissions(s, takeDeferredAfter(s, id));
 }
 
 /** Defers a message until its predecessor arrives, and requests the predecessor. */
-export function waitForPredecessor(s: ReplicaState, sub: Submission): void {
+export function waitForPredecessor(s: ReplicaState, sub: MessageToOrder): void {
   const { after } = sub.message;
   const { kind } = s.role;
   if (after === null || kind === 'leaderless' || kind === 'following') return;
@@ -129,13 +135,13 @@ export function waitForPredecessor(s: ReplicaState, sub: Submission): void {
 /** Retries the deferred messages whose predecessors have arrived by catch-up. */
 export function orderDeferredFor(s: ReplicaState, entries: readonly Entry[]): void {
   for (const { id } of entries) {
-    const waiting = release(s, id);
+    const waiting = takeDeferredAfter(s, id);
     if (waiting.length > 0) orderSubmissions(s, waiting);
   }
 }
 
 /** Orders a message according to the current role. */
-export function orderByRole(s: ReplicaState, sub: Submission): void {
+export function orderByRole(s: ReplicaState, sub: MessageToOrder): void {
   const { role } = s;
   const { message } = sub;
   if (role.kind === 'leading') appendMessage(s, role, message);

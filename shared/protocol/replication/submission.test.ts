@@ -3,7 +3,7 @@ import { ScriptedCluster } from '../../sim/scripted.ts';
 import { defaultConfig } from '../config.ts';
 import { idOf, messageOf } from '../testing/entries.ts';
 import type { Message } from '../types.ts';
-import { encodeMessage } from '../wire/codec.ts';
+import { encodeProtocolFrame } from '../wire/codec.ts';
 import { expect, test } from 'vitest';
 
 /** A group of two that 2 leads. */
@@ -31,7 +31,7 @@ test('messages of any size share frames within the limit of a batch', () => {
   expect(counts.reduce((sum, count) => sum + count, 0)).toBe(sizes.length);
   expect(frames.length).toBe(3);
   for (const frame of frames) {
-    expect(encodeMessage(frame).length).toBeLessThan(defaultConfig.batchBytes);
+    expect(encodeProtocolFrame(frame).length).toBeLessThan(defaultConfig.batchBytes);
   }
 });
 

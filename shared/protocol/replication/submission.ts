@@ -4,7 +4,7 @@
  * The author persists the message and submits it. Until it is final, the author resubmits it, in order, to each new
  * leader, on each reconnect and every few seconds (V4).
  */
-import { type Submit, type Tentative, sameRun } from '../messages.ts';
+import { type Submit, type Tentative, sameRun } from '../frames.ts';
 import { afterWrites, emit, send, sendSubmit, write } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
@@ -22,10 +22,10 @@ import {
 import {
   forgetDeferred,
   takeStrangerTokens,
-  release,
+  takeDeferredAfter,
   resubmitLater,
   takeIdLookup,
-} from './ordering.ts';
+} from './ordering-state.ts';
 
 /** A message from the local user: persisted first, then submitted. */
 export function onSubmitOwn(
@@ -134,7 +134,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
 }
 
 /** On a role change, drops the deferred messages and outstanding requests. Their holders will offer them again. */
-export function forgetOrder(s: ReplicaState): void {
+export function resetOrdering(s: ReplicaState): void {
   forgetDeferred(s);
   s.missingMessages.clear();
 }
@@ -173,7 +173,7 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
     const verdict = orderabilityOf(s, sub.message);
     if (verdict === 'orderable' || after === null || inLog.has(after)) {
       orderByRole(s, sub);
-      orderSubmissions(s, release(s, id));
+      orderSubmissions(s, takeDeferredAfter(s, id));
     } else {
       waitForPredecessor(s, sub);
     }

@@ -3,7 +3,7 @@
  * number. Tests corrupt the encoded bytes themselves.
  */
 import { type Member, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
-import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../messages.ts';
+import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../frames.ts';
 import type { Entry, Epoch, Message, Position } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { readKey } from '../wire/key.ts';
@@ -177,7 +177,7 @@ const fields: FieldsByKind = {
 };
 
 /** A message of any kind, each kind as likely as the next. */
-export const arbitraryProtocolMessage: fc.Arbitrary<ProtocolFrame> = fc.oneof(
+export const arbitraryProtocolFrame: fc.Arbitrary<ProtocolFrame> = fc.oneof(
   ...Object.entries(fields).map(([kind, arbitrary]) =>
     (arbitrary as fc.Arbitrary<object>).map((rest) => ({ kind, ...rest }) as ProtocolFrame),
   ),

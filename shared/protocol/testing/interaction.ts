@@ -56,7 +56,7 @@ import type { LogLevel } from '../../sim/transcript.ts';
 import { assert } from '../../util/assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';
 import { describeEntries, describeEpoch, describeFrame, describeStatus } from '../describe.ts';
-import type { ProtocolFrame } from '../messages.ts';
+import type { ProtocolFrame } from '../frames.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
 import { AbsenceCommands } from './absence-commands.ts';
 import type { ScriptCommand } from './script.ts';

@@ -3,16 +3,16 @@
  * cannot change by accident.
  */
 import { BODY_BYTES_MAX, type Member, VOTERS_MAX } from '../../model.ts';
-import type { ProtocolFrame } from '../messages.ts';
-import { arbitraryMembers, arbitraryProtocolMessage } from '../testing/arbitrary-messages.ts';
+import type { ProtocolFrame } from '../frames.ts';
+import { arbitraryMembers, arbitraryProtocolFrame } from '../testing/arbitrary-messages.ts';
 import type { Entry } from '../types.ts';
 import {
   canonicalEntry,
   chainHashWith,
   decodeVoters,
-  decodeMessage,
+  decodeProtocolFrame,
   encodeVoters,
-  encodeMessage,
+  encodeProtocolFrame,
   groupHash,
 } from './codec.ts';
 import { framedBytes } from './entry-codec.ts';
@@ -104,15 +104,17 @@ function member(id: number): Member {
 describe('messages', () => {
   test('of a later version decode without their unknown trailing fields', () => {
     const bytes = Buffer.from(ack.replaceAll(' ', ''), 'hex');
-    expect(decodeMessage(Buffer.concat([bytes, Buffer.from('new')]))).toEqual(decodeMessage(bytes));
+    expect(decodeProtocolFrame(Buffer.concat([bytes, Buffer.from('new')]))).toEqual(
+      decodeProtocolFrame(bytes),
+    );
   });
 
   test('round-trip through the codec', () => {
     fc.assert(
-      fc.property(arbitraryProtocolMessage, fc.nat(8), (message, headroom) => {
-        const bytes = encodeMessage(message, headroom);
+      fc.property(arbitraryProtocolFrame, fc.nat(8), (message, headroom) => {
+        const bytes = encodeProtocolFrame(message, headroom);
         expect(hex(bytes.subarray(0, headroom))).toBe('00'.repeat(headroom));
-        expect(decodeMessage(bytes.subarray(headroom))).toEqual({ ok: true, value: message });
+        expect(decodeProtocolFrame(bytes.subarray(headroom))).toEqual({ ok: true, value: message });
       }),
       { numRuns: 1_000 },
     );
@@ -121,14 +123,14 @@ describe('messages', () => {
   test('when corrupted, are rejected or decode to a message whose encoding is a prefix of the bytes', () => {
     const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 });
     fc.assert(
-      fc.property(arbitraryProtocolMessage, damage, fc.nat(), (message, changes, cut) => {
-        const whole = encodeMessage(message);
+      fc.property(arbitraryProtocolFrame, damage, fc.nat(), (message, changes, cut) => {
+        const whole = encodeProtocolFrame(message);
         const bytes = cut % 3 === 0 ? whole.slice(0, cut % whole.length) : whole.slice();
         // Most of a frame may be payload; corruption near the front exercises more of the layout.
         for (const [place, value] of changes) bytes[place % Math.min(bytes.length, 120)] = value;
-        const decoded = decodeMessage(bytes);
+        const decoded = decodeProtocolFrame(bytes);
         if (!decoded.ok) return;
-        const again = encodeMessage(decoded.value);
+        const again = encodeProtocolFrame(decoded.value);
         expect(hex(again)).toBe(hex(bytes.subarray(0, again.length)));
       }),
       { numRuns: 5_000 },
@@ -138,7 +140,7 @@ describe('messages', () => {
   test('of random bytes never make the decoder throw', () => {
     fc.assert(
       fc.property(fc.nat(0x17), fc.uint8Array({ maxLength: 300 }), (kind, noise) => {
-        const decoded = decodeMessage(new Uint8Array([kind, ...noise]));
+        const decoded = decodeProtocolFrame(new Uint8Array([kind, ...noise]));
         expect(typeof decoded.ok).toBe('boolean');
       }),
       { numRuns: 5_000 },
@@ -146,13 +148,13 @@ describe('messages', () => {
   });
 
   test.each(refused)('with %s are refused', (_what, bytes, reason) => {
-    const decoded = decodeMessage(unhex(bytes));
+    const decoded = decodeProtocolFrame(unhex(bytes));
     expect(decoded.ok ? 'accepted' : decoded.error).toContain(reason);
   });
 
   test('do not alias the input buffer', () => {
-    const frame = encodeMessage({ kind: 'submit', messages: [entry] });
-    const decoded = decodeMessage(frame);
+    const frame = encodeProtocolFrame({ kind: 'submit', messages: [entry] });
+    const decoded = decodeProtocolFrame(frame);
     frame.fill(0);
     expect(
       decoded.ok && decoded.value.kind === 'submit' && decoded.value.messages[0]?.body,
@@ -162,7 +164,7 @@ describe('messages', () => {
   test('keep at most a small block of their frame in memory', () => {
     const body = new Uint8Array(100);
     const messages = Array.from({ length: 1_000 }, () => ({ ...entry, body }));
-    const decoded = decodeMessage(encodeMessage({ kind: 'submit', messages }));
+    const decoded = decodeProtocolFrame(encodeProtocolFrame({ kind: 'submit', messages }));
     const kept = decoded.ok && decoded.value.kind === 'submit' && decoded.value.messages[500];
     expect(kept && kept.body.buffer.byteLength).toBeLessThanOrEqual(8 * 1024);
   });
@@ -180,8 +182,8 @@ describe('messages', () => {
       prev,
       commitIndex: 0,
     } as const;
-    const empty = encodeMessage({ ...head, entries: [] }).length;
-    const full = encodeMessage({ ...head, entries }).length;
+    const empty = encodeProtocolFrame({ ...head, entries: [] }).length;
+    const full = encodeProtocolFrame({ ...head, entries }).length;
     expect(full - empty).toBeLessThanOrEqual(count * framedBytes(entry.body));
     expect(full - empty).toBeGreaterThan(count * (framedBytes(entry.body) - 8));
   });
@@ -196,7 +198,7 @@ describe('messages', () => {
       { kind: 'answer', round: 2 ** 53 },
       { kind: 'join', member: { ...member(1), name: 'n'.repeat(65) } },
     ];
-    for (const message of bad) expect(() => encodeMessage(message)).toThrow('');
+    for (const message of bad) expect(() => encodeProtocolFrame(message)).toThrow('');
   });
 
   test('are laid out as the specification says', () => {
@@ -208,7 +210,7 @@ describe('messages', () => {
       entries: [entry, { ...entry, seq: 9, after: null, epoch: { number: 4, leader: 1 } }],
       commitIndex: 6,
     };
-    expect(hex(encodeMessage(message))).toBe(
+    expect(hex(encodeProtocolFrame(message))).toBe(
       hex(
         unhex(`
           0d 0000000000000003 00000002 0000000000000006
@@ -220,7 +222,7 @@ describe('messages', () => {
       ),
     );
     const acked: ProtocolFrame = { kind: 'ack', epoch: { number: 3, leader: 2 }, seq: 8 };
-    expect(hex(encodeMessage(acked))).toBe(hex(unhex(ack)));
+    expect(hex(encodeProtocolFrame(acked))).toBe(hex(unhex(ack)));
   });
 });
 

@@ -11,7 +11,7 @@
 import { type Member, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
-import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from '../messages.ts';
+import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from '../frames.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import {
@@ -260,7 +260,7 @@ const shared = new ByteWriter();
  * The payload of one frame, with `headroom` zero bytes in front for the caller's own header. A message
  * that breaks the rules of the layout (ids, lengths, order of lists) is a bug and is asserted.
  */
-export function encodeMessage(frame: ProtocolFrame, headroom = 0): Uint8Array {
+export function encodeProtocolFrame(frame: ProtocolFrame, headroom = 0): Uint8Array {
   const { code, write } = CODECS[frame.kind] as Codec<ProtocolFrame>;
   shared.reset(headroom);
   shared.u8(code);
@@ -272,7 +272,7 @@ export function encodeMessage(frame: ProtocolFrame, headroom = 0): Uint8Array {
  * Decodes one frame's payload, or returns the reason why it is invalid. Trailing fields added by a later version are
  * ignored.
  */
-export function decodeMessage(bytes: Uint8Array): Result<ProtocolFrame, string> {
+export function decodeProtocolFrame(bytes: Uint8Array): Result<ProtocolFrame, string> {
   const reader = new ByteReader(bytes);
   const kind = reader.u8();
   const read = READERS.get(kind);

@@ -41,7 +41,7 @@ test('a removal takes a device that is linked at that moment, in every order, fi
     for (const finals of [0, 1, 2]) {
       const roster = rosterWith(order.slice(0, finals));
       for (const record of order.slice(finals)) roster.applyPending(record);
-      expect([roster.isMember(ben), roster.isMember(phone)]).toEqual([false, false]);
+      expect([roster.isAuthorised(ben), roster.isAuthorised(phone)]).toEqual([false, false]);
     }
   }
 });
@@ -67,7 +67,7 @@ test('an admitter can not claim a device, and a device that two people have invi
   expect([
     roster.unretiredDevicesOf(ada),
     roster.unretiredDevicesOf(ben),
-    roster.isMember(tablet),
+    roster.isAuthorised(tablet),
   ]).toEqual([[ada, phone], [ben], false]);
 });
 
@@ -88,7 +88,7 @@ test('a retirement ends the invites by and for a device, but not its recorded re
   ]);
   const problems = () =>
     [forPhone, plain, link, late, file].map((one) =>
-      roster.termsProblemWith({ invite: one, joiner: thief }, 0),
+      roster.unverifiedAdmissionProblem({ invite: one, joiner: thief }, 0),
     );
   expect(problems()).toEqual(['revoked', 'revoked', 'revoked', 'revoked', null]);
   roster.applyPending(by(ada, { kind: 'remove', who: ben }));

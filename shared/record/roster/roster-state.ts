@@ -28,8 +28,8 @@ export interface AdmittedDevice {
   readonly admission: Admission | null;
   /** The seq of the admitting message; null while that is pending. */
   readonly seq: Seq | null;
-  /** The admitting message; null for the founder. It serves as proof to a member that has not received it yet. */
-  readonly voucher: Message | null;
+  /** The admission record; null for the founder. It serves as a voucher: proof to a member that has not received it yet. */
+  readonly record: Message | null;
 }
 
 /** An invite with its use count and revocation state. */
@@ -65,14 +65,14 @@ export const PENDING_SEQ: Seq = Infinity;
 
 type State = Pick<
   RosterState,
-  | 'admittedDevices'
-  | 'linked'
   | 'adminRights'
-  | 'removed'
-  | 'invites'
-  | 'proofs'
+  | 'admittedDevices'
   | 'direct'
+  | 'evidence'
+  | 'excluded'
+  | 'invites'
   | 'isDirect'
+  | 'linkedDevices'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -80,27 +80,27 @@ export class RosterState {
   /** Every device ever admitted. */
   readonly admittedDevices: Map<PeerKey, AdmittedDevice>;
   /** The devices that each person has linked to the first one, in order. */
-  readonly linked: Map<PersonKey, readonly PeerKey[]>;
+  readonly linkedDevices: Map<PersonKey, readonly PeerKey[]>;
   adminRights: Admins;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
   /** The group was founded as a direct chat, so it admits no second person until its DIRECT record is applied. */
   readonly isDirect: boolean;
   /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
-  readonly removed: Map<PeerKey, Message>;
+  readonly excluded: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
   /** The record that revoked each invite or appointed each admin, retained as proof for other peers. */
-  readonly proofs: Map<string, Message>;
+  readonly evidence: Map<string, Message>;
   /** Computed lazily. */
   #admins: ReadonlySet<PeerKey> | null = null;
 
   constructor(from: State) {
     this.admittedDevices = new Map(from.admittedDevices);
-    this.linked = new Map(from.linked);
+    this.linkedDevices = new Map(from.linkedDevices);
     this.adminRights = from.adminRights.copy((device) => this.personOf(device));
-    this.removed = new Map(from.removed);
+    this.excluded = new Map(from.excluded);
     this.invites = new Map(from.invites);
-    this.proofs = new Map(from.proofs);
+    this.evidence = new Map(from.evidence);
     this.direct = from.direct;
     this.isDirect = from.isDirect;
   }
@@ -125,29 +125,29 @@ export class RosterState {
 
   /** The person's devices that are not retired or removed. */
   unretiredDevicesOf(person: PersonKey): readonly PeerKey[] {
-    return this.#allDevicesOf(person).filter((key) => !this.removed.has(key));
+    return this.#allDevicesOf(person).filter((key) => !this.excluded.has(key));
   }
 
   #allDevicesOf(person: PersonKey): readonly PeerKey[] {
-    return [firstDeviceOf(person), ...(this.linked.get(person) ?? [])];
+    return [firstDeviceOf(person), ...(this.linkedDevices.get(person) ?? [])];
   }
 
-  /** Whether this device is in the group. */
-  isMember(device: PeerKey): boolean {
-    return this.admittedDevices.has(device) && !this.removed.has(device);
+  /** Whether the device is admitted and not excluded. */
+  isAuthorised(device: PeerKey): boolean {
+    return this.admittedDevices.has(device) && !this.excluded.has(device);
   }
 
   /** Whether this device's person is in the group, even if all their devices are retired. */
-  hasPersonOf(key: DeviceOrPersonKey): boolean {
+  isPersonAuthorised(key: DeviceOrPersonKey): boolean {
     const device = key as PeerKey;
     return (
-      this.admittedDevices.has(device) && recordTypeOf(this.removed.get(device)?.body) !== REMOVAL
+      this.admittedDevices.has(device) && recordTypeOf(this.excluded.get(device)?.body) !== REMOVAL
     );
   }
 
   /** Applies a membership record. Records by non-members are ignored. */
   apply(message: Message, seq: Seq | null, isSigned: AdmissionSignatureCheck): void {
-    if (!this.isMember(message.author)) return;
+    if (!this.isAuthorised(message.author)) return;
     if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
     const payload = payloadOf(message.body);
     switch (payload.kind) {
@@ -207,15 +207,15 @@ export class RosterState {
   ): void {
     const { invite, joiner } = admission;
     if (this.admittedDevices.has(joiner)) return;
-    if (this.problemWith(admission, message.sentAt, isSigned) !== null) return;
+    if (this.admissionProblem(admission, message.sentAt, isSigned) !== null) return;
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
     const person =
       invite.device === undefined ? personKeyFrom(joiner) : this.personOf(invite.maker);
-    this.admittedDevices.set(joiner, { person, admission, seq, voucher: message });
+    this.admittedDevices.set(joiner, { person, admission, seq, record: message });
     if (firstDeviceOf(person) === joiner) return;
-    this.linked.set(person, [...(this.linked.get(person) ?? []), joiner]);
+    this.linkedDevices.set(person, [...(this.linkedDevices.get(person) ?? []), joiner]);
     this.#admins = null;
   }
 
@@ -230,14 +230,14 @@ export class RosterState {
   #markRevoked(invite: InviteState, by: Message): void {
     if (invite.isRevoked) return;
     this.invites.set(invite.key, { ...invite, isRevoked: true });
-    this.proofs.set(invite.key, by);
+    this.evidence.set(invite.key, by);
   }
 
   #remove(by: Message, who: PersonKey, seq: Seq): void {
     if (!this.mayRemove(by.author, who, seq)) return;
     const person = this.personOf(who);
     this.#dismiss(person, seq);
-    for (const device of this.#allDevicesOf(person)) this.removed.set(device, by);
+    for (const device of this.#allDevicesOf(person)) this.excluded.set(device, by);
     for (const invite of this.invites.values()) {
       if (invite.device !== undefined && this.personOf(invite.maker) === person)
         this.#markRevoked(invite, by);
@@ -246,7 +246,7 @@ export class RosterState {
 
   /** Whether the device `by` may remove the person of `who` with a message at this seq. */
   mayRemove(by: PeerKey, who: DeviceOrPersonKey, seq: Seq): boolean {
-    if (!this.isMember(by) || !this.hasPersonOf(who)) return false;
+    if (!this.isAuthorised(by) || !this.isPersonAuthorised(who)) return false;
     return this.adminRights.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
   }
 
@@ -256,7 +256,7 @@ export class RosterState {
    */
   #retire(by: Message, device: PeerKey, seq: Seq): void {
     if (!this.mayRetire(by.author, device, seq)) return;
-    this.removed.set(device, by);
+    this.excluded.set(device, by);
     this.#admins = null;
     const ownInviteKey = this.admittedDevices.get(device)?.admission?.invite.key;
     for (const invite of this.invites.values()) {
@@ -268,16 +268,16 @@ export class RosterState {
 
   /** Whether the device `by` may retire `device` with a message at this seq. */
   mayRetire(by: PeerKey, device: PeerKey, seq: Seq): boolean {
-    if (!this.isMember(by) || !this.isMember(device)) return false;
+    if (!this.isAuthorised(by) || !this.isAuthorised(device)) return false;
     return this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq);
   }
 
   #appoint(by: Message, { isAdmin, who }: Appointment, seq: Seq): void {
     const [author, person] = [this.personOf(by.author), this.personOf(who)];
-    if (!this.adminRights.isAdmin(author, seq) || !this.hasPersonOf(who)) return;
+    if (!this.adminRights.isAdmin(author, seq) || !this.isPersonAuthorised(who)) return;
     if (isAdmin) {
       this.adminRights.appoint(author, person, seq);
-      this.proofs.set(person, by);
+      this.evidence.set(person, by);
       this.#admins = null;
     } else if (this.adminRights.mayRemoveOrDemote(author, person, seq)) {
       this.#dismiss(person, seq);
@@ -291,22 +291,22 @@ export class RosterState {
 
   /** Whether the invite's maker is still entitled to admit: it is a member, or has recorded the invite for recovery. */
   isMakerEntitled({ device, key, maker }: Invite): boolean {
-    if (this.isMember(maker)) return true;
+    if (this.isAuthorised(maker)) return true;
     const known = this.invites.get(key);
     const isRecorded = known?.maker === maker && isRecordedRecovery(known);
-    return device === 'recovery' && isRecorded && this.hasPersonOf(maker);
+    return device === 'recovery' && isRecorded && this.isPersonAuthorised(maker);
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(
+  admissionProblem(
     admission: Admission,
     at: number,
     isSigned: AdmissionSignatureCheck,
   ): AdmissionProblem | null {
     const { invite, joiner } = admission;
-    if (this.removed.has(joiner)) return 'removed';
+    if (this.excluded.has(joiner)) return 'removed';
     if (!this.admittedDevices.has(invite.maker)) return 'unknown';
-    if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';
+    if (!this.isPersonAuthorised(invite.maker)) return 'inviter-removed';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isMakerEntitled(invite)) return 'revoked';
     if (this.isDirect && this.direct === null && invite.device === undefined) return 'unknown';

@@ -60,13 +60,13 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   const [byAda, byBen] = [admits(1, cleo, invite), admits(2, dan, invite)];
   const roster = rosterWith(admits(1, ben));
   roster.applyPending(byBen);
-  expect([roster.isMember(dan), roster.isFinalMember(dan)]).toEqual([true, false]);
+  expect([roster.isAuthorised(dan), roster.isFinallyAuthorised(dan)]).toEqual([true, false]);
   roster.applyFinal(byAda);
-  expect([roster.isMember(cleo), roster.isMember(dan)]).toEqual([true, false]);
+  expect([roster.isAuthorised(cleo), roster.isAuthorised(dan)]).toEqual([true, false]);
   roster.applyFinal(byBen);
-  expect(roster.isMember(dan)).toBe(false);
+  expect(roster.isAuthorised(dan)).toBe(false);
   const admission = { invite, joiner: dan, signature };
-  expect(roster.finalProblemWith(admission, NOW)).toBe('used');
+  expect(roster.finalAdmissionProblem(admission, NOW)).toBe('used');
 });
 
 test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], Partial<Invite>]>([
@@ -79,7 +79,7 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
   const made = act(1, INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
   roster.applyFinal(admits(1, cleo, { ...invite, maker }));
-  expect(roster.isMember(cleo)).toBe(false);
+  expect(roster.isAuthorised(cleo)).toBe(false);
 });
 
 test('rejects an invite that its maker has not signed, and an admission without its private key', () => {
@@ -90,24 +90,24 @@ test('rejects an invite that its maker has not signed, and an admission without 
       verify: () => ++asked !== wrong,
     });
     roster.applyFinal(admits(1, ben));
-    expect(roster.isMember(ben)).toBe(false);
+    expect(roster.isAuthorised(ben)).toBe(false);
   }
 });
 
 test('only admins remove members, and the records of a removed member are ignored', () => {
   const roster = rosterWith(admits(1, ben), admits(1, cleo), removes(2, cleo));
-  expect(roster.isMember(cleo)).toBe(true);
+  expect(roster.isAuthorised(cleo)).toBe(true);
   roster.applyFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
   // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
   roster.applyPending(byAda);
-  expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([true, false]);
+  expect([roster.isAuthorised(ada), roster.isAuthorised(ben)]).toEqual([true, false]);
   roster.applyFinal(byBen);
   roster.applyFinal(byAda);
-  expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([false, true]);
+  expect([roster.isAuthorised(ada), roster.isAuthorised(ben)]).toEqual([false, true]);
   expect([...roster.admins]).toEqual([ben]);
   roster.applyFinal(admits(2, ada));
-  expect(roster.isMember(ada)).toBe(false);
+  expect(roster.isAuthorised(ada)).toBe(false);
 });
 
 test('every admission chain leads back to the founder, even through a removed member', () => {
@@ -127,9 +127,9 @@ test('verifies each of many pending admissions at most twice', () => {
   for (const each of admissions) {
     roster.applyFinal(each);
     // A peer reads the removed members after each batch.
-    expect(roster.removed.size).toBe(0);
+    expect(roster.excluded.size).toBe(0);
   }
-  expect(newcomers.every((who) => roster.isFinalMember(who))).toBe(true);
+  expect(newcomers.every((who) => roster.isFinallyAuthorised(who))).toBe(true);
   // An admission has two signatures.
   expect(checks).toBeLessThanOrEqual(2 * 2 * admissions.length);
 });

@@ -64,7 +64,7 @@ export class Roster {
   #withPending: RosterState | null = null;
   readonly #forks: ForkHistory;
   /** The seqs of admin-only records whose author was an admin, ascending. */
-  readonly #byAdmins: Seq[] = [];
+  readonly #adminRecordSeqs: Seq[] = [];
   /** The seqs of each person's admission and removal. */
   readonly #membershipSpans = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
   /** The devices that were linked or retired. */
@@ -96,14 +96,14 @@ export class Roster {
       admittedDevices: new Map(
         founders.map((key) => [
           key,
-          { person: personKeyFrom(key), admission: null, seq: 1, voucher: null },
+          { person: personKeyFrom(key), admission: null, seq: 1, record: null },
         ]),
       ),
-      linked: new Map(),
+      linkedDevices: new Map(),
       adminRights: Admins.of(founders.map(personKeyFrom), this.#forks),
-      removed: new Map(),
+      excluded: new Map(),
       invites: new Map(),
-      proofs: new Map(),
+      evidence: new Map(),
       direct: null,
       isDirect,
     });
@@ -129,7 +129,7 @@ export class Roster {
     const device = payload.kind === 'admission' ? payload.joiner : (payload.who as PeerKey);
     const admitted = this.#final.admittedDevices.get(device);
     const effectiveRecord =
-      payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(device);
+      payload.kind === 'admission' ? admitted?.record : this.#final.excluded.get(device);
     if (admitted === undefined || effectiveRecord?.id !== id) return;
     const { person } = admitted;
     const from = admitted.seq ?? seq;
@@ -149,7 +149,8 @@ export class Roster {
   /** Whether a member is an admin at `seq`, which must be the latest final seq. */
   isFinalAdmin(who: PeerKey, seq: Seq): boolean {
     return (
-      this.#final.isMember(who) && this.#final.adminRights.isAdmin(this.#final.personOf(who), seq)
+      this.#final.isAuthorised(who) &&
+      this.#final.adminRights.isAdmin(this.#final.personOf(who), seq)
     );
   }
 
@@ -159,7 +160,7 @@ export class Roster {
       ? this.mayChooseServersAt(author, seq)
       : this.isFinalAdmin(author, seq);
     if (!isAllowed || !this.#checks.hasValidSignature(message)) return;
-    this.#byAdmins.push(seq);
+    this.#adminRecordSeqs.push(seq);
     const payload = payloadOf(body);
     if (payload.kind !== 'hiding') return;
     if (!payload.isHidden) this.#hidden.delete(payload.message);
@@ -218,14 +219,14 @@ export class Roster {
 
   /** The roster's verdicts that the fold needs for the entries from `seq` on. */
   verdictsFrom(seq: Seq): Verdicts {
-    const removals = [...this.#final.removed.values()]
+    const removals = [...this.#final.excluded.values()]
       .filter(({ body }) => recordTypeOf(body) !== RETIREMENT)
       .map(({ id }) => id);
-    const before = this.#byAdmins.findLastIndex((adminSeq) => adminSeq < seq) + 1;
+    const before = this.#adminRecordSeqs.findLastIndex((adminSeq) => adminSeq < seq) + 1;
     return {
       forks: this.#forks.all,
       removals,
-      byAdmins: new Set(this.#byAdmins.slice(before)),
+      adminRecordSeqs: new Set(this.#adminRecordSeqs.slice(before)),
       members: this.#membershipSpans,
       devices: this.#devices,
       deviceOnlyDepartures: this.#deviceOnlyDepartures,
@@ -242,7 +243,7 @@ export class Roster {
   }
 
   /** True if applying this message would remove a member or retire a device. Does not check its signature. */
-  wouldRemove(message: Message): boolean {
+  wouldExclude(message: Message): boolean {
     return isRemovalOrRetirement(message.body) && excludes(this.#current, message);
   }
 
@@ -267,14 +268,14 @@ export class Roster {
     return true;
   }
 
-  /** Whether a device is admitted, and not removed. It may have left. Pending records count. */
-  isMember(who: PeerKey): boolean {
-    return this.#current.isMember(who);
+  /** Whether a device may connect and write: it is admitted and not excluded. One that has left may return. Pending records count. */
+  isAuthorised(who: PeerKey): boolean {
+    return this.#current.isAuthorised(who);
   }
 
-  /** Like {@link isMember}, but false for a device that has left. */
+  /** Like {@link isAuthorised}, but false for a device that has left. */
   isCurrentMember(who: PeerKey): boolean {
-    return this.isMember(who) && !this.departed.has(who);
+    return this.isAuthorised(who) && !this.departed.has(who);
   }
 
   /** The devices that have left. Pending records count. */
@@ -296,19 +297,19 @@ export class Roster {
   }
 
   /** Whether this device's person is a member, even if all their devices are retired. */
-  hasPersonOf(key: DeviceOrPersonKey): boolean {
-    return this.#current.hasPersonOf(key);
+  isPersonAuthorised(key: DeviceOrPersonKey): boolean {
+    return this.#current.isPersonAuthorised(key);
   }
 
   /** Whether the log has an admission of a linked device. */
   get hasLinkedDevices(): boolean {
-    return this.#current.linked.size > 0;
+    return this.#current.linkedDevices.size > 0;
   }
 
   /** Whether the device is retired, by a pending or final record. A final retirement still applies after the person is removed. */
   isRetired(device: PeerKey): boolean {
     return (
-      this.isRetirementFinal(device) || recordTypeOf(this.removed.get(device)?.body) === RETIREMENT
+      this.isRetirementFinal(device) || recordTypeOf(this.excluded.get(device)?.body) === RETIREMENT
     );
   }
 
@@ -322,13 +323,13 @@ export class Roster {
   }
 
   /** True if a final message has removed or retired this device. */
-  isRemovalFinal(who: PeerKey): boolean {
-    return this.#final.removed.has(who);
+  isExclusionFinal(who: PeerKey): boolean {
+    return this.#final.excluded.has(who);
   }
 
   /** True if a final message has admitted this member, and none has removed it. */
-  isFinalMember(who: PeerKey): boolean {
-    return this.#final.isMember(who);
+  isFinallyAuthorised(who: PeerKey): boolean {
+    return this.#final.isAuthorised(who);
   }
 
   /** Every device ever admitted, including by a pending record. */
@@ -347,12 +348,14 @@ export class Roster {
 
   /** Admins may choose the mailbox's relays. A direct chat has no admin, so there both members may. */
   mayChooseServers(who: PeerKey): boolean {
-    return this.admins.has(who) || (this.direct !== null && this.isMember(who));
+    return this.admins.has(who) || (this.direct !== null && this.isAuthorised(who));
   }
 
   /** Like {@link mayChooseServers}, at `seq`, which must be the latest final seq. */
   mayChooseServersAt(who: PeerKey, seq: Seq): boolean {
-    return this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinalMember(who));
+    return (
+      this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinallyAuthorised(who))
+    );
   }
 
   /** The current devices of the admins. */
@@ -361,8 +364,8 @@ export class Roster {
   }
 
   /** Removed and retired devices, each with the record that excluded it. */
-  get removed(): ReadonlyMap<PeerKey, Message> {
-    return this.#current.removed;
+  get excluded(): ReadonlyMap<PeerKey, Message> {
+    return this.#current.excluded;
   }
 
   get invites(): ReadonlyMap<InviteKey, InviteState> {
@@ -375,12 +378,13 @@ export class Roster {
    * Empty if the invite is not revoked and its maker is not removed.
    */
   revocationEvidenceFor({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
-    const { removed, proofs } = this.#current;
-    const record = this.invites.get(key)?.isRevoked === true ? proofs.get(key) : removed.get(maker);
+    const { excluded, evidence } = this.#current;
+    const record =
+      this.invites.get(key)?.isRevoked === true ? evidence.get(key) : excluded.get(maker);
     const records: Message[] = [];
     for (let next = record; next !== undefined && !records.includes(next);) {
       records.unshift(next);
-      next = proofs.get(this.personOf(next.author));
+      next = evidence.get(this.personOf(next.author));
     }
     const devices = records.length === 0 ? [] : [maker, ...records.map(({ author }) => author)];
     return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...records];
@@ -390,7 +394,7 @@ export class Roster {
   #linksTo(device: PeerKey): readonly Message[] {
     const chain = this.admissionChainOf(device) ?? [];
     const links = chain.slice(chain.findLastIndex(({ invite }) => invite.device === undefined) + 1);
-    return links.flatMap(({ joiner }) => this.admittedDevices.get(joiner)?.voucher ?? []);
+    return links.flatMap(({ joiner }) => this.admittedDevices.get(joiner)?.record ?? []);
   }
 
   /**
@@ -401,11 +405,11 @@ export class Roster {
     if (firstDeviceOf(this.personOf(device)) === device) return [];
     const needed = new Set([device]);
     const found: Message[] = [];
-    for (const [key, { admission, voucher }] of [...this.admittedDevices].toReversed()) {
-      if (!needed.has(key) || admission === null || voucher === null || found.length === limit)
+    for (const [key, { admission, record }] of [...this.admittedDevices].toReversed()) {
+      if (!needed.has(key) || admission === null || record === null || found.length === limit)
         continue;
-      found.unshift(voucher);
-      needed.add(admission.invite.maker).add(voucher.author);
+      found.unshift(record);
+      needed.add(admission.invite.maker).add(record.author);
     }
     return found;
   }
@@ -418,25 +422,25 @@ export class Roster {
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#current.problemWith(admission, at, this.#isSigned);
+  admissionProblem(admission: Admission, at: number): AdmissionProblem | null {
+    return this.#current.admissionProblem(admission, at, this.#isSigned);
   }
 
-  /** Like {@link problemWith}, but cheap: it skips the signature checks. */
-  termsProblemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#current.problemWith(admission, at, () => true);
+  /** Like {@link admissionProblem}, but cheap: it skips the signature checks. */
+  unverifiedAdmissionProblem(admission: Admission, at: number): AdmissionProblem | null {
+    return this.#current.admissionProblem(admission, at, () => true);
   }
 
   /** True if this message is a member's admission of `who`. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
     const payload = isAdmission(message.body) ? payloadOf(message.body) : null;
     if (payload?.kind !== 'admission' || payload.joiner !== who) return false;
-    return this.isMember(message.author) && this.#checks.hasValidSignature(message);
+    return this.isAuthorised(message.author) && this.#checks.hasValidSignature(message);
   }
 
-  /** Like {@link problemWith}, by final messages alone. */
-  finalProblemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#final.problemWith(admission, at, this.#isSigned);
+  /** Like {@link admissionProblem}, by final messages alone. */
+  finalAdmissionProblem(admission: Admission, at: number): AdmissionProblem | null {
+    return this.#final.admissionProblem(admission, at, this.#isSigned);
   }
 
   /**
@@ -457,7 +461,7 @@ export class Roster {
 
 /** Whether the message is a removal or retirement that takes effect in this state. */
 function excludes(state: RosterState, { author, body }: Message): boolean {
-  const payload = state.isMember(author) ? payloadOf(body) : null;
+  const payload = state.isAuthorised(author) ? payloadOf(body) : null;
   if (payload?.kind === 'retirement') return state.mayRetire(author, payload.who, PENDING_SEQ);
   return payload?.kind === 'removal' && state.mayRemove(author, payload.who, PENDING_SEQ);
 }

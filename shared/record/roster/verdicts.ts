@@ -21,7 +21,7 @@ export interface Verdicts {
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
   /** The seqs of admin-only records whose author was an admin. */
-  readonly byAdmins: ReadonlySet<Seq>;
+  readonly adminRecordSeqs: ReadonlySet<Seq>;
   /** Every member ever admitted: the seq of the admission, and that of the removal or Infinity. */
   readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
   /** The devices that were linked or retired. Every other key is a person of its own. */

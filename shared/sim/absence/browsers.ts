@@ -28,7 +28,7 @@ export class SimBrowsers {
     sim.queue.schedule(this.#next, 0);
   }
 
-  /** Ends the arrivals, freezes and erasures. */
+  /** Stops adding, suspending and wiping simulated browsers. */
   heal(): void {
     this.#sim.queue.cancel(this.#next);
     for (const host of this.frozen) if (host.state !== 'paused') this.frozen.delete(host);

@@ -112,7 +112,7 @@ export class SimMailbox {
     }
     this.#isApart = true;
     const { network } = this.#sim;
-    for (const { pair } of network.directions()) network.breakLink(pair);
+    for (const { pair } of network.directions()) network.breakConnection(pair);
   }
 
   #post(host: Host): void {

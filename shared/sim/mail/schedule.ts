@@ -136,7 +136,7 @@ class Schedule {
   #act(visit: Visit, present: readonly SimDevice[]): void {
     const { random } = this.world;
     if (this.#isFaultFree || !visit.isMember || !random.chance(0.6)) return;
-    const before = visit.deliveryReport.unposted;
+    const before = visit.deliveryStatus.unposted;
     if (visit.device.member.id === 1 && random.chance(0.15)) {
       visit.write(MAILBOX);
       visit.read();
@@ -145,7 +145,7 @@ class Schedule {
     const type = random.chance(0.2) ? REMOVAL : TEXT;
     const gone = type === REMOVAL ? this.#remove(visit, present) : undefined;
     visit.write(type, gone);
-    if (gone === undefined && visit.deliveryReport.unposted <= before)
+    if (gone === undefined && visit.deliveryStatus.unposted <= before)
       throw new PropertyViolation('unposted: a new record is not counted');
   }
 
@@ -216,7 +216,7 @@ class Schedule {
     const { devices, hasWrongClocks } = this.world;
     if (!visit.hasReadAll) return;
     visit.read();
-    const { deliveries, unposted } = visit.deliveryReport;
+    const { deliveries, unposted } = visit.deliveryStatus;
     if (unposted > 0 && hadTime && !hasWrongClocks)
       throw new PropertyViolation(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
     if (visit.device.replica.removed.size < this.#removed.size) return;

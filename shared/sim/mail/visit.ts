@@ -4,7 +4,7 @@
  */
 import { recordsIn } from '../../mailbox/letter.ts';
 import {
-  type DeliveryReport,
+  type DeliveryStatus,
   type LetterSummary,
   MailMachine,
   type PostedEvent,
@@ -106,8 +106,8 @@ export class Visit {
     });
   }
 
-  get deliveryReport(): DeliveryReport {
-    return this.machine.deliveryReport(this.machine.group, this.now.wall);
+  get deliveryStatus(): DeliveryStatus {
+    return this.machine.deliveryStatus(this.machine.group, this.now.wall);
   }
 
   #relays(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {

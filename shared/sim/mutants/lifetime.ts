@@ -39,7 +39,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     script: 'order/looked-up-before-a-cut.txt',
     edits: [
       {
-        file: 'replication/ordering.ts',
+        file: 'replication/ordering-state.ts',
         find: 'for (const lookup of lookups.values()) lookup.since = Math.min(lookup.since, after);',
         replace: '',
       },
@@ -52,7 +52,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     script: 'provisional/looked-up-in-another-run.txt',
     edits: [
       {
-        file: 'replication/ordering.ts',
+        file: 'replication/ordering-state.ts',
         find: 'question.submissions.map((each) => ({ ...each, provisionalSeq: null }));',
         replace: 'question.submissions;',
       },

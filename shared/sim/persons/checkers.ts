@@ -19,7 +19,10 @@ export function checkRoster(
   const listed = new Set<PeerKey>();
   for (const [key, { admission, person }] of roster.admittedDevices) {
     check(roster.personOf(person) === person, 'persons: two have merged');
-    check(roster.hasPersonOf(person) || !roster.isMember(key), 'removal: a device has stayed');
+    check(
+      roster.isPersonAuthorised(person) || !roster.isAuthorised(key),
+      'removal: a device has stayed',
+    );
     const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
     const isFirstDevice = firstDeviceOf(person) === key;
     check(isFirstDevice || isWilling, 'consent: a device was claimed');
@@ -31,7 +34,7 @@ export function checkRoster(
       listed.add(device);
     }
   }
-  for (const admin of roster.admins) check(roster.isMember(admin), 'admins: one is no member');
+  for (const admin of roster.admins) check(roster.isAuthorised(admin), 'admins: one is no member');
 }
 
 /** Holds once the observer has the whole log, whatever is pending. */
@@ -42,7 +45,7 @@ export function checkFinalRoster(
 ): void {
   for (const key of keys) {
     check(roster.finalPersonOf(key) === model.personOf(key), 'agreement: another person');
-    check(roster.isFinalMember(key) === model.isMember(key), 'agreement: another member');
+    check(roster.isFinallyAuthorised(key) === model.isMember(key), 'agreement: another member');
   }
 }
 

@@ -25,7 +25,7 @@ import {
   LIST,
   MEMBER_NAME,
   DEVICE_INVITE,
-  PICK,
+  LIST_PICK,
   REACTION,
   REMOVAL,
   RETIREMENT,
@@ -137,6 +137,6 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
     case 'react':
       return unsigned(REACTION, encodeReaction({ ...intent, emoji: '👍', isOn: true }));
     case 'pick':
-      return unsigned(PICK, encodePick(intent));
+      return unsigned(LIST_PICK, encodePick(intent));
   }
 }

@@ -34,8 +34,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'removed-person-links': {
     file: '../record/roster/roster-state.ts',
-    find: "if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';",
-    replace: 'if (!this.hasPersonOf(invite.maker)) return null;',
+    find: "if (!this.isPersonAuthorised(invite.maker)) return 'inviter-removed';",
+    replace: 'if (!this.isPersonAuthorised(invite.maker)) return null;',
   },
   'anybody-retires': {
     file: '../record/roster/roster-state.ts',
@@ -50,7 +50,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'retired-device-acts': {
     file: '../record/roster/roster-state.ts',
     find: 'if (!this.isMember(message.author)) return;',
-    replace: 'if (!this.hasPersonOf(message.author)) return;',
+    replace: 'if (!this.isPersonAuthorised(message.author)) return;',
   },
   'retired-device-invites': {
     file: '../record/roster/roster-state.ts',

@@ -6,8 +6,8 @@ import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';
 import { foldEntries, foldStateAfter } from '../../view/fold.ts';
-import { leaverIn, type Row } from '../../view/row.ts';
-import type { MemberGoneStep } from '../../view/seats.ts';
+import { formerMemberIn, type Row } from '../../view/row.ts';
+import type { MemberLeftEvent } from '../../view/seats.ts';
 import { verify } from './intents.ts';
 
 const SIGNED = (): boolean => true;
@@ -15,11 +15,11 @@ const SIGNED = (): boolean => true;
 export class Observer {
   readonly roster: Roster;
   readonly profile: GroupProfile;
-  /** How many entries the roster has. The view lags behind it, as the view worker does. */
+  /** The number of log entries applied to the roster. The view lags behind it, as the view worker does. */
   applied = 0;
   readonly #seen = new Set<MessageId>();
   #view = foldStateAfter(1);
-  readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberGoneStep)[] }>();
+  readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberLeftEvent)[] }>();
 
   constructor(founder: PeerKey) {
     this.roster = new Roster(founder, { hasValidSignature: SIGNED, verify });
@@ -56,9 +56,10 @@ export class Observer {
         this.#rows.get(change.message)?.changes.push(change);
         continue;
       }
-      const author = leaverIn(change.row);
+      const author = formerMemberIn(change.row);
       if (author !== null)
-        for (const earlier of this.#rows.values()) earlier.changes.push({ kind: 'gone', author });
+        for (const earlier of this.#rows.values())
+          earlier.changes.push({ kind: 'member-left', author });
       this.#rows.set(change.row.id, { row: change.row, changes: [] });
     }
   }

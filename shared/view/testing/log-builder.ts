@@ -22,7 +22,7 @@ import {
   MAILBOX,
   MEMBER_NAME,
   REACTION,
-  REFERRING_TEXT,
+  TEXT_WITH_REFERENCES,
   REMOVAL,
   TEXT,
 } from '../../record/record-types.ts';
@@ -43,7 +43,7 @@ export function says(n: number, author: number, text: string): Message {
 
 /** A reply to message number `re`. */
 export function answers(n: number, author: number, re: number, text: string): Message {
-  return record(n, author, REFERRING_TEXT, encodeText({ replyTo: idOf(re), text }));
+  return record(n, author, TEXT_WITH_REFERENCES, encodeText({ replyTo: idOf(re), text }));
 }
 
 /** An edit of message number `of`. */

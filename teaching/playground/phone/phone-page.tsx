@@ -5,7 +5,7 @@ import { ArrowRightLeft, BookOpen, ListOrdered, Menu, MessagesSquare, Users } fr
 import { useEffect, useState } from 'react';
 import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
-import { verdictAt } from '../../../shared/trace/timeline.ts';
+import { checkResultAt } from '../../../shared/trace/timeline.ts';
 import { FrameCaption } from '../caption.tsx';
 import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
@@ -17,7 +17,7 @@ import { LogColumns } from '../../views/log-columns.tsx';
 import { SideTabs } from '../../views/side-tabs.tsx';
 import { SpaceTimeDiagram } from '../../views/diagram/space-time.tsx';
 import type { PaneProps } from '../../views/stage.tsx';
-import { VerdictBadge } from '../../views/verdict.tsx';
+import { CheckBadge } from '../../views/verdict.tsx';
 import { PhoneGuide } from './guide.tsx';
 import { MoreSheet } from './more-sheet.tsx';
 import { PeerSheets } from './peer-sheet.tsx';
@@ -82,7 +82,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
           <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
-          <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
+          <CheckBadge checkResult={checkResultAt(timeline, at)} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
           <SideTabs {...timelineProps} onGo={session.go} />

@@ -15,7 +15,7 @@ import {
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/util/result.ts';
 import type { WantedFile } from '../messages.ts';
-import type { WorkerPort } from './held-requests.ts';
+import type { WorkerPort } from './deferred-requests.ts';
 import { trackJoinOutcome } from './invitation.ts';
 
 /** How long a download's URL stays valid: the browser may ask the user first. */
@@ -43,7 +43,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     },
     async leaveGroup(args) {
       const { groups } = await inWorker.getApp({});
-      const id = groups.find(({ ref }) => ref === args.group)?.sharedId ?? '';
+      const id = groups.find(({ ref }) => ref === args.group)?.crossDeviceId ?? '';
       trackJoined(base64UrlOf(bytesOfHex(id)), false);
       return inWorker.leaveGroup(args);
     },

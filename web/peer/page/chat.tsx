@@ -18,7 +18,7 @@ import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
-import { holdUntilOpen, restoreHeldTexts } from './held-requests.ts';
+import { holdUntilOpen, restoreDeferredTexts } from './deferred-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
 import {
@@ -62,7 +62,7 @@ export function openChat(
   lastScreen: LastScreen | null,
 ): ReactElement {
   const port = lastScreen === null ? worker : holdUntilOpen(worker, lastScreen.app.selected);
-  if (lastScreen === null) void restoreHeldTexts(worker);
+  if (lastScreen === null) void restoreDeferredTexts(worker);
   const link = invitationInAddress();
   const updates = new PageUpdates();
   void updates.watch(link !== null, () => usePage.setState({ isUpdateReady: true }));

@@ -7,7 +7,7 @@ import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { isIphoneHomeScreenApp, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
-import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
+import { IsConversationCovered } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
 import { MenuItem } from '../../../renderer/ui/menu/menu-item.tsx';
@@ -64,7 +64,7 @@ function useCanInstall(): boolean {
 export function useInstallPrompt(): 'unasked' | 'explained' | null {
   const { seenIn, step } = useInstall();
   const selected = useChat(({ app }) => app.selected);
-  const isLeft = use(IsChatLeft) || selected !== seenIn;
+  const isLeft = use(IsConversationCovered) || selected !== seenIn;
   useEffect(() => {
     if (seenIn !== null && isLeft) closeInstallPrompt();
   }, [isLeft, seenIn]);

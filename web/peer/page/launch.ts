@@ -8,7 +8,7 @@ import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { buildSetting } from './document.ts';
-import { hasHeldTexts } from './held-requests.ts';
+import { hasDeferredTexts } from './deferred-requests.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
   acceptedAs,
@@ -18,7 +18,7 @@ import {
 } from './invitation.ts';
 import { CAN_NOTIFY, isSupported } from './is-supported.ts';
 import { lockTab } from './tab-lock.ts';
-import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
+import { stunServersOfPage, WebRtcRunner } from './webrtc-runner.ts';
 import { WorkerClient } from './worker-client.ts';
 
 /** The choices that the user can make on the screens shown instead of the chat. `history.state` carries the choice across a reload. */
@@ -49,7 +49,7 @@ export type Launch =
 
 function startPeers(client: WorkerClient, arrival: Arrival): void {
   const stunServers = stunServersOfPage();
-  const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
+  const webRtc = new WebRtcRunner(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),
   );
   client.onWebRtc = (command) => webRtc.execute(command);
@@ -112,7 +112,7 @@ function launchPage(): Launch {
   // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const mayUseCache = invite === null && parcel === null && !hasHeldTexts();
+  const mayUseCache = invite === null && parcel === null && !hasDeferredTexts();
   const cached = mayUseCache ? readLastScreen(BUILD, tapped) : null;
   const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
     if (isHeld) startPeers(worker, arrival);

@@ -61,7 +61,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
       availability === 'never' && status?.members.length === 1 && status.mailbox === undefined,
   );
   const lastSent = useChat(
-    (chat) => chat.lastSent ?? selectedGroup(chat.app)?.early?.length ?? null,
+    (chat) => chat.lastSent ?? selectedGroup(chat.app)?.earlyMessages?.length ?? null,
   );
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;

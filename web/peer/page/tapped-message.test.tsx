@@ -72,7 +72,7 @@ test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([
   ['scrolls', () => dispatchEvent(new Event('wheel'))],
   ['writes', () => dispatchEvent(new Event('input'))],
   ['taps another notification', ({ tap }) => tap({ group: 'lake', message: null })],
-  ['leaves the conversation', ({ actions }) => [true, false].map(actions.setPresent)],
+  ['leaves the conversation', ({ actions }) => [true, false].map(actions.setConversationVisible)],
   [
     'visits another chat',
     async ({ actions, state }) => {

@@ -1,5 +1,5 @@
 /** Starts the worker, and exchanges calls and events with it. */
-import type { HostCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
+import type { WebRtcCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
@@ -15,7 +15,7 @@ interface PendingCall {
 }
 
 export class WorkerClient {
-  onWebRtc: ((command: HostCommand) => void) | null = null;
+  onWebRtc: ((command: WebRtcCommand) => void) | null = null;
   readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #pendingCalls = new Map<number, PendingCall>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();

@@ -15,7 +15,7 @@ import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connecti
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/view/view-client.ts';
-import { withTimeout } from '../../../main/util/with-timeout.ts';
+import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
@@ -68,7 +68,7 @@ const NO_DISCOVERY = {
 
 export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
-  readonly #store: SettingsStore;
+  readonly #settingsStore: SettingsStore;
   readonly #manager: GroupManager;
   readonly #user: UserServices;
   readonly #window: WindowController;
@@ -92,19 +92,20 @@ export class BrowserHost {
     post: (message: WorkerMessage) => void,
   ) {
     this.#post = post;
-    const store = openSettingsStore('/data', logger);
-    store.shortenWriteDelay();
-    this.#store = store;
+    const settingsStore = openSettingsStore('/data', logger);
+    settingsStore.shortenWriteDelay();
+    this.#settingsStore = settingsStore;
     storage.tree.onUnsaved = () =>
-      store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
-    this.#push = new PushSubscriptions(store, post, pageInfo.forwarder !== null);
+      settingsStore.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
+    this.#push = new PushSubscriptions(settingsStore, post, pageInfo.forwarder !== null);
     enableDeviceWording();
-    const applyLanguage = (): void => setAppLanguage(store.settings().language, pageInfo.language);
+    const applyLanguage = (): void =>
+      setAppLanguage(settingsStore.settings().language, pageInfo.language);
     applyLanguage();
-    const quota = new DiskQuota(() => store.settings().diskQuotaGb * GIGABYTE);
+    const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
     this.#histories = new LongHistories({
       manager: () => this.#manager,
-      store,
+      settingsStore,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
     // A page that is served from this device, as by `npm run web`, may also use relays and file servers on it.
@@ -113,7 +114,7 @@ export class BrowserHost {
       allowed,
       candidates: pageInfo.relays,
       fileServers: { allowed, candidates: pageInfo.fileServers, isMetered },
-      folder: store.folder,
+      folder: settingsStore.folder,
       logger,
     });
     const { drafts, manager, peers, user } = this.#assembleGroups(storage, quota, pageInfo);
@@ -132,7 +133,7 @@ export class BrowserHost {
       drafts,
       user,
       manager,
-      store,
+      settingsStore,
       version,
       discovery: NO_DISCOVERY,
       region: pageInfo.language,
@@ -161,14 +162,20 @@ export class BrowserHost {
       manager.applySettings();
       void quota.evictToLimit();
     };
-    const system = createSystemHandlers({ applySettings, manager, quota, store, controller });
+    const system = createSystemHandlers({
+      applySettings,
+      manager,
+      quota,
+      settingsStore,
+      controller,
+    });
     this.#handlers = { groups: manager, user, controller, system };
     const shown = this.#showFirstScreen(pageInfo, storage.retention);
     this.#firstScreenReady = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
     controller.deferFirstScreenUntil(
-      hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS),
+      hasAccepted ? shown : waitAtMost(shown, FIRST_GROUP_TIMEOUT_MS),
     );
     void shown
       .then(() => this.#waitForFirstSnapshot())
@@ -202,7 +209,7 @@ export class BrowserHost {
         for (const peer of this.#peers.values()) peer.mailbox.setHidden(!message.isVisible);
         if (message.isVisible) return;
         // Flush delayed writes now, because the browser may freeze or kill a hidden page before their timers fire.
-        this.#store.flush();
+        this.#settingsStore.flush();
         this.#lastScreen.write();
         void this.#user.devices.onHidden();
         return;
@@ -230,7 +237,7 @@ export class BrowserHost {
     if (call.kind === 'device-links') return this.#user.devices.makeLinks();
     if (call.kind === 'open') return this.#openCachedGroup(call.group);
     await this.#manager.shutDown();
-    this.#store.flush();
+    this.#settingsStore.flush();
     return null;
   }
 
@@ -253,7 +260,7 @@ export class BrowserHost {
     const writer = new LastScreenWriter(file, {
       build,
       app: () => this.#window.view(),
-      groups: () => this.#store.groups().map(({ ref }) => ref),
+      groups: () => this.#settingsStore.groups().map(({ ref }) => ref),
       snapshot: (group) => this.#window.peekSnapshot(group),
     });
     this.#manager.subscribe({
@@ -269,7 +276,7 @@ export class BrowserHost {
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,
   ): AssembledGroups & { peers: SuspendablePeers } {
-    const [store, mailbox] = [this.#store, this.#mailbox];
+    const [settingsStore, mailbox] = [this.#settingsStore, this.#mailbox];
     const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
     const mailServerProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
@@ -291,7 +298,7 @@ export class BrowserHost {
           ...(pushTransport === null && { features: OWN_FEATURES & ~(1 << FEATURE.mailPush) }),
           ...(site !== null && !hasWebRtc && { createTransport: mailOnlyTransport }),
           learner: true,
-          holdCatchUp: (progress) => this.#histories.hold(options.data, progress),
+          delayCatchUp: (progress) => this.#histories.hold(options.data, progress),
         },
         (event) => {
           const peer = this.#peers.get(options.data);
@@ -306,7 +313,7 @@ export class BrowserHost {
       return opened;
     });
     const notifier = new Notifier({
-      settings: () => store.settings(),
+      settings: () => settingsStore.settings(),
       isFocused: () => this.#isFocused,
       isSelected: (group) => this.#window.selected === group,
       show: ({ body, group, message, title }) =>
@@ -316,7 +323,7 @@ export class BrowserHost {
     const groups = assembleGroups({
       openPeerHandle: peers.openPeerHandle,
       views: new ViewClient(logger),
-      store,
+      settingsStore,
       logger,
       notifier,
       site: () => site,
@@ -334,7 +341,7 @@ export class BrowserHost {
     const { selected } = this.#window;
     if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
     const requested = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
-    await withTimeout(requested, FIRST_SNAPSHOT_TIMEOUT_MS);
+    await waitAtMost(requested, FIRST_SNAPSHOT_TIMEOUT_MS);
   }
 
   /** Shows the first that exists: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
@@ -346,10 +353,10 @@ export class BrowserHost {
     if (invite !== null && acceptedAs !== null && retention === 'everything')
       return this.#window.startScreen.joinWithName(invite, acceptedAs);
     if (invite !== null) return this.#window.startScreen.showInvite(invite);
-    const groups = this.#store.groups();
+    const groups = this.#settingsStore.groups();
     const known =
       groups.find(({ origin, ref }) => tapped === ref || tapped === origin) ?? groups[0];
-    const first = known ?? this.#store.joins()[0];
+    const first = known ?? this.#settingsStore.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
     if (first === known) await this.#manager.get(first.ref)?.reopen();

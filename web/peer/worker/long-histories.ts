@@ -10,7 +10,7 @@ const UNASKED_MAX = 100_000;
 
 export interface LongHistoriesOptions {
   readonly manager: () => Pick<GroupManager, 'get' | 'leavePermanently'>;
-  readonly store: Pick<SettingsStore, 'folderOf' | 'groups' | 'joins'>;
+  readonly settingsStore: Pick<SettingsStore, 'folderOf' | 'groups' | 'joins'>;
   readonly ask: (group: GroupRef, entries: number) => void;
 }
 
@@ -23,13 +23,13 @@ export class LongHistories {
     this.#options = options;
   }
 
-  /** `PeerOptions.holdCatchUp` for the peer in this folder. */
+  /** `PeerOptions.delayCatchUp` for the peer in this folder. */
   hold(folder: string, { at, target }: NonNullable<PeerStatus['progress']>): Promise<void> | null {
     if (target - at <= UNASKED_MAX || files.documents.read(consentPathIn(folder)) !== null)
       return null;
-    const { ask, store } = this.#options;
-    const group = [...store.groups(), ...store.joins()].find(
-      ({ ref }) => store.folderOf(ref) === folder,
+    const { ask, settingsStore } = this.#options;
+    const group = [...settingsStore.groups(), ...settingsStore.joins()].find(
+      ({ ref }) => settingsStore.folderOf(ref) === folder,
     );
     if (group === undefined) return null;
     ask(group.ref, target);
@@ -38,12 +38,12 @@ export class LongHistories {
 
   /** A member cannot take part for long without the history, so declining it leaves the group. */
   async decide(ref: GroupRef, isWanted: boolean): Promise<void> {
-    const { manager, store } = this.#options;
+    const { manager, settingsStore } = this.#options;
     const [session, allow] = [manager().get(ref), this.#awaitingConsent.get(ref)];
     this.#awaitingConsent.delete(ref);
     if (session === null || allow === undefined) return;
     if (!isWanted) return manager().leavePermanently(session);
-    files.documents.write(consentPathIn(store.folderOf(ref)), '');
+    files.documents.write(consentPathIn(settingsStore.folderOf(ref)), '');
     allow();
   }
 }

@@ -6,9 +6,9 @@
  */
 import type {
   LogStore,
-  StoreHandlers,
-  StoreOpener,
-  StoreOptions,
+  LogStoreHandlers,
+  LogStoreOpener,
+  LogStoreOptions,
 } from '../../../main/peer/storage/log-store.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { PeerError } from '../../../shared/model.ts';
@@ -19,10 +19,10 @@ import { type StoredMembership, MembershipTracker, restoringOps } from './member
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
 export function withMembershipBackup(
-  openLog: StoreOpener,
+  openLog: LogStoreOpener,
   tree: Documents,
   retention: Retention,
-): StoreOpener {
+): LogStoreOpener {
   return async (options) => {
     const path = `${options.folder}/membership`;
     const opened = await openRestored(openLog, options, readMembership(tree, path));
@@ -56,8 +56,8 @@ async function writeMembership(
 
 /** Opens the log. An empty one first gets the membership from `backup`. */
 async function openRestored(
-  openLog: StoreOpener,
-  options: StoreOptions,
+  openLog: LogStoreOpener,
+  options: LogStoreOptions,
   backup: StoredMembership | null,
 ): Promise<Result<LogStore, PeerError>> {
   const opened = await openLog(options);
@@ -65,7 +65,7 @@ async function openRestored(
   if (backup === null || backup.metadata === null) return opened;
   await opened.value.close();
   const failures: PeerError[] = [];
-  const handlers: StoreHandlers = {
+  const handlers: LogStoreHandlers = {
     persisted: () => undefined,
     failed: (error) => void failures.push(error),
   };
@@ -84,7 +84,7 @@ function savingMembershipFirst(
   log: LogStore,
   tracker: MembershipTracker,
   save: () => Promise<void>,
-  handlers: StoreHandlers,
+  handlers: LogStoreHandlers,
 ): LogStore {
   /** The calls that wait for the membership to be saved, in order. */
   const waiting: (() => void)[] = [];

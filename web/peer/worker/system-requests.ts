@@ -3,7 +3,7 @@ import { type CompleteFile, streamChunks } from '../../../main/peer/files/comple
 import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
 import { isAnimated } from '../../../main/peer/files/first-frame.ts';
 import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
-import { createDraftFiles } from '../../../main/groups/drafts/draft-files.ts';
+import { createDraftFiles } from '../../../main/groups/group-drafts/draft-files.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { WindowController } from '../../../main/groups/window/window-controller.ts';
@@ -17,7 +17,7 @@ type SystemHandlers = Handlers<typeof SYSTEM_REQUESTS>;
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly controller: Pick<WindowController, 'startScreen'>;
-  readonly store: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly applySettings: () => void;
 }
@@ -31,16 +31,16 @@ const FALLBACK_HANDLERS = Object.fromEntries(
 ) as unknown as SystemHandlers;
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
-  const { applySettings, manager, quota, store, controller } = options;
+  const { applySettings, manager, quota, settingsStore, controller } = options;
   return {
     ...FALLBACK_HANDLERS,
-    ...createDraftFiles(store),
+    ...createDraftFiles(settingsStore),
     isAnimated: async ({ group, message }) => {
       const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
     saveSettings: (settings) => {
-      store.saveSettings(settings);
+      settingsStore.saveSettings(settings);
       applySettings();
       return null;
     },

@@ -1,7 +1,7 @@
 /** JSON commands that change or annotate an earlier message. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
-import { OPTION } from '../../../../shared/record/record-types.ts';
+import { LIST_OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
   type JsonCommand,
@@ -18,7 +18,7 @@ const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a
 
 const deletable: TargetCheck = (target, peer) =>
   authorOnly(target, peer) ??
-  (recordTypeOf(target.body) === OPTION
+  (recordTypeOf(target.body) === LIST_OPTION
     ? 'an option goes only with its list: people may be on it'
     : null);
 

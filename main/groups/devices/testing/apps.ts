@@ -76,9 +76,9 @@ export class TestApp {
       if (opened.ok) peers.push(opened.value);
       return opened;
     });
-    const store = openSettingsStore(this.root, SILENT);
+    const settingsStore = openSettingsStore(this.root, SILENT);
     const notifier = new Notifier({
-      settings: () => store.settings(),
+      settings: () => settingsStore.settings(),
       isFocused: () => false,
       isSelected: () => false,
       show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
@@ -86,7 +86,7 @@ export class TestApp {
     });
     const { drafts, manager, user } = assembleGroups({
       openPeerHandle,
-      store,
+      settingsStore,
       logger: SILENT,
       site: () => null,
       views: localViews,
@@ -101,14 +101,22 @@ export class TestApp {
     const { devices } = user;
     const direct = { ...user.direct, view: () => user.view().direct ?? null };
     const recovery = { ...user.recovery, view: () => user.view().recovery ?? null };
-    const session = openSession(manager, store, { drafts, user });
-    Object.assign(this, { store, manager, devices, direct, recovery, session, user });
+    const session = openSession(manager, settingsStore, { drafts, user });
+    Object.assign(this, {
+      store: settingsStore,
+      manager,
+      devices,
+      direct,
+      recovery,
+      session,
+      user,
+    });
     this.#kill = async () => {
       isDead = true;
       // The peers end first, so nothing that the app would do at a quit reaches the others.
       await Promise.all(peers.map((peer) => peer.close()));
       await manager.shutDown();
-      store.flush();
+      settingsStore.flush();
     };
     await manager.openAll();
   }
@@ -219,7 +227,7 @@ export class TestApp {
   }
 
   async offerLink(route: LinkRoute = 'computer'): Promise<string> {
-    await this.devices.requests.offerPairingLink({ route });
+    await this.devices.requests.createPairingLink({ route });
     const { offer } = this.view;
     return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
   }

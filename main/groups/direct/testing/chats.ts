@@ -1,5 +1,5 @@
 /** Steps of the stories about direct chats, between apps whose users are named like them. */
-import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
+import type { ResponseTo, Args } from '../../../../shared/ipc/requests.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import { must } from '../../../../shared/util/assert.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
@@ -8,7 +8,7 @@ import type { TestApp } from '../../devices/testing/apps.ts';
 import { expect } from 'vitest';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).peerHandle, 'a peer').latestInstance;
+  return must(app.group(group).peerHandle, 'a peer').peerEvenIfClosed;
 }
 
 /** `host` founds a group, and the guests join it. */
@@ -55,7 +55,7 @@ export function writeTo(
   app: TestApp,
   group: string,
   name: string,
-): Promise<Answer<'openDirectChat'>> {
+): Promise<ResponseTo<'openDirectChat'>> {
   return app.direct.openDirectChat(contactIn(app, group, name));
 }
 
@@ -67,7 +67,7 @@ export function invitersAt(app: TestApp): readonly string[] {
 export function answer(
   app: TestApp,
   how: Args<'answerChatInvitation'>['answer'],
-): Promise<Answer<'answerChatInvitation'>> {
+): Promise<ResponseTo<'answerChatInvitation'>> {
   const { chat } = must(app.direct.view()?.invitations[0], 'an invitation');
   return app.direct.answerChatInvitation({ chat, answer: how });
 }
@@ -83,6 +83,6 @@ export function untilChatting(a: TestApp, b: TestApp, texts: readonly string[]):
       expect(app.texts(name).toSorted()).toEqual(texts);
       expect(app.group(name).snapshot().pending).toEqual([]);
     }
-    expect(a.card(b.name).sharedId).toBe(b.card(a.name).sharedId);
+    expect(a.card(b.name).crossDeviceId).toBe(b.card(a.name).crossDeviceId);
   });
 }

@@ -20,7 +20,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly mailStore: MailStore;
   /** What this device knows of another device's files and history; created if missing. */
   readonly deviceState: (key: PeerKey) => ReturnType<typeof deviceStateIn>;
-  readonly isOwnPerson: (key: PeerKey) => boolean;
+  readonly isSelfPerson: (key: PeerKey) => boolean;
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */
   readonly isTooCostly: (bytes: number) => boolean;

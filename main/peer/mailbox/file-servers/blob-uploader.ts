@@ -1,7 +1,7 @@
 /** Uploads a sealed blob to two of the group's file servers, and asks the servers to delete the blobs that are no longer needed. */
 import { COPIES, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { wallNow } from '../../../util/clock.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
+import { waitAtMost } from '../../../util/wait-at-most.ts';
 import type { BlobState, UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { hashOfPart, HEDGE_MS } from './blossom-client.ts';
@@ -59,7 +59,7 @@ export class BlobUploader {
       copying.push(copy);
       const stallMs =
         copying.length < COPIES ? HEDGE_MS * Math.min(3, source.partCount) : SPARE_SERVER_DELAY_MS;
-      for (let before = -1; before < progress(); await withTimeout(Promise.all(copying), stallMs))
+      for (let before = -1; before < progress(); await waitAtMost(Promise.all(copying), stallMs))
         before = progress();
     }
     await Promise.all(copying);

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
+import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, SEALED_PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
@@ -42,7 +42,7 @@ export class BlossomClient {
   readonly #downloadMs = new Map<string, number>();
   #isClosed = false;
 
-  /** `allowed` servers need not be public. Each part's signing key is derived from `secret`, so that no key links two uploads. */
+  /** `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads. */
   constructor(allowed: readonly string[] | RegExp, secret: Uint8Array) {
     this.#allowed = allowed;
     this.#secret = secret;
@@ -67,7 +67,7 @@ export class BlossomClient {
       const next = chunksReceived === 0 || running.size === 0 ? untried.shift() : undefined;
       if (next !== undefined) running.set(next, ask(next));
       chunksReceived = 0;
-      await withTimeout(Promise.race(running.values()), HEDGE_MS);
+      await waitAtMost(Promise.race(running.values()), HEDGE_MS);
       const part = answers.find((answer) => typeof answer !== 'string');
       if (part !== undefined) return part;
     }

@@ -6,7 +6,7 @@ import { DIGEST_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts
 import { WANTS_MAX } from '../../../../shared/mailbox/blob-section.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import type { FileMail } from '../../../../shared/status/mailbox.ts';
+import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
@@ -45,7 +45,7 @@ export class FileDownloader {
   }
 
   /** A file's download state. Null unless the file is wanted and no connected peer has it. */
-  transferStateOf(digest: string): FileMail | null {
+  transferStateOf(digest: string): FileServerState | null {
     const { exchange, index } = this.#deps.files;
     if (!exchange.isWanted(digest) || exchange.sourcesOf(digest) > 0) return null;
     const [file] = this.#messagesOf(digest);

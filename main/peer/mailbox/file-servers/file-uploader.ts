@@ -11,7 +11,7 @@ import {
   MAILED_FILE_BYTES_MAX,
 } from '../../../../shared/record/file-servers.ts';
 import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
-import type { FileMail } from '../../../../shared/status/mailbox.ts';
+import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
@@ -65,12 +65,14 @@ export class FileUploader {
 
   /** Whether a device of another person has the file. */
   isDelivered(file: SentFile): boolean {
-    const { isOwnPerson, topology } = this.#deps;
-    return topology.others.some(({ member: { key } }) => !isOwnPerson(key) && this.#has(key, file));
+    const { isSelfPerson, topology } = this.#deps;
+    return topology.others.some(
+      ({ member: { key } }) => !isSelfPerson(key) && this.#has(key, file),
+    );
   }
 
   /** A file's upload state. Null unless this is a recent file of the user. */
-  transferStateOf(file: SentFile): FileMail | null {
+  transferStateOf(file: SentFile): FileServerState | null {
     const { topology, self, uploader } = this.#deps;
     if (file.author !== self) return null;
     if (!isRecent(file)) return this.#isPointerPublished(file) ? { kind: 'gone' } : null;
@@ -248,7 +250,7 @@ export class FileUploader {
         // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
-          pointerWrite ??= outbox.trySendAutomatic(
+          pointerWrite ??= outbox.sendWithoutEvent(
             BLOB_POINTER,
             encodeBlobPointer({ target: message, parts: upload.parts }),
           );

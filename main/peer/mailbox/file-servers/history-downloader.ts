@@ -2,7 +2,7 @@
  * Loads an offered history in two passes over the spool. The first downloads it and verifies its hash chain. The second gives the
  * replica those entries that a trusted checkpoint covers, a part at a time.
  */
-import { type HistoryOffer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
+import { type HistoryPointer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
 import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
@@ -20,7 +20,7 @@ import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ServiceParts } from '../../services/parts.ts';
-import type { ReceivedOffer } from '../blob-state.ts';
+import type { ReceivedHistoryPointer } from '../blob-state.ts';
 import type { LetterApplier } from '../letter-applier.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
@@ -96,16 +96,16 @@ export class HistoryDownloader {
     );
   }
 
-  async #download(received: ReceivedOffer): Promise<boolean> {
+  async #download(received: ReceivedHistoryPointer): Promise<boolean> {
     const { announce, group, isClosed, applier, runner, spool, mailStore } = this.#deps;
     const { from, offer } = received;
-    const isUseful = offer.checkpoint.seq > runner.commitIndex && group.roster.isMember(from);
+    const isUseful = offer.checkpoint.seq > runner.commitIndex && group.roster.isAuthorised(from);
     const verified = isUseful ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
     if (received.trustedTo === offer.checkpoint.seq && runner.commitIndex >= received.trustedTo) {
-      mailStore.keepCheckpoint(offer.checkpoint);
+      mailStore.saveCheckpoint(offer.checkpoint);
       applier.adopt();
       mailStore.closeGap(runner.commitIndex);
     }
@@ -121,7 +121,7 @@ export class HistoryDownloader {
   }
 
   /** Reads a part from the spool, or else from a server. */
-  async #segmentAt({ key, parts }: HistoryOffer, index: number): Promise<LogSegment | Failure> {
+  async #segmentAt({ key, parts }: HistoryPointer, index: number): Promise<LogSegment | Failure> {
     const { client, isClosed, topology, spool } = this.#deps;
     const hash = parts[index] ?? '';
     const spooled = await spool.read(hash);
@@ -133,7 +133,7 @@ export class HistoryDownloader {
     return (content && decodeSegment(content)) ?? 'useless';
   }
 
-  async #verify(offer: HistoryOffer): Promise<VerifiedHistory | Failure> {
+  async #verify(offer: HistoryPointer): Promise<VerifiedHistory | Failure> {
     const { group, applier, runner } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
@@ -189,7 +189,10 @@ export class HistoryDownloader {
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
-  async #adopt(received: ReceivedOffer, { checkpoints, ends }: VerifiedHistory): Promise<void> {
+  async #adopt(
+    received: ReceivedHistoryPointer,
+    { checkpoints, ends }: VerifiedHistory,
+  ): Promise<void> {
     const { isClosed, mailStore, runner } = this.#deps;
     for (let before = -1; before < runner.commitIndex;) {
       before = runner.commitIndex;

@@ -5,7 +5,7 @@
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import {
   HISTORY_PARTS_MAX,
-  type HistoryOffer,
+  type HistoryPointer,
   offerIdOf,
   type StoredCheckpoint,
 } from '../../../../shared/mailbox/blob-section.ts';
@@ -59,7 +59,7 @@ export class HistoryUploader {
   }
 
   /** The offer for the next letter, once a server has all of its blob. */
-  get offer(): HistoryOffer | null {
+  get offer(): HistoryPointer | null {
     const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
     if (offer === null) return null;
     return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;

@@ -9,10 +9,10 @@ import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import type { FileMail, MailboxStatus } from '../../../../shared/status/mailbox.ts';
+import type { FileServerState, MailboxStatus } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
+import { waitAtMost } from '../../../util/wait-at-most.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { MailboxOptions } from '../../peer-options.ts';
@@ -61,7 +61,7 @@ export class FileServerTransfers implements FileMailer {
     readonly fileDownloader: FileDownloader;
   } | null = null;
   readonly #attaching: Promise<void>;
-  /** Each file's last reported `FileMail` as JSON, by digest. */
+  /** Each file's last reported `FileServerState` as JSON, by digest. */
   #reportedMail = new Map<string, string>();
   #reportedStatus = '';
   /** The files that this device had at the last step; null before the first. */
@@ -92,7 +92,7 @@ export class FileServerTransfers implements FileMailer {
         mailStore.requireReceipt('due');
       },
       deviceState: (key) => deviceStateIn(mailStore.data.blobs, key),
-      isOwnPerson: (key) => group.isOwnPerson(key),
+      isSelfPerson: (key) => group.isSelfPerson(key),
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.(bytes) === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
@@ -201,7 +201,7 @@ export class FileServerTransfers implements FileMailer {
     this.#wakeWithin(0);
   }
 
-  transferStateOf(digest: string): FileMail | null {
+  transferStateOf(digest: string): FileServerState | null {
     if (this.#files === null || this.#deps.topology.fileServers.length === 0) return null;
     const { fileDownloader, local, fileUploader } = this.#files;
     const sent = local.index.sentWith(digest);
@@ -217,7 +217,7 @@ export class FileServerTransfers implements FileMailer {
   async reachesAllDevices(message: MessageId): Promise<boolean> {
     const { deviceState, topology } = this.#context;
     if (topology.others.some(({ member }) => deviceState(member.key).isAble !== true)) return false;
-    await withTimeout(this.flush(), FIRST_COPY_MS);
+    await waitAtMost(this.flush(), FIRST_COPY_MS);
     const mail = this.transferStateOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
   }

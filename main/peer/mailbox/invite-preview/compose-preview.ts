@@ -10,7 +10,10 @@ import { type LogScope, RecordIndex } from '../joining/record-index.ts';
 /** An intro is looked for in this many of the founder's last entries. */
 const INTRO_ENTRIES_MAX = 200;
 
-export type ComposePreviewDeps = Pick<GroupParts, 'detached' | 'group' | 'history' | 'status'>;
+export type ComposePreviewDeps = Pick<
+  GroupParts,
+  'detachedMessages' | 'group' | 'history' | 'status'
+>;
 
 /** When the first person other than this device's user was admitted. Both are Infinity while there is none; `seq` is also Infinity while the admission is pending. */
 interface FirstAdmission {
@@ -25,10 +28,13 @@ interface FirstAdmission {
 export async function composePreviews(
   deps: ComposePreviewDeps,
 ): Promise<((invite: InviteState) => InvitePreview) | null> {
-  const { detached, history, status } = deps;
+  const { detachedMessages, history, status } = deps;
   const log = history.snapshot();
   if (log === null) return null;
-  const scope = { commit: log.commit, uncommitted: [...detached.all(), ...log.uncommitted] };
+  const scope = {
+    commit: log.commit,
+    uncommitted: [...detachedMessages.all(), ...log.uncommitted],
+  };
   const index = new RecordIndex(deps, scope);
   const firstAdmission = firstAdmissionOf(deps);
   const candidates = await recordsBefore(firstAdmission, deps, scope);
@@ -62,8 +68,8 @@ function firstAdmissionOf({ group }: ComposePreviewDeps): FirstAdmission {
   const others = [...group.roster.admittedDevices.values()].filter(({ person }) => person !== self);
   // The founder has no voucher, so any other member gets 0, and has no intro.
   return {
-    seq: Math.min(...others.map(({ seq, voucher }) => (voucher === null ? 0 : (seq ?? Infinity)))),
-    sentAt: Math.min(...others.map(({ voucher }) => voucher?.sentAt ?? 0)),
+    seq: Math.min(...others.map(({ seq, record }) => (record === null ? 0 : (seq ?? Infinity)))),
+    sentAt: Math.min(...others.map(({ record }) => record?.sentAt ?? 0)),
   };
 }
 

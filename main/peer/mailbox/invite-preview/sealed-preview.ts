@@ -13,25 +13,25 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from '../../keys/identity.ts';
-import type { Ticket } from '../../keys/invite.ts';
+import type { BearerInvite } from '../../keys/invite.ts';
 import type { OutgoingEvent } from '../../network/nostr-relays.ts';
 import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 
-function derive({ privateKey }: Ticket, purpose: string): Uint8Array {
+function derive({ privateKey }: BearerInvite, purpose: string): Uint8Array {
   return hmac(privateKey, encodeUtf8(`lockstep teaser ${purpose}\0`));
 }
 
-function signedBytes({ invite }: Ticket, encoded: Uint8Array): Uint8Array {
+function signedBytes({ invite }: BearerInvite, encoded: Uint8Array): Uint8Array {
   return concatBytes(encodeUtf8('lockstep teaser\0'), bytesOfHex(invite.key), encoded);
 }
 
-export function invitePreviewTagOf(ticket: Ticket): string {
+export function invitePreviewTagOf(ticket: BearerInvite): string {
   return hexOf(derive(ticket, 'tag'));
 }
 
 export function sealInvitePreview(
   dated: DatedInvitePreview,
-  ticket: Ticket,
+  ticket: BearerInvite,
   inviter: Identity,
 ): OutgoingEvent {
   const encoded = encodeInvitePreview(dated);
@@ -44,7 +44,10 @@ export function sealInvitePreview(
 }
 
 /** Null unless the invite's maker has signed it for this invite. */
-export function openInvitePreview(sealed: Uint8Array, ticket: Ticket): DatedInvitePreview | null {
+export function openInvitePreview(
+  sealed: Uint8Array,
+  ticket: BearerInvite,
+): DatedInvitePreview | null {
   const opened = openWithKey(derive(ticket, 'key'), sealed);
   if (opened === null || opened.length < SIGNATURE_BYTES) return null;
   const signature = opened.subarray(0, SIGNATURE_BYTES);

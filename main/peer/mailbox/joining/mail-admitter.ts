@@ -1,5 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
-import { isLowOrderKey } from '../../../../shared/mailbox/low-order.ts';
+import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
@@ -33,12 +33,12 @@ const LIVE_REQUEST_AGE_MS_MAX = 60_000;
 
 export interface MailAdmitterDeps extends Pick<
   GroupParts,
-  'directories' | 'group' | 'online' | 'outbox' | 'runner'
+  'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner'
 > {
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
   readonly mailStore: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
-  readonly onBanned: () => void;
+  readonly onBrowserBanned: () => void;
   /** A request was refused, because its invite is no longer valid. */
   readonly onRefused: (request: JoinRequest) => void;
   /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
@@ -144,7 +144,7 @@ export class MailAdmitter {
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(skipsDelays: boolean): Promise<number | null> {
-    const { group, onAdmitted, onBanned, onRefused, outbox, runner } = this.#deps;
+    const { group, onAdmitted, onBrowserBanned, onRefused, outbox, runner } = this.#deps;
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
@@ -158,7 +158,7 @@ export class MailAdmitter {
       }
       if (isLearner && group.learners.areBrowsersForbidden) {
         this.#requests.delete(admission.joiner);
-        onBanned();
+        onBrowserBanned();
         continue;
       }
       const verdict = this.#openInvites.has(admission.invite.key)
@@ -176,7 +176,7 @@ export class MailAdmitter {
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
-        void outbox.trySendAutomatic(
+        void outbox.sendWithoutEvent(
           admissionTypeOf(admission),
           encodeAdmission(admission),
           verdict.sentAt,
@@ -192,17 +192,19 @@ export class MailAdmitter {
 
   /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */
   #lacksKeys(who: PeerKey): boolean {
-    const { directories, group, online } = this.#deps;
+    const { directories, group, onlinePeers } = this.#deps;
     return (
-      !online.hasConnectionTo(who) && !directories.mail.hasKeys(who) && group.roster.isMember(who)
+      !onlinePeers.hasConnectionTo(who) &&
+      !directories.mail.hasKeys(who) &&
+      group.roster.isAuthorised(who)
     );
   }
 
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
     const { outbox } = this.#deps;
     if (isLearner)
-      void outbox.trySendAutomatic(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-    return outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(keys));
+      void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+    return outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
   /**
@@ -226,7 +228,8 @@ export class MailAdmitter {
     const { group, topology } = this.#deps;
     const isGenuine = (greeting: Message): boolean =>
       group.isIntact(greeting) && group.hasValidSignature(greeting);
-    const mayWrite = group.roster.isMember(member.key) && !topology.isForbiddenBrowser(member.key);
+    const mayWrite =
+      group.roster.isAuthorised(member.key) && !topology.isForbiddenBrowser(member.key);
     return greetings.length > 0 && mayWrite && greetings.every(isGenuine);
   }
 }

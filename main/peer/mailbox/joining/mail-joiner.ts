@@ -10,7 +10,7 @@ import type { Admission } from '../../../../shared/record/membership.ts';
 import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
+import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { admissionFor, type ParsedInviteLink } from '../../keys/invite.ts';
@@ -24,7 +24,7 @@ import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
 import type { JoinPushes } from '../mail-push-sender.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
-import { listsRefusal } from './refusal-notice.ts';
+import { listsRefusal } from './join-refusal-mail.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
@@ -65,7 +65,7 @@ export class MailJoiner {
   readonly #isFirstRequest: boolean;
   readonly #startedAt = wallNow();
   #pushing: Promise<void> | null = null;
-  #hasRefusalNotice = false;
+  #hasRefusalMail = false;
   #isUnanswered = false;
   #hasTriedPush = false;
   #isClosed = false;
@@ -137,7 +137,7 @@ export class MailJoiner {
     if (this.#inviteLink === null || tag !== this.refusalTag) return false;
     const { groupId, ticket } = this.#inviteLink;
     const refusalId = refusalIdOf(groupId, ticket.invite.key, this.#deps.keys.identity.publicKey);
-    this.#hasRefusalNotice ||= listsRefusal(content, refusalId);
+    this.#hasRefusalMail ||= listsRefusal(content, refusalId);
     return true;
   }
 
@@ -146,7 +146,7 @@ export class MailJoiner {
    */
   trackUnanswered(isComplete: boolean): void {
     this.#isUnanswered = true;
-    if (isComplete && (this.#hasRefusalNotice || this.requester.hasExpiredUnposted))
+    if (isComplete && (this.#hasRefusalMail || this.requester.hasExpiredUnposted))
       this.#deps.mailStore.updateJoin({ isRefused: true });
     this.#onChange();
   }
@@ -163,7 +163,7 @@ export class MailJoiner {
   get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.mailStore.data;
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
-    if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
+    if (this.#hasRefusalMail || joining.notified !== undefined || joining.isRefused === true)
       return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
@@ -204,7 +204,7 @@ export class MailJoiner {
   /** Resolves once the join pushes are known, and whether another guest has sent them. */
   async #whenRelaysRead(): Promise<void> {
     await this.#previewReader?.whenRead();
-    if (this.#otherGuests !== null) await withTimeout(this.#otherGuests.whenRead(), GUESTS_READ_MS);
+    if (this.#otherGuests !== null) await waitAtMost(this.#otherGuests.whenRead(), GUESTS_READ_MS);
   }
 
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */

@@ -10,7 +10,7 @@ import {
   type SignatureCheck,
   payloadOf,
 } from '../../../../shared/record/payload.ts';
-import { LIST, PICK } from '../../../../shared/record/record-types.ts';
+import { LIST, LIST_PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { Verdicts } from '../../../../shared/record/roster/verdicts.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
@@ -21,8 +21,8 @@ import {
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
 import { foldEntries, foldStateAfter } from '../../../../shared/view/fold.ts';
-import { leaverIn } from '../../../../shared/view/row.ts';
-import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
+import { formerMemberIn } from '../../../../shared/view/row.ts';
+import { listAfter, type MemberLeftEvent } from '../../../../shared/view/seats.ts';
 import type { GroupParts } from '../../group/parts.ts';
 
 /** Only this many of the newest open lists are considered; the UI shows no more than that either. */
@@ -39,7 +39,7 @@ export interface LogScope {
 type Content = Pick<Text, 'file' | 'list' | 'text'>;
 
 /** An authorised change, with the record that makes it. */
-type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
+type RecordedChange = (MessageChange | MemberLeftEvent) & { readonly record: Message };
 
 /** Compares records by seq. Records without one go last, and compare as equal. */
 export function byLogOrder(a: Message, b: Message): number {
@@ -63,7 +63,7 @@ export class RecordIndex {
   readonly #verdicts: Verdicts;
   readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
   readonly #lists: Message[] = [];
-  readonly #leavers: Step[] = [];
+  readonly #leavers: RecordedChange[] = [];
   readonly #byTarget = new Map<MessageId, Message[]>();
 
   constructor(deps: RecordIndexDeps, scope: LogScope) {
@@ -125,7 +125,7 @@ export class RecordIndex {
   openLists(): readonly Message[] {
     const open: Message[] = [];
     for (const list of this.#lists.toReversed()) {
-      const steps = this.#stepsOf(list, ({ body }) => recordTypeOf(body) !== PICK);
+      const steps = this.#stepsOf(list, ({ body }) => recordTypeOf(body) !== LIST_PICK);
       if (this.#contentOf(list, steps)?.list?.isClosed === false) open.push(list);
       if (open.length === LISTS_MAX) break;
     }
@@ -143,8 +143,8 @@ export class RecordIndex {
     const records = this.#recordsOf(message);
     if (records.length === 0) return [];
     const isEffective = (record: Message): boolean =>
-      group.roster.isMember(record.author) && history.hasEffect(record);
-    if (!records.every((record) => recordTypeOf(record.body) === PICK || isEffective(record)))
+      group.roster.isAuthorised(record.author) && history.hasEffect(record);
+    if (!records.every((record) => recordTypeOf(record.body) === LIST_PICK || isEffective(record)))
       return [];
     const before = message.after === null ? undefined : await this.find(message.after);
     return before !== undefined && assignedTopicIn(before.body) !== null
@@ -157,7 +157,7 @@ export class RecordIndex {
     return this.#contentOf(message, this.#allStepsOf(message));
   }
 
-  #allStepsOf(message: Message, hasValidSignature?: SignatureCheck): readonly Step[] {
+  #allStepsOf(message: Message, hasValidSignature?: SignatureCheck): readonly RecordedChange[] {
     return [
       ...this.#stepsOf(message, (record) => !this.#isDeleted(record), hasValidSignature),
       ...this.#leavers,
@@ -177,7 +177,7 @@ export class RecordIndex {
     return [message, ...needed.flatMap((step) => step?.record ?? [])];
   }
 
-  #contentOf({ author, body }: Message, steps: readonly Step[]): Content | null {
+  #contentOf({ author, body }: Message, steps: readonly RecordedChange[]): Content | null {
     const payload = payloadOf(body);
     if (payload.kind !== 'text') return null;
     const content = contentAfterChanges(payload, this.#deps.group.personOf(author), steps);
@@ -195,7 +195,7 @@ export class RecordIndex {
     { id }: Message,
     isWanted: (record: Message) => boolean,
     hasValidSignature?: SignatureCheck,
-  ): readonly Step[] {
+  ): readonly RecordedChange[] {
     return (this.#byTarget.get(id) ?? [])
       .filter(isWanted)
       .flatMap((record) => this.#stepsIn(record, hasValidSignature));
@@ -205,7 +205,7 @@ export class RecordIndex {
   #stepsIn(
     record: Message,
     hasValidSignature: SignatureCheck = this.#deps.history.hasValidSignature,
-  ): readonly Step[] {
+  ): readonly RecordedChange[] {
     const { history } = this.#deps;
     if (!isEntry(record)) {
       const changes = changesIn([history.decodePending(record, null)]);
@@ -217,23 +217,27 @@ export class RecordIndex {
       hasValidSignature,
       this.#verdicts,
     );
-    return changes.flatMap((change): readonly Step[] => {
+    return changes.flatMap((change): readonly RecordedChange[] => {
       if (change.kind !== 'added') return [{ ...change, record }];
-      const author = leaverIn(change.row);
-      return author === null ? [] : [{ kind: 'gone', author, record }];
+      const author = formerMemberIn(change.row);
+      return author === null ? [] : [{ kind: 'member-left', author, record }];
     });
   }
 }
 
 /** The steps that suffice for a list's result: its added options, the picks that still stand, and its closing. */
-function stepsNeededFor(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
+function stepsNeededFor(
+  result: List,
+  owner: PersonKey,
+  steps: readonly RecordedChange[],
+): readonly RecordedChange[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
   const blank: List = { ...result, options, isClosed: false };
-  const structural: Step[] = [];
-  const picks = new Map<PersonKey, readonly Extract<Step, { kind: 'pick' }>[]>();
+  const structural: RecordedChange[] = [];
+  const picks = new Map<PersonKey, readonly Extract<RecordedChange, { kind: 'pick' }>[]>();
   for (const step of steps) {
     const { author } = step;
-    if (step.kind === 'gone') picks.delete(author);
+    if (step.kind === 'member-left') picks.delete(author);
     else if (step.kind === 'option' && author === owner) structural.push(step);
     else if (step.kind === 'closing' && listAfter(blank, owner, [step]).isClosed) {
       structural.push(step);

@@ -27,7 +27,7 @@ const ADDRESSES_MAX = 8;
 
 export interface WelcomeDeps extends Pick<
   GroupParts,
-  'detached' | 'directories' | 'group' | 'history' | 'status' | 'store'
+  'detachedMessages' | 'directories' | 'group' | 'history' | 'status' | 'store'
 > {
   readonly composer: LetterComposer;
 }
@@ -38,11 +38,13 @@ export async function composeWelcome(
   who: PeerKey,
   { blank, commit, pending: attached }: ReplicaSnapshot,
 ): Promise<Letter | null> {
-  const { composer, detached, group, status, store } = deps;
+  const { composer, detachedMessages, group, status, store } = deps;
   // Include the detached context records. Otherwise the new member could use relays that this peer knows to be replaced.
-  const context = detached.all().filter((record) => compactionKeyOf(record, 'welcome') !== null);
+  const context = detachedMessages
+    .all()
+    .filter((record) => compactionKeyOf(record, 'welcome') !== null);
   const pending = [...attached, ...context];
-  const uncommitted = [...detached.all(), ...attached];
+  const uncommitted = [...detachedMessages.all(), ...attached];
   const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter((member) => !hasLeftOrWasRemoved(member));
@@ -111,7 +113,7 @@ export async function bootstrapRecordsOf(
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
   return (
-    payload.kind === 'admission' && roster.admittedDevices.get(payload.joiner)?.voucher?.id !== id
+    payload.kind === 'admission' && roster.admittedDevices.get(payload.joiner)?.record?.id !== id
   );
 }
 

@@ -5,7 +5,7 @@ import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.
 import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
-import { RelaySession, type SessionEnd } from './relay-session.ts';
+import { RelaySession, type RelaySessionEnd } from './relay-session.ts';
 import type { RelayEndpoint } from './relay-socket.ts';
 import type { WriteFault, WriteLimiter } from './write-limiter.ts';
 
@@ -13,7 +13,7 @@ const RECONNECT_MS = 1_000;
 const RECONNECT_MS_MAX = 300_000;
 /** A relay session that lasted this long resets the backoff. */
 const STABLE_MS = 60_000;
-/** A relay that floods or forges starts with the backoff of this many failures. */
+/** After a relay has flooded or forged events, back off as if this many connections had failed. */
 const ABUSE_FAILURES = 6;
 
 export interface RelayConnectionDeps {
@@ -136,7 +136,7 @@ export class RelayConnection {
     });
   }
 
-  #onSessionEnd(cause: SessionEnd): void {
+  #onSessionEnd(cause: RelaySessionEnd): void {
     this.#session = null;
     if (cause === 'closed') {
       if (this.#state === 'ok') this.#state = 'connecting';
@@ -149,7 +149,7 @@ export class RelayConnection {
     this.#onChange();
   }
 
-  #backOff(cause: SessionEnd): void {
+  #backOff(cause: RelaySessionEnd): void {
     const now = monotonicNow();
     if (now - this.#dialledAt >= STABLE_MS) this.#failures = 0;
     this.#wasAbusive = cause === 'flood' || cause === 'forgeries';

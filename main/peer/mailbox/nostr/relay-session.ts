@@ -28,11 +28,17 @@ const QUERY_ATTEMPTS = 3;
 const IDLE_MS = 60_000;
 const LIVENESS_TIMEOUT_MS = 5_000;
 
-export type SessionEnd = WebSocketEnd | 'flood' | 'forgeries' | 'stalled' | 'unreadable' | 'closed';
+export type RelaySessionEnd =
+  | WebSocketEnd
+  | 'flood'
+  | 'forgeries'
+  | 'stalled'
+  | 'unreadable'
+  | 'closed';
 
-export interface SessionListener {
+export interface RelaySessionListener {
   readonly onOpen?: () => void;
-  readonly onEnd?: (cause: SessionEnd) => void;
+  readonly onEnd?: (cause: RelaySessionEnd) => void;
 }
 
 export interface Acknowledgement {
@@ -57,7 +63,7 @@ export class RelaySession {
   /** False if the session ended before it opened. */
   readonly opening: Promise<boolean>;
   readonly #endpoint: RelayEndpoint;
-  readonly #listener: SessionListener;
+  readonly #listener: RelaySessionListener;
   readonly #socket: RelaySocket;
   readonly #queue: RequestQueue;
   readonly #requests = new Map<string, Request>();
@@ -71,9 +77,9 @@ export class RelaySession {
   #heardAt = monotonicNow();
   #hasAnswered = false;
   readonly #livenessDeadline = new Alarm(() => this.close('stalled'));
-  #end: SessionEnd | null = null;
+  #end: RelaySessionEnd | null = null;
 
-  constructor(endpoint: RelayEndpoint, listener: SessionListener = {}) {
+  constructor(endpoint: RelayEndpoint, listener: RelaySessionListener = {}) {
     this.#endpoint = endpoint;
     this.#listener = listener;
     this.#queue = new RequestQueue(endpoint.frames);
@@ -89,7 +95,7 @@ export class RelaySession {
     });
   }
 
-  get end(): SessionEnd | null {
+  get end(): RelaySessionEnd | null {
     return this.#end;
   }
 
@@ -166,7 +172,7 @@ export class RelaySession {
     return false;
   }
 
-  close(cause: SessionEnd = 'closed'): void {
+  close(cause: RelaySessionEnd = 'closed'): void {
     if (this.#end !== null) return;
     this.#end = cause;
     this.#socket.close();

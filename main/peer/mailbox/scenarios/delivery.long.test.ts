@@ -2,7 +2,7 @@
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { PresenceTracker } from '../../../groups/presence/presence.ts';
-import { ReceiptSender } from '../../../groups/reading/receipt-sender.ts';
+import { ReadReceiptSender } from '../../../groups/reading/read-receipt-sender.ts';
 import { fakeSession } from '../../../groups/testing/fake-session.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { until, valueOf } from '../../testing/peers.ts';
@@ -42,7 +42,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
   };
 
   const { list, text, topic } = await visit(0, async ({ messages, topics }) => ({
-    topic: valueOf(await topics.openTopic({ name: 'Lake' })),
+    topic: valueOf(await topics.getOrCreateTopic({ name: 'Lake' })),
     text: valueOf(await messages.sendText({ text: 'at nine' })),
     list: valueOf(
       await messages.sendList({
@@ -76,7 +76,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
       .pending()
       .flatMap(({ payload }) => (payload.kind === 'text' && payload.file ? [payload.file] : []));
     expect(Uint8Array.from(photo.thumbnail)).toEqual(THUMBNAIL);
-    valueOf(await topics.openTopic({ name: 'Food' }));
+    valueOf(await topics.getOrCreateTopic({ name: 'Food' }));
     valueOf(await messages.sendText({ text: 'fine', replyTo: text }));
   });
   await visit(0, async ({ messages, topics }) => {
@@ -182,7 +182,7 @@ test.each([true, false])(
         peer: { sendReadReceipt: (frame) => started.peer?.sendReadReceipt(frame) },
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
-      const receipts = new ReceiptSender(session);
+      const receipts = new ReadReceiptSender(session);
       const readMark = () => receipts.readMark;
       const peer = (started.peer = await person.start({ readMark }));
       const { events } = person;

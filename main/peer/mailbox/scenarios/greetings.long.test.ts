@@ -32,25 +32,25 @@ test.each([
   const world = await World.create();
   const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
   const invite = await inviteOf(ada, history);
-  const early = earlyStore('hi');
-  await requestToJoin(mia, invite, { early });
+  const earlyMessages = earlyStore('hi');
+  await requestToJoin(mia, invite, { earlyMessages });
   const tooLong = { kind: 'queued', text: 'y'.repeat(6_000) } as const;
   const after = { kind: 'queued', text: 'short, but later' } as const;
-  early.write([...early.read(), { kind: 'queued', text: 'hi' }, tooLong, after]);
-  await requestToJoin(mia, invite, { early });
+  earlyMessages.write([...earlyMessages.read(), { kind: 'queued', text: 'hi' }, tooLong, after]);
+  await requestToJoin(mia, invite, { earlyMessages });
   const posted = { kind: 'greeting', text: 'hi', isPosted: true };
-  expect(early.read()).toMatchObject([posted, posted, tooLong, after]);
+  expect(earlyMessages.read()).toMatchObject([posted, posted, tooLong, after]);
 
   let host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual([...history, 'hi', 'hi']));
   valueOf(await host.messages.sendText({ text: 'welcome' }));
   await quit(host);
 
-  const guest = await mia.start({ invite, early });
+  const guest = await mia.start({ invite, earlyMessages });
   await until(async () =>
     expect([...(await finalTexts(guest)), ...pendingTexts(guest)]).toContain('welcome'),
   );
-  expect(early.read()).toEqual([tooLong, after]);
+  expect(earlyMessages.read()).toEqual([tooLong, after]);
   expect(JSON.stringify(mia.events)).not.toContain('isUnanswered');
   expect(
     [...(await finalTexts(guest)), ...pendingTexts(guest)].filter((text) => text === 'hi'),
@@ -69,7 +69,7 @@ test('without a quorum a greeting is pending at every member, and then final onc
   const world = await World.create();
   const [ada, ben] = await world.threeVoters();
   const invite = await inviteOf(ada);
-  await requestToJoin(world.person(4, 'Mia'), invite, { early: earlyStore('hi') });
+  await requestToJoin(world.person(4, 'Mia'), invite, { earlyMessages: earlyStore('hi') });
   for (const member of [ada, ben]) {
     const peer = await member.start();
     await until(() => expect(pendingTexts(peer)).toEqual(['hi']));
@@ -89,7 +89,7 @@ test('a greeting arrives in a fork', async () => {
   await until(() => expect(forked.status().established).toBe(true));
   const invite = await linkOf(forked);
   await quit(forked);
-  await requestToJoin(world.person(4, 'Mia'), invite, { early: earlyStore('hi') });
+  await requestToJoin(world.person(4, 'Mia'), invite, { earlyMessages: earlyStore('hi') });
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
 });
@@ -97,15 +97,17 @@ test('a greeting arrives in a fork', async () => {
 test('texts that are written in a row share one request', async () => {
   const world = await World.create();
   const invite = await inviteOf(world.person(2, 'Ada'));
-  const [early, posted] = [earlyStore(), world.watch()];
-  const guest = await world.person(1, 'Mia').start({ invite, early });
+  const [earlyMessages, posted] = [earlyStore(), world.watch()];
+  const guest = await world.person(1, 'Mia').start({ invite, earlyMessages });
   await guest.mailbox.flush();
   await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
   for (let i = 0; i < 10; i++) {
-    early.write([...early.read(), { kind: 'queued', text: `${i}` }]);
+    earlyMessages.write([...earlyMessages.read(), { kind: 'queued', text: `${i}` }]);
     guest.mailbox.postGreetings();
   }
-  await until(() => expect(early.read().at(-1)).toMatchObject({ text: '9', isPosted: true }));
+  await until(() =>
+    expect(earlyMessages.read().at(-1)).toMatchObject({ text: '9', isPosted: true }),
+  );
   expect(posted()).toHaveLength(2);
 });
 
@@ -113,7 +115,7 @@ test('a peer whose host has lost its greetings still writes', async () => {
   const world = await World.create();
   const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
   const invite = await inviteOf(ada);
-  await requestToJoin(mia, invite, { early: earlyStore('hi') });
+  await requestToJoin(mia, invite, { earlyMessages: earlyStore('hi') });
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
   const guest = await mia.start({ invite });
@@ -125,12 +127,12 @@ test('a greeting on one of two relays is not called sent, and is posted again wh
   const world = await World.create();
   const invite = await inviteOf(world.person(2, 'Ada'));
   world.relays[0]?.disappear();
-  const early = earlyStore('hi');
-  const guest = await world.person(1, 'Mia').start({ invite, early });
+  const earlyMessages = earlyStore('hi');
+  const guest = await world.person(1, 'Mia').start({ invite, earlyMessages });
   await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
-  expect(early.read()).toMatchObject([{ kind: 'greeting', isPosted: false }]);
+  expect(earlyMessages.read()).toMatchObject([{ kind: 'greeting', isPosted: false }]);
   world.relays[0]?.reappear();
-  await until(() => expect(early.read()).toMatchObject([{ isPosted: true }]));
+  await until(() => expect(earlyMessages.read()).toMatchObject([{ isPosted: true }]));
 });
 
 test('a second invite for a waiting join admits one person, with one greeting', async () => {
@@ -171,7 +173,7 @@ test('a forbidden browser gets no text in by a request that denies being one', a
   await finalAt(host, host.membership.allowBrowsers({ isAllowed: false }));
   await quit(host);
   for (const relay of world.relays) relay.lose();
-  await requestToJoin(mia, invite, { early: earlyStore('despite the ban') });
+  await requestToJoin(mia, invite, { earlyMessages: earlyStore('despite the ban') });
   host = await ada.startAndRead();
   await finalAt(host, host.messages.sendText({ text: 'later' }));
   expect([await finalTexts(host), pendingTexts(host)]).toEqual([['later'], []]);
@@ -183,16 +185,16 @@ test('waiting guests read each other, but nobody who has been welcomed', async (
   const founder = await ada.startAndRead();
   const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 50 }));
   await quit(founder);
-  await requestToJoin(world.person(1, 'Ben'), invite, { early: earlyStore('regretted') });
+  await requestToJoin(world.person(1, 'Ben'), invite, { earlyMessages: earlyStore('regretted') });
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['regretted']));
   await quit(host);
 
-  await requestToJoin(world.person(2, 'Cleo'), invite, { early: earlyStore('before') });
-  const mia = await world.person(3, 'Mia').start({ invite, early: earlyStore('own') });
+  await requestToJoin(world.person(2, 'Cleo'), invite, { earlyMessages: earlyStore('before') });
+  const mia = await world.person(3, 'Mia').start({ invite, earlyMessages: earlyStore('own') });
   const read = () =>
     mia.status().mailbox?.otherGreetings?.map(({ name, text }) => `${name}: ${text}`);
   await until(() => expect(read()).toEqual(['Cleo: before']));
-  await requestToJoin(world.person(4, 'Dev'), invite, { early: earlyStore('live') });
+  await requestToJoin(world.person(4, 'Dev'), invite, { earlyMessages: earlyStore('live') });
   await until(() => expect(read()).toEqual(['Cleo: before', 'Dev: live']));
 });

@@ -11,7 +11,7 @@ import { memberTagOf } from './signals.ts';
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
 
-export type DeviceKeys = Pick<MailDevice, 'box' | 'nostr'>;
+export type DeviceMailKeys = Pick<MailDevice, 'box' | 'nostr'>;
 
 export interface SignallingDirectory {
   readonly relays: () => readonly string[];
@@ -22,9 +22,9 @@ export interface SignallingDirectory {
   /** The invites with which a browser could join now. */
   readonly openInvites: () => readonly Rendezvous[];
   /** The devices of the other current members. */
-  readonly members: () => readonly DeviceKeys[];
+  readonly members: () => readonly DeviceMailKeys[];
   /** The `members` that are not browsers. */
-  readonly computers: () => readonly DeviceKeys[];
+  readonly computers: () => readonly DeviceMailKeys[];
   /** This computer's place among those that are online together, from 0. The leader is first. */
   readonly turn: () => { readonly place: number; readonly of: number };
 }
@@ -50,7 +50,8 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
       if (knownGroup === null) return [];
       return [...roster.invites.values()]
         .filter(
-          (candidate) => isInviteUsable(candidate, wallNow()) && roster.isMember(candidate.maker),
+          (candidate) =>
+            isInviteUsable(candidate, wallNow()) && roster.isAuthorised(candidate.maker),
         )
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(knownGroup.id, key));

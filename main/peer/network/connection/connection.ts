@@ -12,9 +12,12 @@ import {
   type EphemeralFrame,
   EPHEMERAL_KINDS_FROM,
 } from '../../../../shared/protocol/ephemeral.ts';
-import type { ProtocolFrame } from '../../../../shared/protocol/messages.ts';
+import type { ProtocolFrame } from '../../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
-import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import {
+  CONNECTION_KINDS_FROM,
+  decodeProtocolFrame,
+} from '../../../../shared/protocol/wire/codec.ts';
 import type { Identity } from '../../keys/identity.ts';
 import type { ByteStream } from '../byte-stream.ts';
 import type { Refusal } from '../connections.ts';
@@ -388,7 +391,7 @@ export class Connection {
   }
 
   #receiveMessage(payload: Uint8Array): void {
-    const decoded = decodeMessage(payload);
+    const decoded = decodeProtocolFrame(payload);
     if (decoded.ok) this.#owner.onProtocolFrame(this, decoded.value);
     else this.refuse(badFrame(decoded.error));
   }

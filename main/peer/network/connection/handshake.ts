@@ -36,7 +36,7 @@ import {
   secretsEqual,
   verifySignature,
 } from '../../keys/identity.ts';
-import type { Refusal, RefusalCode } from '../connections.ts';
+import type { Refusal, ConnectionRefusalCode } from '../connections.ts';
 import { type Credentials, writeCredentials } from './credentials.ts';
 import { FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
 
@@ -261,7 +261,7 @@ export function credentialsFrame(credentials: Credentials): Uint8Array {
 }
 
 /** The index is the wire value, and must never change. */
-const CODES: readonly RefusalCode[] = [
+const CODES: readonly ConnectionRefusalCode[] = [
   'TOO_OLD',
   'TOO_NEW',
   'NOT_INVITED',

@@ -1,5 +1,5 @@
 /** Fragmented or endless input costs bounded memory and CPU, and does not starve other connections. */
-import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import { encodeProtocolFrame } from '../../../../shared/protocol/wire/codec.ts';
 import { createGroup } from '../../keys/group-id.ts';
 import { founder } from '../../keys/testing/groups.ts';
 import { numbered, overTls, TestPeer } from '../connections.acceptance.ts';
@@ -82,7 +82,7 @@ test('an unauthenticated client that trickles bytes is disconnected', async () =
 test('a member that sends thousands of frames at once does not starve other connections', async () => {
   const peer = await listening();
   const [busy, other] = [await link(peer, 2), await link(peer, 3)];
-  const frame = sealFrame(encodeMessage({ kind: 'leave' }, FRAME_HEADER_BYTES));
+  const frame = sealFrame(encodeProtocolFrame({ kind: 'leave' }, FRAME_HEADER_BYTES));
   const frames = Array.from({ length: 20 * WORK_PER_TURN_MAX }, () => frame);
   busy.write(Buffer.concat(frames));
   await peer.until(() => peer.count('message') > 0, 'the first');

@@ -3,8 +3,8 @@
  * step only when the test asks.
  */
 import type { PeerKey } from '../../../../shared/model.ts';
-import type { ProtocolFrame } from '../../../../shared/protocol/messages.ts';
-import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import type { ProtocolFrame } from '../../../../shared/protocol/frames.ts';
+import { encodeProtocolFrame } from '../../../../shared/protocol/wire/codec.ts';
 import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import type { ByteStream } from '../byte-stream.ts';
@@ -128,7 +128,7 @@ export class RawPeer {
   }
 
   send(message: ProtocolFrame): void {
-    this.write(sealFrame(encodeMessage(message, FRAME_HEADER_BYTES)));
+    this.write(sealFrame(encodeProtocolFrame(message, FRAME_HEADER_BYTES)));
   }
 
   /** Bytes that the other side has not taken yet. */

@@ -14,7 +14,7 @@ export const FLUSH_MS = 2_000;
 /** Both ends create the channel, so that it opens without another round trip. */
 export const DATA_CHANNEL = { negotiated: true, id: 0 } as const;
 
-export type HostCommand = { readonly id: number } & (
+export type WebRtcCommand = { readonly id: number } & (
   | { readonly kind: 'offer' }
   | { readonly kind: 'answer'; readonly offer: string }
   | { readonly kind: 'accept'; readonly answer: string }
@@ -22,7 +22,7 @@ export type HostCommand = { readonly id: number } & (
   | { readonly kind: 'close'; readonly flush: boolean }
 );
 
-export type HostEvent = { readonly id: number } & (
+export type WebRtcEvent = { readonly id: number } & (
   | { readonly kind: 'described'; readonly sdp: string }
   /** Precedes the first message. */
   | { readonly kind: 'opened' }
@@ -44,14 +44,14 @@ export class PeerConnection {
   /** The open data channel; null if the connection has closed before. */
   readonly pipe: Promise<MessagePipe | null>;
   readonly #id: number;
-  readonly #post: (command: HostCommand) => void;
+  readonly #post: (command: WebRtcCommand) => void;
   #resolveDescription: (sdp: string | null) => void = () => undefined;
   #resolvePipe: (pipe: MessagePipe | null) => void = () => undefined;
   #listener: PipeListener | null = null;
   /** What has arrived before the pipe had a listener. */
-  readonly #early: HostEvent[] = [];
+  readonly #early: WebRtcEvent[] = [];
 
-  constructor(id: number, post: (command: HostCommand) => void) {
+  constructor(id: number, post: (command: WebRtcCommand) => void) {
     this.#id = id;
     this.#post = post;
     this.description = new Promise((resolve) => (this.#resolveDescription = resolve));
@@ -66,7 +66,7 @@ export class PeerConnection {
     this.#post({ kind: 'close', id: this.#id, flush });
   }
 
-  receive(event: HostEvent): void {
+  receive(event: WebRtcEvent): void {
     if (event.kind === 'described') this.#resolveDescription(event.sdp);
     else if (event.kind === 'opened') this.#resolvePipe(this.#createPipe());
     else if (this.#listener === null || this.#early.length > 0) this.#early.push(event);
@@ -76,7 +76,7 @@ export class PeerConnection {
     this.#resolvePipe(null);
   }
 
-  #deliver(event: HostEvent): void {
+  #deliver(event: WebRtcEvent): void {
     if (event.kind === 'message') this.#listener?.message(event.bytes);
     else this.#listener?.closed();
   }
@@ -98,13 +98,13 @@ export class PeerConnection {
 
 /** Creates connections in the WebRTC host, and routes the host's events to them. */
 export class PeerConnections {
-  readonly #post: (command: HostCommand) => void;
+  readonly #post: (command: WebRtcCommand) => void;
   readonly #open = new Map<number, PeerConnection>();
   #lastId = 0;
   #returns = 0;
 
   /** `post` sends a command to the host, and never throws. */
-  constructor(post: (command: HostCommand) => void) {
+  constructor(post: (command: WebRtcCommand) => void) {
     this.#post = post;
   }
 
@@ -125,7 +125,7 @@ export class PeerConnections {
     return this.#create({ kind: 'answer', id: ++this.#lastId, offer });
   }
 
-  receive(event: HostEvent): void {
+  receive(event: WebRtcEvent): void {
     const connection = this.#open.get(event.id);
     if (event.kind === 'closed') this.#open.delete(event.id);
     connection?.receive(event);
@@ -141,7 +141,7 @@ export class PeerConnections {
     this.#returns++;
   }
 
-  #create(first: HostCommand): PeerConnection {
+  #create(first: WebRtcCommand): PeerConnection {
     const { id } = first;
     const connection = new PeerConnection(id, (command) => {
       if (!this.#open.has(id)) return;

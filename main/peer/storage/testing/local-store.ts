@@ -1,12 +1,12 @@
 /** The SQLite log store with its server in the test's thread, which saves the start of a worker. */
 import { type WorkerPort, workers } from '#platform/workers';
-import type { StoreOpener } from '../log-store.ts';
+import type { LogStoreOpener } from '../log-store.ts';
 import { openSqliteLogStore } from '../sqlite-log-store.ts';
 import type { StorageReply, StorageRequest } from '../storage-messages.ts';
 import { serveStorage } from '../storage-server.ts';
 import { vi } from 'vitest';
 
-export const openLocalStore: StoreOpener = (options) => {
+export const openLocalStore: LogStoreOpener = (options) => {
   vi.spyOn(workers, 'startStorage').mockImplementationOnce(async (folder, tail) => {
     const [requests, replies] = [pipe<StorageRequest>(), pipe<StorageReply>()];
     const closed = new Promise<void>((resolve) => {

@@ -10,7 +10,7 @@ import { valueOf } from '../../../testing/peers.ts';
 export async function sendPhoto(
   peer: Peer,
   text: string,
-  reduced = webpOfSize(1024, 768, REDUCED_BYTES_MAX, text),
+  reducedPicture = webpOfSize(1024, 768, REDUCED_BYTES_MAX, text),
 ): Promise<MessageId> {
   const intake = must(await peer.files.startImport(), 'the group is open');
   await intake.add(Buffer.from(text));
@@ -23,5 +23,5 @@ export async function sendPhoto(
     thumbnail,
   } as const;
   const file = { ...facts, size: intake.size, digest: await intake.end() };
-  return valueOf(await peer.messages.sendFile(file, { text, reduced }));
+  return valueOf(await peer.messages.sendFile(file, { text, reducedPicture }));
 }

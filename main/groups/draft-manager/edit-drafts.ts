@@ -1,0 +1,39 @@
+/** Discards the draft of an edit when its message is deleted, because the draft contains that message's text. */
+import type { GroupEvent } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { foldPending } from '../../../shared/view/changes.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+
+/** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
+export function mayIncludeDeletion(event: GroupEvent): boolean {
+  if (event.kind === 'message-durable') return event.payload.payload.kind === 'deletion';
+  if (event.kind === 'rows-changed')
+    return event.payload.rows.some(({ kind }) => kind === 'erased');
+  return event.kind === 'phase-changed';
+}
+
+/**
+ * Removes drafts that edit a deleted message from all topics of a group. They are erased from disk when this resolves.
+ */
+export async function dropDeletedEdits(
+  settingsStore: SettingsStore,
+  session: GroupSession | null,
+): Promise<void> {
+  if (session === null) return;
+  const { ref } = session;
+  for (const topic of settingsStore.draftTopics(ref)) {
+    const draftTarget = settingsStore.draftTarget(ref, topic);
+    if (draftTarget?.kind !== 'edit' || !(await isDeleted(session, draftTarget.message))) continue;
+    // Meanwhile the user may have started editing another message.
+    if (settingsStore.draftTarget(ref, topic)?.message !== draftTarget.message) continue;
+    settingsStore.saveDraftTarget(ref, null, topic);
+    settingsStore.flush();
+  }
+}
+
+async function isDeleted(session: GroupSession, message: MessageId): Promise<boolean> {
+  const pending = foldPending(session.snapshot().pending).rows;
+  const final = (await session.openGroup?.queries.findMessages({ messages: [message] })) ?? [];
+  return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
+}

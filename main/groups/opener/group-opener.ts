@@ -1,0 +1,374 @@
+/**
+ * Opens, reopens and stops one group's peer, and sets the session's phase (opening, joining, open, ended). It retries
+ * under a new id after an id collision or a rollback. It drops the peer events of every attempt but the newest.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
+import type { PeerError, PeerId, PersonKey, Seq } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import type { StopMode } from '../../peer/assembly/peer.ts';
+import { forkRequestOf } from '../../peer/data-folder/fork.ts';
+import { randomJoinerId } from '../../peer/data-folder/ids.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
+import type { Logger } from '../../util/logger.ts';
+import { OpeningAttempt, type PeerReadyEvent } from '../opening-attempt/attempt.ts';
+import { isByMail, joinRouteOf, peerOptionsOf } from '../opening-attempt/join-route.ts';
+import {
+  type OpenParams,
+  type ReopenOverrides,
+  reopenParams,
+} from '../opening-attempt/open-params.ts';
+import type { EarlyMessages } from '../group-drafts/early-messages.ts';
+import { warningText } from '../error-text.ts';
+import { removeFolder } from '../group-folders.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { WritableSessionContext } from '../session-context.ts';
+import { type OpenFailure, openFailureOf } from './open-failure.ts';
+import { rememberGroup } from './remember-group.ts';
+
+/** A running peer that has its group's identity, from its disk or from a handshake. */
+export interface PeerWithGroup {
+  readonly peerHandle: PeerHandle;
+  readonly origin: string;
+  readonly selfPerson: PersonKey;
+  /** Ends the attempt. */
+  readonly onFailed: (error: PeerError) => void;
+}
+
+export interface GroupOpenerDeps {
+  readonly openPeerHandle: PeerHandleOpener;
+  readonly logger: Logger;
+  readonly earlyMessages: EarlyMessages;
+  /** The result lives as long as the attempt. */
+  readonly createOpenGroup: (ready: PeerWithGroup) => OpenGroup;
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
+  readonly onOpenFailed: () => void;
+  readonly readMark: () => OwnReadMark;
+  /** Adds the departure of a direct chat's partner to each status of the peer. */
+  readonly amendStatus: (status: PeerStatus) => PeerStatus;
+}
+
+/** The peer events that do not affect the phase. */
+export type ContentEvent = Exclude<
+  PeerEvent,
+  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' }
+>;
+
+export interface GroupOpenerListener {
+  readonly onStarted: (peerHandle: PeerHandle) => void;
+  /** The peer was opened on a fork that branches off after this sequence number. */
+  readonly onForked: (after: Seq) => void;
+  /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
+  readonly onOpened: (peerHandle: PeerHandle, hasWaited: boolean) => void;
+  readonly onEvent: (event: ContentEvent) => void;
+  readonly onStopping: (peerHandle: PeerHandle) => void;
+}
+
+const DATA_IS_GONE: PeerError = {
+  code: 'CORRUPT',
+  message:
+    'The data of this group is gone from its folder. Leave the group here, and join it again.',
+  fatal: true,
+};
+
+export class GroupOpener {
+  readonly #context: WritableSessionContext;
+  readonly #deps: GroupOpenerDeps;
+  readonly #listener: GroupOpenerListener;
+  /** Identifies a fork that other members have made and this peer may follow. */
+  #announcedFork: Uint8Array | null = null;
+  #failure: OpenFailure | null = null;
+  /** Resolves when all earlier peers of this group have closed. */
+  #shutdowns: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    context: WritableSessionContext,
+    deps: GroupOpenerDeps,
+    listener: GroupOpenerListener,
+  ) {
+    this.#context = context;
+    this.#deps = deps;
+    this.#listener = listener;
+  }
+
+  /** Why a new group could not be opened, for the form to show; otherwise null. */
+  get failure(): OpenFailure | null {
+    return this.#failure;
+  }
+
+  /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
+  open(params: OpenParams): Promise<Result<null, FormError>> {
+    const attempt = new OpeningAttempt(params);
+    this.#context.attempt = attempt;
+    this.#failure = null;
+    const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
+    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
+    // A group stays on screen while it is reopened.
+    if (this.#context.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    return attempt.start(() => this.#start(attempt));
+  }
+
+  /** Forks the group without members who never return, or follows another member's fork. */
+  fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
+    const fork = forkRequestOf(how, this.#announcedFork);
+    this.#announcedFork = null;
+    return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
+  }
+
+  /** Opens a stored group, after stopping its peer if that runs. */
+  async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+    await this.stopPeer();
+    const stored = this.#context.groupSettings;
+    if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
+    // Another caller has reopened it meanwhile.
+    if (this.#context.attempt !== null) return ok(null);
+    return this.open(reopenParams(stored, overrides));
+  }
+
+  /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
+  async stopPeer(mode?: StopMode): Promise<void> {
+    const { attempt } = this.#context;
+    this.#context.attempt = null;
+    await this.#trackShutdown(this.#stop(attempt, mode));
+  }
+
+  async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
+    if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
+    // If the peer is still starting, `#start` notices the cancellation and closes it.
+    await attempt?.stop(mode);
+  }
+
+  /** False once the attempt was cancelled, replaced or ended. */
+  #isCurrent(attempt: OpeningAttempt): boolean {
+    return attempt === this.#context.attempt;
+  }
+
+  #trackShutdown(work: Promise<void>): Promise<unknown> {
+    this.#shutdowns = Promise.all([this.#shutdowns, work]);
+    return this.#shutdowns;
+  }
+
+  async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
+    const { usesNatTraversal, fork, groupName, profile, route } = attempt.params;
+    const { amendStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
+    const { ref, settingsStore } = this.#context;
+    const data = settingsStore.folderOf(ref);
+    const opened = await openPeerHandle(
+      {
+        data,
+        ...profile,
+        usesNatTraversal,
+        groupName,
+        ...peerOptionsOf(route),
+        logger,
+        readMark,
+        staysOpenAfterRemoval: true,
+        ...(route.kind === 'invite' && { earlyMessages }),
+        ...(fork && { fork }),
+        ...(attempt.params.isDirect === true && { isDirect: true }),
+      },
+      (event) => this.#onPeerEvent(attempt, event),
+      // The invite supplies the group's name until the log's first entries have arrived.
+      (status) =>
+        amendStatus({ ...status, groupName: status.groupName || (route.link?.name ?? '') }),
+    );
+    if (!opened.ok) return this.#fail(attempt, opened.error);
+    const peerHandle = opened.value;
+    const ready = attempt.markStarted(peerHandle);
+    this.#listener.onStarted(peerHandle);
+    if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
+    else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
+    else if (ready !== null) await this.#load(attempt, peerHandle, ready);
+    else {
+      attempt.joinProgress.applyMailboxStatus(peerHandle.status().mailbox);
+      this.#setPhase(attempt.joinProgress.phase);
+    }
+    return ok(null);
+  }
+
+  /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */
+  #awaitsWelcome(): boolean {
+    const joins = this.#context.settingsStore.joins();
+    return joins.some((join) => join.ref === this.#context.ref && isByMail(joinRouteOf(join)));
+  }
+
+  #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
+    if (!this.#isCurrent(attempt)) return;
+    switch (event.kind) {
+      case 'ready':
+        return this.#onReady(attempt, event);
+      case 'error':
+        return event.error.fatal || event.error.code === 'ROLLED_BACK'
+          ? this.#onFatal(attempt, event.error)
+          : this.#onWarning(attempt, event.error);
+      case 'closed':
+        return this.#onClosed(attempt);
+      case 'fork-announced':
+        return this.#onForkAnnounced(event);
+      default:
+        if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
+        this.#listener.onEvent(event);
+    }
+  }
+
+  #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
+    attempt.markGroupKnown(ready);
+    if (attempt.peerHandle !== null) void this.#load(attempt, attempt.peerHandle, ready);
+  }
+
+  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
+    const isWaiting = stage === 'seeking-group' && this.#context.phase.kind === 'joining';
+    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
+  }
+
+  #onClosed(attempt: OpeningAttempt): void {
+    if (!attempt.knowsGroup || attempt.fatalError !== null) return;
+    void attempt.openGroup?.conversation.close();
+    this.#context.attempt = null;
+    this.#setPhase({ kind: 'ended', error: null });
+  }
+
+  /** Follows the fork automatically if this peer was online when it was made; otherwise asks the user. */
+  #onForkAnnounced({
+    by,
+    followsAutomatically,
+    roots,
+  }: Extract<PeerEvent, { kind: 'fork-announced' }>): void {
+    this.#announcedFork = roots;
+    if (followsAutomatically) void this.fork('follow');
+    else if (this.#context.phase.kind === 'open')
+      this.#setPhase({ ...this.#context.phase, forkedBy: by });
+  }
+
+  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
+    const isOpen = this.#context.phase.kind === 'open';
+    // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
+    if (isOpen && error.code === 'BLOCKED') return;
+    // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
+    if (isOpen && error.code === 'UNREACHABLE') return;
+    // Clock skew that is found while joining still matters once the group is open.
+    if (isOpen || error.code === 'CLOCK')
+      this.#context.emit({
+        kind: 'error-reported',
+        payload: { ...error, message: warningText(error) },
+      });
+    if (!isOpen && joinProgress.applyWarning(error) && this.#context.phase.kind === 'joining')
+      this.#setPhase(joinProgress.phase);
+  }
+
+  #onFatal(attempt: OpeningAttempt, error: PeerError): void {
+    // While the peer is starting, `#start` handles the error.
+    if (attempt.markFailed(error) && attempt.stage !== 'starting')
+      void this.#retryOrFail(attempt, error);
+  }
+
+  #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
+    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.isIdUserTyped;
+    if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
+    // The peer has already stored a new id in its data folder.
+    if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
+    return this.#fail(attempt, error);
+  }
+
+  /**
+   * Retries under another id, because a member has taken this one or the data folder was restored from an old copy. The
+   * peer keeps its own messages, and the window keeps its content meanwhile.
+   */
+  async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
+    const { params } = attempt;
+    this.#deps.logger.info('another-id', { id: params.profile.id });
+    await attempt.close();
+    if (!this.#isCurrent(attempt)) return ok(null);
+    const profile = { ...params.profile, id, name: null };
+    return this.open({ ...params, profile });
+  }
+
+  /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
+  async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
+    const isCurrent = this.#isCurrent(attempt);
+    const isStored = this.#context.groupSettings !== null;
+    if (isCurrent) {
+      this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
+      this.#context.attempt = null;
+      if (isStored) this.#setPhase({ kind: 'ended', error });
+    }
+    await this.#trackShutdown(this.#discard(attempt));
+    const failure = await openFailureOf(attempt.params, error, isStored);
+    if (isCurrent && !isStored) {
+      // No phase event: the window returns to the form, and never shows this group as ended.
+      this.#context.phase = { kind: 'ended', error };
+      this.#failure = failure;
+      this.#deps.onOpenFailed();
+    }
+    return err(failure.error);
+  }
+
+  /** Takes an attempt from `group-known` to `open`, unless it ends meanwhile. */
+  async #load(
+    attempt: OpeningAttempt,
+    peerHandle: PeerHandle,
+    ready: PeerReadyEvent,
+  ): Promise<void> {
+    const isCurrent = (): boolean => this.#isCurrent(attempt);
+    // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
+    // also stay in the pending list.
+    await peerHandle.peerEvenIfClosed.greetings.whenStored();
+    if (!isCurrent() || attempt.fatalError !== null) return;
+    if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
+    const stored = this.#context.groupSettings;
+    if (stored !== null && stored.origin !== ready.origin) {
+      // The data folder was empty, so the peer has founded a new group in it.
+      attempt.markFailed(DATA_IS_GONE);
+      await this.#fail(attempt, DATA_IS_GONE);
+      return;
+    }
+    const selfPerson = (this.#context.selfPerson = personKeyOf(ready));
+    const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
+    const openGroup = this.#deps.createOpenGroup({
+      peerHandle,
+      origin: ready.origin,
+      selfPerson,
+      onFailed,
+    });
+    if (await attempt.load(openGroup, stored?.topic, isCurrent))
+      this.#enterOpenPhase(attempt.params, peerHandle, ready);
+  }
+
+  #enterOpenPhase(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
+    const { phase, groupSettings } = this.#context;
+    const hasWaited =
+      groupSettings === null && phase.kind === 'joining' && params.route.kind !== 'device';
+    const { origin, id, key, port } = ready;
+    const status = peerHandle.status();
+    const self = rememberGroup(this.#context, params, ready, status);
+    this.#deps.logger.info('group-open', { group: origin, id, port });
+    // On this phase change the renderer requests a snapshot, which covers all earlier events.
+    this.#setPhase({
+      kind: 'open',
+      self,
+      key,
+      ...(status.person && { person: status.person }),
+      origin,
+    });
+    this.#listener.onOpened(peerHandle, hasWaited);
+  }
+
+  #setPhase(phase: GroupPhase): void {
+    this.#context.phase = phase;
+    this.#context.emit({ kind: 'phase-changed', payload: phase });
+    this.#context.onCardChanged();
+  }
+
+  /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
+  async #discard(attempt: OpeningAttempt, keepsFolder = false): Promise<void> {
+    const { ref, settingsStore } = this.#context;
+    await attempt.close();
+    if (this.#context.groupSettings === null && !keepsFolder)
+      await removeFolder(settingsStore.folderOf(ref), this.#deps.logger);
+  }
+}

@@ -1,0 +1,38 @@
+/** Why starting or joining a group failed, as the start form shows it. */
+import { network } from '#platform/network';
+import type { FormError } from '../../../shared/ipc/contract.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import type { Prefill } from '../opening-attempt/onboarding-defaults.ts';
+import { type OpenParams, prefillOf } from '../opening-attempt/open-params.ts';
+import { formErrorFor } from './form-errors.ts';
+
+export interface OpenFailure {
+  readonly error: FormError;
+  /** The values that the user entered. */
+  readonly prefill: Prefill;
+  /** The device link, if this device tried to join with one; otherwise null. */
+  readonly deviceLink: string | null;
+}
+
+/** Describes a failed opening, and offers a free port if the chosen one is in use. `isStored`: the group has been open here before. */
+export async function openFailureOf(
+  params: OpenParams,
+  error: PeerError,
+  isStored: boolean,
+): Promise<OpenFailure> {
+  const { profile, route } = params;
+  const freePort =
+    error.code === 'PORT_IN_USE'
+      ? await network.nextFreePort(profile.host, profile.port + 1)
+      : null;
+  const context = {
+    byInvite: route.kind !== 'address',
+    withCode: route.code !== null,
+    isReopening: isStored,
+  };
+  return {
+    error: formErrorFor(error, profile, context, freePort),
+    prefill: prefillOf(params),
+    deviceLink: route.kind === 'device' ? route.text : null,
+  };
+}

@@ -1,0 +1,33 @@
+/** Stores a group in the settings once it has opened. */
+import type { PeerProfile } from '../../../shared/ipc/contract.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { PeerReadyEvent } from '../opening-attempt/attempt.ts';
+import type { OpenParams } from '../opening-attempt/open-params.ts';
+import type { SessionContext } from '../session-context.ts';
+
+/** Returns the profile with which the peer runs. */
+export function rememberGroup(
+  { readAsGuestUntil, ref, groupSettings, settingsStore }: SessionContext,
+  params: OpenParams,
+  { origin, host, id, port }: PeerReadyEvent,
+  status: PeerStatus,
+): PeerProfile {
+  const name = params.profile.name ?? selfMemberOf(status)?.name ?? groupSettings?.name ?? '';
+  const [profile, now] = [{ id, name, host, port }, wallNow()];
+  const known = groupSettings ?? {
+    title: params.route.link?.name ?? '',
+    readTo: null,
+    notificationLevel: null,
+    people: {},
+    verifiedKeys: [],
+    diverged: false,
+    openedAt: now,
+    activeAt: now,
+    joinedAt: now,
+    ...(readAsGuestUntil && { readAsGuestUntil }),
+  };
+  settingsStore.saveGroup({ ...known, ...profile, ref, origin });
+  return profile;
+}

@@ -1,0 +1,137 @@
+/** One attempt to open a group: a peer, and later a conversation, that start and end together. */
+import type { PeerError, TopicId } from '../../../shared/model.ts';
+import type { StopMode } from '../../peer/assembly/peer.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import { JoinProgress } from './join-progress.ts';
+import type { OpenParams } from './open-params.ts';
+
+export type PeerReadyEvent = Extract<PeerEvent, { kind: 'ready' }>;
+
+/** The stages in order. An attempt skips `seeking-group` if its peer knows the group already. */
+type AttemptStage =
+  /** The peer is starting. It may report `ready` before that is done. */
+  | { readonly kind: 'starting'; readonly ready: PeerReadyEvent | null }
+  /** The peer runs, and looks for its group. */
+  | { readonly kind: 'seeking-group'; readonly peerHandle: PeerHandle }
+  /** The peer knows its group. */
+  | { readonly kind: 'group-known'; readonly peerHandle: PeerHandle }
+  /** The conversation loads. Until the stage is `open`, the renderer may show that of the previous attempt. */
+  | {
+      readonly kind: 'loading' | 'open';
+      readonly peerHandle: PeerHandle;
+      readonly openGroup: OpenGroup;
+    };
+
+/** Timeout for stopping a peer. `Peer.stop` takes at most 3 s; the rest is for closing files. */
+const STOP_MAX_MS = 3_500;
+
+export class OpeningAttempt {
+  readonly params: OpenParams;
+  readonly joinProgress: JoinProgress;
+  #stage: AttemptStage = { kind: 'starting', ready: null };
+  #started: Promise<unknown> = Promise.resolve();
+  #fatalError: PeerError | null = null;
+
+  constructor(params: OpenParams) {
+    this.params = params;
+    this.joinProgress = new JoinProgress(params);
+  }
+
+  /** Runs the peer's startup, for which {@link started} and {@link stop} then wait. */
+  start<Outcome>(startPeer: () => Promise<Outcome>): Promise<Outcome> {
+    const started = startPeer();
+    this.#started = started;
+    return started;
+  }
+
+  /** Leaves `starting`. Returns the peer's `ready` event if that has come already. */
+  markStarted(peerHandle: PeerHandle): PeerReadyEvent | null {
+    const ready = this.#stage.kind === 'starting' ? this.#stage.ready : null;
+    this.#stage = { kind: ready === null ? 'seeking-group' : 'group-known', peerHandle };
+    return ready;
+  }
+
+  markGroupKnown(ready: PeerReadyEvent): void {
+    const { peerHandle } = this;
+    this.#stage =
+      peerHandle === null ? { kind: 'starting', ready } : { kind: 'group-known', peerHandle };
+  }
+
+  /** Loads the conversation. False if the attempt has failed or was cancelled meanwhile. */
+  async load(
+    openGroup: OpenGroup,
+    topic: TopicId | undefined,
+    isCurrent: () => boolean,
+  ): Promise<boolean> {
+    const { peerHandle } = openGroup;
+    this.#stage = { kind: 'loading', peerHandle, openGroup };
+    await openGroup.load(topic);
+    if (!isCurrent() || this.#fatalError !== null) return false;
+    this.#stage = { kind: 'open', peerHandle, openGroup };
+    return true;
+  }
+
+  /** The attempt advances no further. False if it has failed before: only the first error counts. */
+  markFailed(error: PeerError): boolean {
+    if (this.#fatalError !== null) return false;
+    this.#fatalError = error;
+    return true;
+  }
+
+  get stage(): AttemptStage['kind'] {
+    return this.#stage.kind;
+  }
+
+  /** Settles once the peer has started, or failed to. */
+  get started(): Promise<unknown> {
+    return this.#started;
+  }
+
+  get fatalError(): PeerError | null {
+    return this.#fatalError;
+  }
+
+  get peerHandle(): PeerHandle | null {
+    return 'peerHandle' in this.#stage ? this.#stage.peerHandle : null;
+  }
+
+  get openGroup(): OpenGroup | null {
+    return 'openGroup' in this.#stage ? this.#stage.openGroup : null;
+  }
+
+  /** The renderer has this attempt's conversation. */
+  get isOpen(): boolean {
+    return this.#stage.kind === 'open';
+  }
+
+  get knowsGroup(): boolean {
+    return this.#stage.kind === 'starting'
+      ? this.#stage.ready !== null
+      : this.#stage.kind !== 'seeking-group';
+  }
+
+  /** Stops the peer, gracefully if the others answer in time. If the peer is still starting, waits until its startup has finished. */
+  stop(mode?: StopMode): Promise<void> {
+    const { openGroup, peerHandle } = this;
+    if (peerHandle === null) return waitAtMost(this.started, STOP_MAX_MS);
+    return waitAtMost(
+      Promise.all([
+        openGroup?.files.discardFileImport(),
+        peerHandle.stop(mode),
+        openGroup?.conversation.close(),
+      ]),
+      STOP_MAX_MS,
+    );
+  }
+
+  /** Closes the peer at once. */
+  close(): Promise<void> {
+    return waitAtMost(
+      Promise.all([this.peerHandle?.close(), this.openGroup?.conversation.close()]),
+      STOP_MAX_MS,
+    );
+  }
+}

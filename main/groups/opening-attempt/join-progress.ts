@@ -1,0 +1,87 @@
+/** What the joining screen shows for one attempt: the state of the join request in the mailbox, or why joining fails. */
+import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
+import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { mostPromisingOf, warningText } from '../error-text.ts';
+import { inviteSummary, type OpenParams } from './open-params.ts';
+
+/** Null if the join does not use the mailbox. */
+type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
+
+type Obstacle = Pick<JoiningPhase, 'hint' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
+
+export class JoinProgress {
+  readonly #params: OpenParams;
+  /** The last UNREACHABLE warning for each address. */
+  readonly #unreachable = new Map<string, PeerError>();
+  #obstacle: Obstacle = { hint: null };
+  /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
+  #ban: Obstacle | null = null;
+  /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
+  #byMail: Pick<
+    JoiningPhase,
+    'mail' | 'hint' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
+  > | null = null;
+
+  constructor(params: OpenParams) {
+    this.#params = params;
+  }
+
+  get phase(): JoiningPhase {
+    const { route, joinLabel } = this.#params;
+    const invited = route.kind !== 'address' && { invited: inviteSummary(route) };
+    return {
+      kind: 'joining',
+      joinLabel,
+      ...invited,
+      ...(this.#ban ?? this.#byMail ?? this.#obstacle),
+    };
+  }
+
+  /** Returns whether the phase has changed. */
+  applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
+    const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
+    const { notified, otherGreetings, teaser: preview, willNotify } = mailbox ?? {};
+    this.#byMail = mail && {
+      hint: null,
+      mail,
+      ...(preview && { preview }),
+      ...(notified && { notified }),
+      ...(willNotify && { willNotify }),
+      ...(otherGreetings && mail === 'posted' && { otherGreetings }),
+    };
+    return !isDeepEqual(this.#byMail, before);
+  }
+
+  /** Returns whether the warning is about an obstacle to joining. */
+  applyWarning(error: PeerError): boolean {
+    if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
+    if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;
+    const obstacle: Obstacle = { hint: warningText(error), isLocalProblem: true };
+    if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = { ...obstacle, isForbidden: true };
+    else this.#obstacle = obstacle;
+    return true;
+  }
+
+  #applyUnreachable(error: PeerError): boolean {
+    // Ignore a wrong host if the invite also has a DHT address, because a wrong local address fails before the DHT has answered.
+    const seeds = this.#params.route.link?.seeds ?? [];
+    if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
+    this.#unreachable.set(error.about ?? '', error);
+    const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
+    const { joinFailure } = likeliest;
+    this.#obstacle = { hint: warningText(likeliest), ...(joinFailure && { joinFailure }) };
+    return true;
+  }
+}
+
+function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
+  if (mailbox?.state !== 'joining') return null;
+  if (mailbox.isRequestRefused === true) return 'refused';
+  if (mailbox.isRequestPosted === true)
+    return mailbox.isUnanswered === true ? 'posted' : 'checking';
+  return hasUsableRelay(mailbox) ? 'posting' : null;
+}

@@ -1,0 +1,27 @@
+import { BrowserBanMail } from './browser-ban-mail.ts';
+import { expect, test } from 'vitest';
+
+test.each([
+  [-60_000, 1],
+  [60_000, 0],
+])(
+  'with a letter %i ms after it, a notice is reported %i times, whatever its event’s time',
+  (offset, count) => {
+    const errors = [];
+    const notices = new BrowserBanMail({
+      group: { knownGroup: {}, learners: {} },
+      groupId: () => new Uint8Array(16),
+      isLearner: true,
+      lifecycle: { emit: (event) => errors.push(event) },
+      notices: {
+        post: (tag, content) =>
+          notices.receive({ tag, content, author: 'ada', createdAt: Date.now() + 90_000 }),
+      },
+      topology: { others: [{ nostr: 'ada' }] },
+      mailStore: { data: { clock: 0, members: { ada: { letterAt: Date.now() + offset } } } },
+    });
+    notices.post();
+    notices.report();
+    expect(errors).toHaveLength(count);
+  },
+);

@@ -1,0 +1,119 @@
+/**
+ * Tells browser peers by mail that an admin has banned browsers from the group, since no letter is encrypted for them any more. A notice is
+ * a timestamp under a tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported
+ * to the user.
+ */
+import { EVENT_TIME_RESOLUTION_MS } from '../../../shared/mailbox/cursors.ts';
+import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
+import type { GroupState } from '../group/group-state.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
+import type { RelayEvent } from '../network/nostr-relays.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import { BROWSERS_FORBIDDEN } from '../services/refusal-handler.ts';
+import { banTagOf } from './joining/join-request.ts';
+import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
+import type { RefusalPoster } from './refusal-poster.ts';
+
+/** The least time between two notices of one peer. A joining browser accepts a notice from up to this long before its request. */
+const NOTICE_INTERVAL_MS = 60_000;
+const NOTICE_BYTES = 32;
+
+/**
+ * The notice's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the end of the second of the
+ * event's timestamp is used.
+ */
+function timeOf({ content, createdAt }: RelayEvent): number {
+  const time = new ByteReader(content).u53();
+  return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS
+    ? time
+    : createdAt + EVENT_TIME_RESOLUTION_MS - 1;
+}
+
+export interface BrowserBanMailDeps {
+  readonly group: GroupState;
+  /** The id of the group that this peer is in, or wants to join. */
+  readonly groupId: () => Uint8Array | null;
+  readonly isLearner: boolean;
+  readonly lifecycle: Pick<Lifecycle, 'emit'>;
+  readonly notices: Pick<RefusalPoster, 'post'>;
+  readonly topology: MailTopology;
+  readonly mailStore: MailStore;
+}
+
+export class BrowserBanMail {
+  readonly #deps: BrowserBanMailDeps;
+  #wasForbidden: boolean;
+  #postedAt = -Infinity;
+  /** The time of the newest notice that {@link report} has not handled yet. */
+  #noticedAt: number | null = null;
+
+  constructor(deps: BrowserBanMailDeps) {
+    this.#deps = deps;
+    this.#wasForbidden = deps.group.learners.areBrowsersForbidden;
+  }
+
+  /** The tags to subscribe to. */
+  tags(): readonly string[] {
+    const id = this.#deps.groupId();
+    return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
+  }
+
+  /** Returns false if the event is not a ban notice. */
+  receive(event: RelayEvent): boolean {
+    const { author, tag } = event;
+    if (tag === null || !this.tags().includes(tag)) return false;
+    const { group, topology } = this.#deps;
+    // A member accepts a notice only from another member. A joining peer accepts any author, because it knows no member's keys.
+    if (group.knownGroup === null || topology.others.some(({ nostr }) => nostr === author))
+      this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(event));
+    return true;
+  }
+
+  /**
+   * Reports the newest notice as an error, unless it is outdated. Call it after the mail is applied: a later letter shows that the ban
+   * is over.
+   */
+  report(): void {
+    const { group, lifecycle, mailStore } = this.#deps;
+    const noticedAt = this.#noticedAt;
+    const { joining, members } = mailStore.data;
+    if (noticedAt === null) return;
+    this.#noticedAt = null;
+    const outdatedAt =
+      group.knownGroup === null
+        ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
+        : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
+    if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
+  }
+
+  /** Posts a notice if a ban has just shut members out. */
+  trackBrowserBan(): void {
+    const { group, topology } = this.#deps;
+    const { areBrowsersForbidden } = group.learners;
+    if (
+      areBrowsersForbidden &&
+      !this.#wasForbidden &&
+      topology.hasForbiddenBrowsers &&
+      topology.isPoster
+    )
+      this.post();
+    if (!areBrowsersForbidden) this.#postedAt = -Infinity;
+    this.#wasForbidden = areBrowsersForbidden;
+  }
+
+  post(): void {
+    const { groupId, notices, mailStore } = this.#deps;
+    const id = groupId();
+    if (id === null || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
+    this.#postedAt = monotonicNow();
+    // Put the time into the content, because in a burst of posts the event's timestamp runs ahead and can't be compared with `sentAt`.
+    const w = new ByteWriter();
+    w.u53(Math.max(wallNow(), mailStore.data.clock));
+    w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));
+    notices.post(banTagOf(id), w.take());
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * Tells joining peers by mail that their invite has ended. A notice is a list of the refused requests' 32-byte ids
+ * (`refusalIdOf`), padded with random bytes.
+ */
+import { bytesEqual } from '../../../../shared/protocol/types.ts';
+import type { Admission } from '../../../../shared/record/membership.ts';
+import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { monotonicNow } from '../../../util/clock.ts';
+import type { GroupState } from '../../group/group-state.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import type { MailTopology } from '../mail-topology.ts';
+import type { RefusalPoster } from '../refusal-poster.ts';
+import { refusalIdOf, refusalTagOf } from './join-request.ts';
+
+/** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
+const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
+const ID_BYTES = 32;
+const IDS_MAX = 128;
+
+/** Whether a notice refuses the request with this id. */
+export function listsRefusal(notice: Uint8Array, refusalId: Uint8Array): boolean {
+  for (let at = 0; at < notice.length; at += ID_BYTES)
+    if (bytesEqual(notice.subarray(at, at + ID_BYTES), refusalId)) return true;
+  return false;
+}
+
+export interface JoinRefusalMailDeps {
+  readonly group: Pick<GroupState, 'knownGroup'>;
+  readonly notices: Pick<RefusalPoster, 'post'>;
+  readonly topology: Pick<MailTopology, 'isPoster'>;
+}
+
+export class JoinRefusalMail {
+  readonly #deps: JoinRefusalMailDeps;
+  readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
+  /** The ids for the next notice, hex. */
+  readonly #refusalIds = new Set<string>();
+
+  constructor(deps: JoinRefusalMailDeps) {
+    this.#deps = deps;
+  }
+
+  add({ invite, joiner }: Admission): void {
+    const { group, topology } = this.#deps;
+    if (group.knownGroup !== null && topology.isPoster && this.#refusalIds.size < IDS_MAX)
+      this.#refusalIds.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, joiner)));
+  }
+
+  /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
+  post(): void {
+    const { group, notices } = this.#deps;
+    if (group.knownGroup === null || this.#refusalIds.size === 0) return;
+    if (!this.#rate.tryTake(1, monotonicNow())) return;
+    const content = secureRandomBytes(IDS_MAX * ID_BYTES);
+    content.set(bytesOfHex([...this.#refusalIds].join('')));
+    this.#refusalIds.clear();
+    notices.post(refusalTagOf(group.knownGroup.id), content);
+  }
+}

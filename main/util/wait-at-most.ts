@@ -1,0 +1,15 @@
+/** A timeout for waiting on something that may never complete, such as another peer's action. */
+import type { Timer } from '#platform/runtime';
+
+/** Resolves when `work` does, or after `ms`. A rejection of `work` is the caller's bug, and propagates. */
+export async function waitAtMost(work: Promise<unknown>, ms: number): Promise<void> {
+  let timer: Timer | undefined;
+  const late = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, ms);
+  });
+  try {
+    await Promise.race([work, late]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

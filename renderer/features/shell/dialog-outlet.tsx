@@ -1,0 +1,129 @@
+/** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
+import { lazy, useCallback } from 'react';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
+import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
+import { ShareDialog } from '../composer/share-dialog.tsx';
+import { Gallery } from '../attachments/gallery.tsx';
+import { ExportDialog } from '../groups/export-dialog.tsx';
+import { ForkDialog } from '../groups/fork-dialog.tsx';
+import { GroupDialog } from '../groups/group-menu.tsx';
+import { InviteDialog } from '../invite/invite-dialog.tsx';
+import { PageInviteDialog } from '../invite/page-invite-dialog.tsx';
+import { ListDialog } from '../lists/list-dialog.tsx';
+import { ListForm } from '../lists/list-form.tsx';
+import { MailboxDialog } from '../mailbox/mailbox-dialog.tsx';
+import { ConversationLightbox } from '../media/lightbox.tsx';
+import { ForwardDialog } from '../message/forward-dialog.tsx';
+import { PersonDialog } from '../people/person-dialog.tsx';
+import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
+import { SettingsDialog } from '../settings/settings-dialog.tsx';
+import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
+import { UpdateDialog } from '../settings/update-dialog.tsx';
+import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
+import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
+import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
+import { CommandPalette } from '../palette/command-palette.tsx';
+
+const ArchiveDialogs = lazy(async () => ({
+  default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
+}));
+
+/** The dialogs that take no prop but `onClose`. */
+const SIMPLE_DIALOGS = {
+  'always-on': AlwaysOnDialog,
+  'safety-number': SafetyNumberDialog,
+  diagnostics: DiagnosticsDialog,
+  fork: ForkDialog,
+  mailbox: MailboxDialog,
+  palette: CommandPalette,
+  settings: SettingsDialog,
+  shortcuts: ShortcutsDialog,
+  topic: NewTopicDialog,
+  bookmarks: lazy(async () => ({
+    default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
+  })),
+  'group-info': lazy(async () => ({
+    default: (await import('../group-info/group-info-dialog.tsx')).GroupInfoDialog,
+  })),
+  pins: lazy(async () => ({
+    default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
+  })),
+  recovery: lazy(async () => ({
+    default: (await import('../recovery/make-dialog.tsx')).MakeRecoveryFileDialog,
+  })),
+  restore: lazy(async () => ({
+    default: (await import('../recovery/restore-dialog.tsx')).RestoreDialog,
+  })),
+};
+
+export function DialogOutlet() {
+  const { openDialog } = useActions();
+  return (
+    <OnDemand onClose={() => openDialog(null)}>
+      <OpenDialog />
+    </OnDemand>
+  );
+}
+
+function OpenDialog() {
+  const { openDialog } = useActions();
+  const dialog = useChat((state) => state.dialog);
+  const phase = useChat((state) => state.phase);
+  const groups = useChat((state) => state.app.groups);
+  const update = useChat((state) => state.app.update);
+  const Invite = useCapabilities().listens ? InviteDialog : PageInviteDialog;
+  const close = useCallback(() => openDialog(null), [openDialog]);
+  if (dialog === null) return null;
+  switch (dialog.kind) {
+    // `DeviceDialogs` shows these two.
+    case 'devices':
+    case 'link-device':
+      return null;
+    case 'import':
+    case 'archive':
+      return <ArchiveDialogs dialog={dialog} onClose={close} />;
+    case 'invite':
+      return phase.kind === 'open' ? <Invite phase={phase} onClose={close} /> : null;
+    case 'gallery':
+      return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
+    case 'person':
+      // Keyed by member, so that an open confirmation does not carry over to another member.
+      return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
+    case 'picture':
+      return <ConversationLightbox message={dialog.message} />;
+    case 'update':
+      return update === null ? null : <UpdateDialog update={update} onClose={close} />;
+    case 'name-group':
+    case 'name-self':
+    case 'export':
+    case 'leave-group': {
+      const group = groups.find(({ ref }) => ref === dialog.group);
+      if (group === undefined) return null;
+      if (dialog.kind === 'export') return <ExportDialog group={group} onClose={close} />;
+      return <GroupDialog group={group} kind={dialog.kind} onClose={close} />;
+    }
+    case 'forward':
+      return <ForwardDialog {...dialog} onClose={close} />;
+    case 'share':
+      return <ShareDialog {...dialog} onClose={close} />;
+    case 'many-files':
+      return <ManyFilesDialog {...dialog} onClose={close} />;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
+    case 'add-option':
+    case 'close-list':
+    case 'list-result':
+      return <ListDialog key={dialog.kind} {...dialog} onClose={close} />;
+    case 'rename-topic':
+      return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
+    default: {
+      const Simple = SIMPLE_DIALOGS[dialog.kind];
+      return <Simple onClose={close} />;
+    }
+  }
+}
