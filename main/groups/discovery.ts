@@ -56,9 +56,9 @@ export class AppDiscovery {
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  /** By id, the oldest first. */
+  /** The incoming invite requests that await the user's decision, by id, the oldest first. */
   readonly #inviteRequests = new Map<number, PendingInviteRequest>();
-  #ownRequest: NearbyView['outgoingRequest'] = null;
+  #outgoingRequest: NearbyView['outgoingRequest'] = null;
   #abort = new AbortController();
   #discovery: LocalDiscovery | null = null;
   #isNeeded: boolean;
@@ -126,7 +126,7 @@ export class AppDiscovery {
     return {
       groups: groups.map(({ id, name }) => ({ id, name: sanitizeLine(name) })),
       search: this.#searchState,
-      outgoingRequest: this.#ownRequest,
+      outgoingRequest: this.#outgoingRequest,
       advertised: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
       incomingRequest: first?.view ?? null,
     };
@@ -144,7 +144,7 @@ export class AppDiscovery {
     const name = this.#deps.nameOf(ref);
     if (discovery === null || name === undefined || this.#visible.has(ref)) return;
     const hide = await discovery.show(name, (requester) => this.#awaitDecision(ref, requester));
-    // A double click, or discovery was turned off meanwhile.
+    // During the wait, discovery was turned off, or a concurrent call (a double click) has made the group visible.
     if (this.#discovery !== discovery || this.#visible.has(ref)) {
       hide();
       return;
@@ -206,7 +206,7 @@ export class AppDiscovery {
     if (target === undefined) return;
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
-      this.#ownRequest = { id, name: sanitizeLine(target.name), number, state };
+      this.#outgoingRequest = { id, name: sanitizeLine(target.name), number, state };
       this.#deps.onChanged();
     };
     report('waiting');
@@ -226,7 +226,7 @@ export class AppDiscovery {
   #cancelRequest(): void {
     this.#abort.abort();
     this.#abort = new AbortController();
-    this.#ownRequest = null;
+    this.#outgoingRequest = null;
     this.#deps.onChanged();
   }
 }

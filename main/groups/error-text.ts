@@ -43,7 +43,7 @@ function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): str
     : t.errors.joinFailures[joinFailure](about);
 }
 
-/** Kinds of failed dial, ordered by how likely a member is to answer there later. */
+/** Causes of a failed connection attempt, ordered by how likely a member is to answer at that address later, likeliest first. */
 const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
   'joining',
   'silent',

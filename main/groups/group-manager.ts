@@ -28,7 +28,7 @@ export interface GroupListener {
   readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved?: (ref: GroupRef) => void;
-  /** The last chance to write to the groups. The shutdown waits briefly for the result. */
+  /** Called before the peers stop, while the groups can still be written to. The shutdown waits briefly for the returned promise. */
   readonly beforeShutdown?: () => Promise<void> | undefined;
 }
 

@@ -26,7 +26,7 @@ export interface NewJoin {
   readonly route: JoinRoute;
 }
 
-type Outcome = Promise<Result<null, FormError>>;
+type JoinOutcome = Promise<Result<null, FormError>>;
 
 /** The unfinished joins to the group of this route's link. */
 export function joinsTo(
@@ -44,15 +44,16 @@ function isOwnMailJoin(join: StoredJoin): boolean {
 /** The unfinished join whose request with this route's invite may be in the mailbox; null if there is none. */
 export function mailJoinWith(settingsStore: SettingsStore, route: JoinRoute): GroupRef | null {
   const key = route.link?.ticket.invite.key;
-  const isSame = (join: StoredJoin): boolean => joinRouteOf(join).link?.ticket.invite.key === key;
-  return settingsStore.joins().filter(isOwnMailJoin).find(isSame)?.ref ?? null;
+  const hasSameInvite = (join: StoredJoin): boolean =>
+    joinRouteOf(join).link?.ticket.invite.key === key;
+  return settingsStore.joins().filter(isOwnMailJoin).find(hasSameInvite)?.ref ?? null;
 }
 
 /** Continues an unfinished join by mail with another invite to its group; null if there is no such join. */
 export function renewMailJoin(
   { manager, settingsStore }: JoinsDeps,
   { requested, route }: Omit<NewJoin, 'ref'>,
-): { readonly ref: GroupRef; readonly outcome: Outcome } | null {
+): { readonly ref: GroupRef; readonly outcome: JoinOutcome } | null {
   const waiting = joinsTo(settingsStore, route)
     .filter(isOwnMailJoin)
     .find(({ id }) => (requested.id ?? id) === id);
@@ -69,7 +70,7 @@ export async function beginJoin(
   { manager, settingsStore }: JoinsDeps,
   { ref, requested, route }: NewJoin,
   mayUseOtherPort: boolean,
-): Outcome {
+): JoinOutcome {
   const opening = joinParams(requested, route);
   const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
@@ -85,13 +86,13 @@ export async function beginJoin(
 }
 
 /**
- * For a background join, whose invite comes only once. It is stored first, so that the next start resumes it after a crash or a
- * failure. Returns the function that starts its peer.
+ * Stores a background join, and returns the function that starts its peer. Its invite is delivered only once, so the join is stored
+ * before the peer starts: the app's next start then resumes it after a crash or a failure.
  */
 export function storeJoin(
   { manager, settingsStore }: JoinsDeps,
   { ref, requested, route }: NewJoin,
-): () => Outcome {
+): () => JoinOutcome {
   const opening = joinParams(requested, route);
   settingsStore.saveJoin({
     ref,

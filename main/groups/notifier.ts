@@ -142,15 +142,17 @@ export class Notifier {
   /** Notifies of an invite request from the local network. */
   onInviteRequest(ref: GroupRef, title: string, name: string): void {
     if (this.#deps.isFocused()) return;
-    const who = this.#deps.settings().notificationPreviews ? name : t.common.somebody;
-    this.#showNotice(ref, title, t.nearby.wantsIn(who, sanitizeLine(title)));
+    const shownName = this.#deps.settings().notificationPreviews ? name : t.common.somebody;
+    this.#showNotice(ref, title, t.nearby.wantsIn(shownName, sanitizeLine(title)));
   }
 
   /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
   onChatInvitation(ref: GroupRef, name: string): void {
     if (this.#deps.isFocused()) return;
-    const who = this.#deps.settings().notificationPreviews ? sanitizeLine(name) : t.common.somebody;
-    this.#showNotice(ref, 'Lockstep', t.direct.wantsToWrite(who));
+    const shownName = this.#deps.settings().notificationPreviews
+      ? sanitizeLine(name)
+      : t.common.somebody;
+    this.#showNotice(ref, 'Lockstep', t.direct.wantsToWrite(shownName));
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */

@@ -70,15 +70,15 @@ export class Projector {
   /** The commit index at the projector's start. For the entries up to it, the time at which they became final is unknown. */
   #commitIndexAtStart: Seq = Infinity;
   /** The view whose read request is in flight. */
-  #reading: ViewDatabase | null = null;
+  #viewAwaitingChunk: ViewDatabase | null = null;
   /** The commit index when that request was made. */
   #commitIndexAtRead: Seq = 0;
   /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
   /** Rows up to this index were emitted, or skipped as too old. */
-  #emitted: RowIndex = 0;
+  #emittedUpTo: RowIndex = 0;
   /** Messages up to this row index were emitted or counted as skipped. */
-  #counted: RowIndex = 0;
+  #countedUpTo: RowIndex = 0;
   /** See {@link LogChunk.readTo}. */
   #readTo: Seq = 0;
   /** Null while no topic is shown. */
@@ -122,8 +122,8 @@ export class Projector {
   applyChunk({ arrivals, clocks, verdicts, packed, readTo = 0 }: LogChunk): void {
     this.#readTo = readTo;
     this.#runOrRebuild(() => {
-      const view = this.#reading;
-      this.#reading = null;
+      const view = this.#viewAwaitingChunk;
+      this.#viewAwaitingChunk = null;
       if (view === null) return;
       const before = view.seq;
       const timing = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
@@ -185,7 +185,7 @@ export class Projector {
   /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
     const [commitIndex, onDisk] = [this.#commitIndex, this.#onDisk];
-    if (commitIndex === null || onDisk === null || this.#reading !== null) return;
+    if (commitIndex === null || onDisk === null || this.#viewAwaitingChunk !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
     if (isFirst && commitIndex - onDisk.seq > LAG_THRESHOLD) {
@@ -194,17 +194,17 @@ export class Projector {
         foldStateAfter(commitIndex - IN_MEMORY_ENTRIES),
       );
     }
-    const newest = this.#inMemory;
+    const inMemory = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
-    const isFull = newest === null || newest.rowCount >= LAG_THRESHOLD;
-    const next = !isFull && newest.seq < commitIndex ? newest : onDisk;
+    const isFull = inMemory === null || inMemory.rowCount >= LAG_THRESHOLD;
+    const next = !isFull && inMemory.seq < commitIndex ? inMemory : onDisk;
     const hasBacklog =
       next === onDisk && (next.seq < commitIndex ? !isFull : onDisk.unindexed > INDEX_BATCH);
     if (this.#pause.isSet && hasBacklog && !isFirst) {
       onDisk.commit();
     } else if (next.seq < commitIndex || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
-      this.#reading = next;
+      this.#viewAwaitingChunk = next;
       this.#commitIndexAtRead = commitIndex;
       this.#deps.requestEntries(Math.max(1, next.seq));
     } else if (onDisk.index(INDEX_BATCH) || this.#verifyBatch(onDisk)) {
@@ -229,14 +229,14 @@ export class Projector {
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[],
   ): void {
-    const newest = this.#inMemory;
-    if (newest === null) {
+    const inMemory = this.#inMemory;
+    if (inMemory === null) {
       this.#emit(view, changed, listNotices);
-    } else if (view === newest) {
-      newest.index(Infinity);
-      this.#emit(newest, changed, listNotices);
-    } else if (view.seq >= newest.seq) {
-      newest.close();
+    } else if (view === inMemory) {
+      inMemory.index(Infinity);
+      this.#emit(inMemory, changed, listNotices);
+    } else if (view.seq >= inMemory.seq) {
+      inMemory.close();
       this.#inMemory = null;
       this.#emit(view, []);
     }
@@ -251,12 +251,12 @@ export class Projector {
     const { trailingSummary, rowCount, seq } = view;
     const isRenumbered = view !== this.#shown;
     this.#shown = view;
-    const emitted = isRenumbered ? 0 : this.#emitted;
+    const emitted = isRenumbered ? 0 : this.#emittedUpTo;
     const isBehind = this.#commitIndex !== null && seq < this.#commitIndex;
     const from = isBehind ? rowCount + 1 : Math.max(emitted, rowCount - EMITTED_ROWS_MAX) + 1;
     const skipped = isRenumbered ? null : this.#skippedBefore(view, from);
-    this.#emitted = isBehind ? emitted : rowCount;
-    this.#counted = rowCount;
+    this.#emittedUpTo = isBehind ? emitted : rowCount;
+    this.#countedUpTo = rowCount;
     const old = changed
       .filter((rowIndex) => rowIndex < from)
       .flatMap((rowIndex) => view.rows(rowIndex, 1));
@@ -275,8 +275,8 @@ export class Projector {
   }
 
   #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewChange['skipped'] {
-    if (rowIndex <= this.#counted + 1) return null;
-    const after = Math.max(this.#counted, view.rowIndexOf(this.#readTo + 1) - 1);
+    if (rowIndex <= this.#countedUpTo + 1) return null;
+    const after = Math.max(this.#countedUpTo, view.rowIndexOf(this.#readTo + 1) - 1);
     return view.messagesBetween(after, rowIndex, this.#source.selfPerson);
   }
 
@@ -318,11 +318,11 @@ export class Projector {
    * The in-memory view lacks older unread messages. Their number is extrapolated from the share of unread messages
    * among the newest entries.
    */
-  #unreadSince(query: UnreadQuery, newest: ViewDatabase): Unread {
-    const unread = newest.unread(query);
-    const known = Math.min(IN_MEMORY_ENTRIES, newest.seq - query.after);
-    const share = known > 0 ? unread.count / known : 0;
-    const count = Math.round(share * (newest.seq - query.after));
+  #unreadSince(query: UnreadQuery, inMemory: ViewDatabase): Unread {
+    const unread = inMemory.unread(query);
+    const sampleSize = Math.min(IN_MEMORY_ENTRIES, inMemory.seq - query.after);
+    const share = sampleSize > 0 ? unread.count / sampleSize : 0;
+    const count = Math.round(share * (inMemory.seq - query.after));
     return { ...unread, count: Math.min(UNREAD_MAX, Math.max(unread.count, count)) };
   }
 
@@ -355,7 +355,7 @@ export class Projector {
     for (const view of [this.#inMemory, this.#onDisk]) view?.abandon();
     this.#inMemory = null;
     this.#onDisk = null;
-    this.#reading = null;
+    this.#viewAwaitingChunk = null;
     this.#shown = null;
     this.#pause.clear();
   }

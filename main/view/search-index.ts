@@ -96,10 +96,10 @@ export class SearchIndex {
 
   /** Must be called before a message's searchable text is changed or removed. */
   beforeTextChange(id: Uint8Array): void {
-    const name = hexOf(id);
-    if (this.#dirty.has(name)) return;
+    const hexId = hexOf(id);
+    if (this.#dirty.has(hexId)) return;
     if (this.#dirty.size >= DIRTY_MAX) this.flush();
-    this.#dirty.set(name, this.#sql.text.get(id) as TextColumns | undefined);
+    this.#dirty.set(hexId, this.#sql.text.get(id) as TextColumns | undefined);
   }
 
   /**
@@ -108,15 +108,15 @@ export class SearchIndex {
    */
   flush(): void {
     const { removeWords, text } = this.#sql;
-    for (const [name, before] of this.#dirty) {
-      const after = text.get(bytesOfHex(name)) as TextColumns | undefined;
+    for (const [hexId, before] of this.#dirty) {
+      const after = text.get(bytesOfHex(hexId)) as TextColumns | undefined;
       // Skips messages that are missing or not indexed yet. `before` is undefined for one that was hidden until now.
       const [rowIndex] = before ?? after ?? [Infinity];
       if (rowIndex > this.#indexedUpTo()) continue;
       const words = before === undefined ? null : wordsToIndex(before);
       if (words !== null) removeWords.run(words);
-      const now = after === undefined ? '' : this.#addWords(after);
-      if (words !== null) this.#vocabulary.remove(words[1], now);
+      const newText = after === undefined ? '' : this.#addWords(after);
+      if (words !== null) this.#vocabulary.remove(words[1], newText);
     }
     this.#dirty.clear();
   }

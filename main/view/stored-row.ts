@@ -74,7 +74,7 @@ const KINDS = [
 export const TEXT_ROW = KINDS.indexOf('text');
 /** Only kinds with a smaller number can be unread. A hidden row keeps its body, since it may be unhidden. */
 export const HIDDEN_ROW = KINDS.indexOf('hidden');
-/** Rows below this kind can be deleted. */
+/** Only rows whose kind has a smaller number can be deleted. */
 export const ERASED_ROW = KINDS.indexOf('erased');
 
 /** Fields common to all rows. Each has a column, or goes into `more` only where it adds information. */

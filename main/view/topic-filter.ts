@@ -30,16 +30,16 @@ export class TopicFilter {
     this.#emitted = { view, rowCount, shifts };
     const isRenumbered = emitted?.view !== view;
     const isShifted = !isRenumbered && emitted.shifts !== shifts;
-    const known = isRenumbered || isShifted ? 0 : emitted.rowCount;
-    const from = Math.max(known, rowCount - this.#rowsMax) + 1;
+    const emittedCount = isRenumbered || isShifted ? 0 : emitted.rowCount;
+    const from = Math.max(emittedCount, rowCount - this.#rowsMax) + 1;
     const old = changed
       .filter((rowIndex) => view.rows(rowIndex, 1)[0]?.topic === topic)
       .map((rowIndex) => view.countIn(topic, rowIndex) + 1)
       .filter((position) => position < from)
       .flatMap((position) => view.rowsIn(topic, position, 1));
     const rows = [...old, ...view.rowsIn(topic, from, this.#rowsMax)];
-    const isSkipping = !isRenumbered && !isShifted && from > known + 1;
-    const skipped = isSkipping ? { first: known + 1, count: from - known - 1 } : null;
+    const isSkipping = !isRenumbered && !isShifted && from > emittedCount + 1;
+    const skipped = isSkipping ? { first: emittedCount + 1, count: from - emittedCount - 1 } : null;
     return { topic, isRenumbered, isShifted, rowCount, rows, skipped };
   }
 }

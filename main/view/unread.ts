@@ -47,14 +47,14 @@ export class UnreadRows {
   }
 }
 
-const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
+const MAY_MENTION_OR_REPLY = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
 
 /**
  * SQL for messages by others, except those that the user read while they were pending, and those that precede a text that
  * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
-  return `SELECT place, ${REFERS} FROM ${rows}
+  return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
@@ -63,7 +63,7 @@ function othersIn(rows: string, condition: string): string {
 function prepare(db: SqlDatabase) {
   const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
-  const passesMute = `(${REFERS} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
+  const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
   const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
   return {
     inAll: first(

@@ -67,8 +67,8 @@ export class ViewClient {
   }
 
   #post(request: ViewRequest): void {
-    const owned = request.kind === 'chunk' ? [request.packed.buffer as ArrayBuffer] : [];
-    this.#port.post(request, owned);
+    const transferList = request.kind === 'chunk' ? [request.packed.buffer as ArrayBuffer] : [];
+    this.#port.post(request, transferList);
   }
 
   #ask<Answer>(request: (token: number) => ViewRequest): Promise<Answer> {

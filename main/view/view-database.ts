@@ -239,8 +239,8 @@ export class ViewDatabase {
   /** Unread messages by others. For a topic, `first` is a position within it. */
   unread(request: UnreadQuery): Unread {
     const { muted = [], selfPerson, topic } = request;
-    const found = this.#unread.find(request).flatMap(([rowIndex, refers]) => {
-      const [row] = refers === 1 ? this.rows(rowIndex, 1) : [];
+    const found = this.#unread.find(request).flatMap(([rowIndex, mayMentionOrReply]) => {
+      const [row] = mayMentionOrReply === 1 ? this.rows(rowIndex, 1) : [];
       const isMention = row !== undefined && this.#isMention(row, selfPerson);
       const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
       return isMuted ? [] : [{ rowIndex, isMention }];
@@ -336,8 +336,11 @@ export class ViewDatabase {
       return { hits, isComplete: true };
     }
     const wanted = parseSearch(query);
-    const known = Object.entries(this.#state.view.people);
-    const people = new Map([...known.map(([key, { name }]) => [key, name] as const), ...names]);
+    const peopleInLog = Object.entries(this.#state.view.people);
+    const people = new Map([
+      ...peopleInLog.map(([key, { name }]) => [key, name] as const),
+      ...names,
+    ]);
     const hidden = [...pendingHidings.keys()].flatMap(
       (id) => this.#writer.rowIndexOfMessage(idBytes(id)) ?? [],
     );
@@ -373,11 +376,13 @@ export class ViewDatabase {
   /** Verifies a text's signature, unless that has been done. */
   #readSigned(stored: StoredRow): Row {
     const row = rowOf(stored);
-    const [rowIndex, , , , , , , known] = stored;
+    const [rowIndex, , , , , , , storedValidity] = stored;
     if (row.kind !== 'text') return row;
-    if (known === null) this.#begin();
+    if (storedValidity === null) this.#begin();
     const hasValidSignature =
-      known === null ? this.#tables.proofs.verify(rowIndex, rowIndex) : known === 1;
+      storedValidity === null
+        ? this.#tables.proofs.verify(rowIndex, rowIndex)
+        : storedValidity === 1;
     return hasValidSignature ? row : { ...row, hasInvalidSignature: true };
   }
 

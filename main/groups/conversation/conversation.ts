@@ -156,17 +156,17 @@ export class Conversation {
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
   addPending(incoming: DecodedMessage): PendingMessage | null {
-    const known = this.#pending.get(incoming.id);
+    const existing = this.#pending.get(incoming.id);
     if (
-      known !== undefined &&
-      known.provisionalSeq === incoming.provisionalSeq &&
-      known.isDetached === incoming.isDetached
+      existing !== undefined &&
+      existing.provisionalSeq === incoming.provisionalSeq &&
+      existing.isDetached === incoming.isDetached
     )
       return null;
-    const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
-    const message = { ...kept, ...this.#withWrittenAt(incoming) };
+    const { isDetached: _, ...base } = existing ?? this.#registerLiveArrival(incoming);
+    const message = { ...base, ...this.#withWrittenAt(incoming) };
     this.#pending.set(message);
-    if (known === undefined) {
+    if (existing === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.markMessageRead(message);
       else this.#incoming.report(message);
@@ -290,12 +290,12 @@ export class Conversation {
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNewGeneration = isRenumbered || (topicChange === null && this.#topicRows !== null);
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
-    const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
-    const cached = lastRows(known, rowCount);
+    const candidateRows = isRenumbered ? rows : [...this.#receivedRows, ...rows];
+    const cached = lastRows(candidateRows, rowCount);
     this.#allTopics = { rowGeneration, seq, rowCount, trailingSummary, rows: cached };
     const lacksLastRow = cached.length === 0;
     this.#receivedRows = lacksLastRow
-      ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
+      ? candidateRows.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
       : cached;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
@@ -315,17 +315,17 @@ export class Conversation {
   #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'caughtUpAt' | 'finalized'> {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
     const before = isRenumbered ? null : this.#topicRows;
-    const known = before === null || isShifted ? rows : [...before.rows, ...rows];
+    const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
-    const cached = lastRows(known, rowCount);
+    const cached = lastRows(candidateRows, rowCount);
     this.#topicRows = { rowGeneration, topic, seq, rowCount, trailingSummary: null, rows: cached };
     return { ...this.#topicRows, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }
 
 /** The last contiguous rows. Of two rows with the same index, the later one wins. */
-function lastRows(known: readonly Row[], rowCount: RowIndex): readonly Row[] {
-  const byRowIndex = new Map(known.map((row) => [row.rowIndex, row]));
+function lastRows(candidateRows: readonly Row[], rowCount: RowIndex): readonly Row[] {
+  const byRowIndex = new Map(candidateRows.map((row) => [row.rowIndex, row]));
   const rows: Row[] = [];
   for (let rowIndex = rowCount; rows.length < CACHED_ROWS_MAX; rowIndex -= 1) {
     const row = byRowIndex.get(rowIndex);

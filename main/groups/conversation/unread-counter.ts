@@ -21,7 +21,7 @@ export interface TopicReadState {
   readonly muted: readonly TopicId[];
 }
 
-/** What the user has read. The values are those at the opening of the group; the functions give the current ones. */
+/** What the user has read. Plain fields are a snapshot from when the group was opened; the functions return current values. */
 export interface StoredReadState {
   /** The user's read mark; null if they have never viewed the group here. */
   readonly readTo: Seq | null;

@@ -13,7 +13,7 @@ import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { SyncedGroup } from './synced-groups.ts';
 
 const VALID_MS = 3_600_000;
-/** The link's field for `GroupOffer.offeredBy`. */
+/** Matches the link's `via` parameter, which holds `GroupOffer.offeredBy`. */
 const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
 
 /**

@@ -51,10 +51,10 @@ export function invitedDevicesIn(
   now: number,
 ): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
-  const open = peer.devices
+  const usedOrUsable = peer.devices
     .invites()
     .filter((invite) => invite.used > 0 || isInviteUsable(invite, now));
-  const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
+  const ids = new Set(usedOrUsable.flatMap(({ key }) => state.issued[key] ?? []));
   return [...ids].filter((id) => !own.some(({ device }) => device === id));
 }
 

@@ -41,7 +41,7 @@ export type VouchedProfile = v.InferOutput<typeof vouchedSchema>;
 
 export const deviceProofSchema = v.object({ id: deviceId, proof });
 
-/** A device's proof of a key in a group. */
+/** A device's signature that proves that it owns a key in a group. */
 export type DeviceProof = v.InferOutput<typeof deviceProofSchema>;
 
 export const readMarksSchema = v.object({
@@ -111,14 +111,14 @@ export type DeviceNote = Inferred<typeof deviceNote>;
 
 /** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
-  const fits = (groups: GroupOffer[]): boolean =>
+  const fitsInOneNote = (groups: GroupOffer[]): boolean =>
     encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;
   const parts: GroupOffer[][] = [];
-  for (const whole of offers) {
-    const { group, invite, name, offeredBy } = whole;
-    const offer = fits([whole]) ? whole : { group, invite, name, offeredBy };
+  for (const fullOffer of offers) {
+    const { group, invite, name, offeredBy } = fullOffer;
+    const offer = fitsInOneNote([fullOffer]) ? fullOffer : { group, invite, name, offeredBy };
     const last = parts.at(-1);
-    if (last !== undefined && fits([...last, offer])) last.push(offer);
+    if (last !== undefined && fitsInOneNote([...last, offer])) last.push(offer);
     else parts.push([offer]);
   }
   return parts.map((groups) => ({ kind: 'groups', groups }));

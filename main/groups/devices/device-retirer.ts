@@ -34,7 +34,7 @@ export class DeviceRetirer {
     const { deviceStore, syncedGroups } = this.#deps;
     deviceStore.addRetired(ids);
     const all = syncedGroups.allIncludingUnshared();
-    // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
+    // Mark the remaining devices as vouched for: the user was asked about each unvouched device, and chose to keep these.
     for (const { device } of all.flatMap(({ siblings }) => siblings)) {
       const known = deviceStore.state.devices[device];
       if (known !== undefined && !ids.includes(device))
@@ -60,20 +60,20 @@ export class DeviceRetirer {
   async #enforceIn(membership: SyncedGroup, retired: ReadonlySet<DeviceId>): Promise<boolean> {
     const { session, own, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
-    const due = own.filter(
+    const toRetire = own.filter(
       ({ device, key, removed }) =>
         retired.has(device) && key !== status.key && removed !== true && !this.#handled.has(key),
     );
-    for (const { key } of due)
+    for (const { key } of toRetire)
       if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#handled.add(key);
     await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.state.retired);
     rewindForgedMarks(membership);
-    const fork = `${ref} ${status.groupId ?? ''}`;
-    if (mustFork(membership) && !this.#handled.has(fork) && !this.#deps.manager.isShutDown) {
-      this.#handled.add(fork);
+    const forkKey = `${ref} ${status.groupId ?? ''}`;
+    if (mustFork(membership) && !this.#handled.has(forkKey) && !this.#deps.manager.isShutDown) {
+      this.#handled.add(forkKey);
       await session.forkGroup({ how: 'create' });
     }
-    return due.every(({ key }) => this.#handled.has(key));
+    return toRetire.every(({ key }) => this.#handled.has(key));
   }
 
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */

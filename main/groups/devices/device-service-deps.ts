@@ -8,7 +8,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { PeerHandleOpener } from '../peer-handle/peer-handle.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 
-/** The pairing's folder, beside the groups' folders. A valid ref has no dot, so no request can name it, and backups skip it. */
+/** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
 
 /** The file of the `DeviceStore`, beside the groups' folders. */

@@ -63,7 +63,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.sync = new DeviceSync(this.#deps, this.#retirer);
     this.#pairing = new Pairing(this.#deps);
     this.linking = new Linking({ ...this.#deps, sync: this.sync, pairing: this.#pairing });
-    // Removes a pairing that a crash has left.
+    // Deletes any temporary pairing group that a crash has left on disk.
     void this.#pairing.close();
   }
 

@@ -53,7 +53,7 @@ export class DeviceSync {
         return { fork, from: notesFrom };
       },
       onRead: ({ session }, { fork, from }) => {
-        // The settings hold the read marks from these notes, and must be durable before the cursor.
+        // The settings hold the read marks from these notes, and must reach the disk before the advanced cursor does.
         settingsStore.flush();
         deviceStore.updateGroup(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();

@@ -27,7 +27,7 @@ import {
 } from './synced-groups.ts';
 import { marksAndMutesIn, ownDeviceProofIn } from './state-notes.ts';
 
-/** How many other groups carry a note about one group. */
+/** A note about one group is sent through at most this many other groups, its carriers. */
 const CARRIERS_MAX = 2;
 
 /**
@@ -111,18 +111,18 @@ export async function announceLeaving(
   { syncedGroups }: DeviceContext,
   ref: GroupRef,
 ): Promise<void> {
-  const left = syncedGroups.get(ref);
-  if (left === null) return;
-  await revokeIssued(left, () => true);
-  if (personCountOf(left) <= 1) return;
+  const leftGroup = syncedGroups.get(ref);
+  if (leftGroup === null) return;
+  await revokeIssued(leftGroup, () => true);
+  if (personCountOf(leftGroup) <= 1) return;
   const others = syncedGroups.all().filter((membership) => membership.ref !== ref);
-  for (const { device, key } of left.siblings) {
-    const note: DeviceNote = { kind: 'left', group: left.stored.origin, keys: [key] };
-    await sendToDevice(note, device, [left, ...carriersTo(device, others)]);
+  for (const { device, key } of leftGroup.siblings) {
+    const note: DeviceNote = { kind: 'left', group: leftGroup.stored.origin, keys: [key] };
+    await sendToDevice(note, device, [leftGroup, ...carriersTo(device, others)]);
   }
 }
 
-/** Revokes those open invites that this device has issued to other devices and that match. */
+/** Revokes the still usable invites that this device has issued to other devices, if `shouldRevoke` returns true for them. */
 export async function revokeIssued(
   membership: SyncedGroup,
   shouldRevoke: (device: DeviceId, invite: string) => boolean,

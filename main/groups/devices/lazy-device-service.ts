@@ -1,6 +1,6 @@
 /**
  * The user's devices across all groups (docs/devices.md): the part that is always loaded. Most users have one
- * device, so the code behind it (device-service.ts) is loaded only when a second one comes into play.
+ * device, so the code behind it (device-service.ts) is loaded only when it is needed, such as to link a second one.
  */
 import { files } from '#platform/files';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';

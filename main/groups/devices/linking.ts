@@ -181,7 +181,7 @@ export class Linking {
     await Promise.all([initiator?.end(), responder?.end()]);
   }
 
-  /** The pairing contacts only the kinds of public servers that the user's groups use already. */
+  /** Chooses whether the pairing uses the DHT, and which relays. It uses either only if one of the user's groups does already. */
   #reachFor(route: LinkRoute): PairingInitiatorDeps['reach'] {
     const statuses = this.#deps.syncedGroups.all().map(({ status }) => status);
     const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;

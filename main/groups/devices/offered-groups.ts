@@ -34,7 +34,7 @@ export async function advanceOffers(
   }
 }
 
-/** `memberships` are this device's open ones in the offered group. Resolves with whether the offer needs no further attempt. */
+/** `memberships` are this device's active memberships in the offered group. Resolves with true if the offer needs no further attempt. */
 async function advanceOffer(
   deps: DeviceContext,
   offer: GroupOffer,

@@ -31,7 +31,7 @@ const ACKNOWLEDGEMENT_TIMEOUT_MS = 2 * 60_000;
 export interface PairingInitiatorDeps {
   readonly pairing: Pairing;
   readonly route: LinkRoute;
-  /** `anywhere`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
+  /** `usesNatTraversal`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
   readonly reach: { readonly usesNatTraversal: boolean; readonly relays: readonly string[] };
   /** The prefix of the pairing link: a web page's URL up to and including `#`, or an empty string. */
   readonly prefix: () => Promise<Result<string, PeerError>>;

@@ -34,7 +34,7 @@ export interface PairingOptions {
   readonly onNote: (note: DeviceNote, author: PeerKey) => void;
 }
 
-/** One pairing at a time: opening ends the one before, whose callbacks stop at once. */
+/** Runs one pairing at a time: `open` closes the previous pairing, whose callbacks are not called again. */
 export class Pairing {
   readonly #deps: DeviceContext;
   #current: PairingOptions | null = null;

@@ -22,7 +22,7 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.state.secret, stored.origin, status.key);
 }
 
-/** This device's current read marks and mutes. Also timestamps the mutes that have changed, in the group's state. */
+/** This device's current read marks and mutes. As a side effect, stores changed mutes in `state.choices`, with a new timestamp. */
 export function marksAndMutesIn(
   deps: DeviceContext,
   { stored, ref, state }: SyncedGroup,
@@ -111,11 +111,11 @@ export function applyStateNote(
   const { devices, self } = deps.deviceStore.state;
   const { id, version = 0 } = note.device;
   const isAuthorsProfile = membership.state.keys[key]?.id === id && id !== self.id;
-  const isTaken = membership.siblings.some(
+  const isIdTaken = membership.siblings.some(
     (sibling) => sibling.device === id && sibling.key !== key,
   );
   const known = devices[id];
-  if (isAuthorsProfile && !isTaken && version >= (known?.version ?? 0)) {
+  if (isAuthorsProfile && !isIdTaken && version >= (known?.version ?? 0)) {
     // The locally recorded date wins over the one that the other device claims.
     const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
     deps.deviceStore.putDevice({ ...known, ...note.device, linkedAt });

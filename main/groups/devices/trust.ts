@@ -33,14 +33,14 @@ interface GroupDevices {
 export function trustOf(known: KnownDevices, all: readonly GroupDevices[]): Trust {
   // Accept the retirement of device D even from an untrusted group, if only D offered that group. Only D's thief could have forged the
   // group, and all that the thief gains is D's retirement.
-  const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
+  const certainlyRetired = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((offerer) => offerer === id)),
   );
-  const provisional = trustGiven(new Set([...known.retired, ...certain]), known, all);
-  const further = all
+  const provisional = trustGiven(new Set([...known.retired, ...certainlyRetired]), known, all);
+  const retiredInTrustedGroups = all
     .filter(({ state }) => state.offeredBy.every(provisional.trusts))
     .flatMap(retiredIn);
-  return trustGiven(new Set([...provisional.retired, ...further]), known, all);
+  return trustGiven(new Set([...provisional.retired, ...retiredInTrustedGroups]), known, all);
 }
 
 function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly DeviceId[] {

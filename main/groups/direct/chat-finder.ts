@@ -22,7 +22,7 @@ import {
 } from '../user/active-membership.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
-/** A person in one group. */
+/** A person in a group that the user is also in. That group is the `carrier`: it carries the notes about their direct chats. */
 export interface Contact {
   readonly carrier: ActiveMembership;
   readonly person: PersonKey;
@@ -46,7 +46,7 @@ export interface FoundChat {
   readonly stage: DirectChatStage;
 }
 
-const PREFERENCE: readonly DirectChatStage[] = ['joined', 'inviting', 'joining'];
+const STAGES_BEST_FIRST: readonly DirectChatStage[] = ['joined', 'inviting', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
@@ -96,7 +96,7 @@ export class ChatFinder {
     }
     const joinedAt = ({ session }: FoundChat): number =>
       this.#deps.settingsStore.group(session.ref)?.joinedAt ?? 0;
-    const rank = ({ stage }: FoundChat): number => PREFERENCE.indexOf(stage);
+    const rank = ({ stage }: FoundChat): number => STAGES_BEST_FIRST.indexOf(stage);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
   }
 
@@ -169,7 +169,7 @@ export class ChatFinder {
     );
   }
 
-  /** One contact for each group in which a blocked person is known: that of the block, and those in which an alias proves it. */
+  /** The blocked people, as one contact per group: the group where they were blocked, and each group where an alias identifies them. */
   blocked(): readonly Contact[] {
     if (this.#blocks.length === 0) return [];
     return contactsIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
@@ -228,10 +228,10 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
 export function isOrphan(chat: ActiveMembership): boolean {
   const { direct, members } = chat.status;
-  const isHeld = members.some(
+  const hasFounderDevice = members.some(
     (member) => personKeyFrom(member.key) === direct?.founder && !hasLeftOrWasRemoved(member),
   );
-  return chatStageOf(chat) === 'inviting' && !isHeld;
+  return chatStageOf(chat) === 'inviting' && !hasFounderDevice;
 }
 
 /** The keys of a contact's current devices. */

@@ -64,8 +64,8 @@ export class DirectInbox {
         .slice(-ANSWERS_MAX);
     const [ignored, closed] = [chatsInState('ignored'), chatsInState('closed')];
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
-    const own = deviceKeysOf({ carrier, person: personKeyOf(status) });
-    const to = own.filter((key) => key !== status.key && !inbox.told.includes(key));
+    const ownDeviceKeys = deviceKeysOf({ carrier, person: personKeyOf(status) });
+    const to = ownDeviceKeys.filter((key) => key !== status.key && !inbox.told.includes(key));
     if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
     const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
     if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);

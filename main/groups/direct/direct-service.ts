@@ -112,8 +112,8 @@ export class DirectService {
       const carrier = finder.groups.find(({ session }) => session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       const contact = { carrier, person: who };
-      const [known] = finder.chatsWith(contact);
-      if (known !== undefined) return this.#show(ok(known.session.ref));
+      const [existingChat] = finder.chatsWith(contact);
+      if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
       const invited = finder
         .invitationsOf(contact)
         .findLast((received) => finder.isUsable(received));
@@ -323,9 +323,10 @@ export class DirectService {
     const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
-    const known = direct.aliases;
+    const storedAliases = direct.aliases;
     for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
-      if (!known.some((existing) => bytesEqual(existing, alias))) await direct.addAlias(alias);
+      if (!storedAliases.some((existing) => bytesEqual(existing, alias)))
+        await direct.addAlias(alias);
     }
   }
 
@@ -338,8 +339,14 @@ export class DirectService {
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);
-    const now = activeMembershipOf(from.session);
-    if (!isMoved || windows.isShown(ref) || now === null || chatStageOf(now) !== 'inviting') return;
+    const currentFrom = activeMembershipOf(from.session);
+    if (
+      !isMoved ||
+      windows.isShown(ref) ||
+      currentFrom === null ||
+      chatStageOf(currentFrom) !== 'inviting'
+    )
+      return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }
@@ -410,7 +417,7 @@ export class DirectService {
   }
 }
 
-/** The user's aliases in those groups that have other people. They are about the key `subject`: see keys/alias.ts. */
+/** Signs one alias per group with other people, which links the user's key there to the key `subject`. See keys/alias.ts. */
 function aliasesFor(
   chat: string,
   subject: DeviceOrPersonKey,

@@ -13,7 +13,7 @@ const invitation = v.object({
   sentAt: v.number(),
   link: v.string(),
   aliases: v.array(alias),
-  /** `ignored`: not shown, but *Write to* still joins it. `closed`: accepted or withdrawn. */
+  /** `ignored`: not shown, but accepted if the user opens a chat with the sender. `closed`: accepted or withdrawn. */
   state: v.picklist(['open', 'ignored', 'closed']),
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
@@ -33,7 +33,7 @@ const inbox = v.object({
   blocks: v.array(block),
   /** The user's other devices that know how the user has answered the chat invitations. */
   told: v.array(key),
-  /** Set if damage has lost the user's responses and blocks. Invitations that are reread from the log are then stored as `ignored`. */
+  /** Set if the user's responses and blocks were lost with a damaged file. Invitations reread from the log are then stored as `ignored`. */
   hasLostAnswers: v.optional(v.boolean()),
 });
 

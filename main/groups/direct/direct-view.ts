@@ -34,11 +34,11 @@ function withTexts(received: ReceivedInvitation): DirectChatView {
 
 function viewOf(chat: string, contact: Contact): DirectChatView {
   const { carrier } = contact;
-  const own = faceOf({ carrier, person: personKeyOf(carrier.status) });
-  return { ...faceOf(contact), chat, group: carrier.session.ref, own, texts: [] };
+  const own = chatProfileOf({ carrier, person: personKeyOf(carrier.status) });
+  return { ...chatProfileOf(contact), chat, group: carrier.session.ref, own, texts: [] };
 }
 
-function faceOf({ person, carrier: { status } }: Contact): ChatProfile {
+function chatProfileOf({ person, carrier: { status } }: Contact): ChatProfile {
   const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
   return {
     name: personNameOf(person, status),

@@ -1,5 +1,5 @@
 /**
- * Proves, before anybody is contacted, that an invitation leads to a direct chat that its sender has begun. The salt shows that
+ * Proves, before any connection is made, that an invitation leads to a direct chat that its sender has begun. The salt shows that
  * the group was founded as a chat, whose roster admits only two people. The founder's alias shows that the founder is the sender.
  */
 import type { PeerKey } from '../../../shared/model.ts';

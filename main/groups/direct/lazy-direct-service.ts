@@ -53,7 +53,7 @@ export class LazyDirectService {
     const { afterFirstScreen, logger, manager } = this.#deps;
     const isNeeded = this.loaded !== null || status.direct !== undefined;
     if (!isNeeded && !isFirst) return;
-    // The screen of a chat that is being joined shows the first texts, which the service holds.
+    // Load without delay while a chat is being joined: its screen shows the inviter's first texts, which the service holds.
     const isJoining = manager
       .list()
       .some(

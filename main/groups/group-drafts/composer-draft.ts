@@ -1,7 +1,7 @@
 /**
- * The draft of one topic, or of a group's view of all topics: the composer's text, plus submitted messages that the peer has not accepted (stored durably) yet. Both are
- * persisted, so that they reappear in the composer after a crash or quit. An accepted message is removed from the draft; a rejected one
- * returns to the composer.
+ * The draft of one topic, or of a group's view of all topics: the composer's text, plus submitted messages that are not durable yet.
+ * Both are persisted, so that they reappear in the composer after a crash or quit. A message is removed from the draft once it is durable;
+ * a rejected one returns to the composer.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';

@@ -15,7 +15,7 @@ export class EarlyMessages implements EarlyMessageStore {
     this.#context = context;
   }
 
-  /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
+  /** Sets the key under which the texts are stored. While joining it is the group id, so that they survive a retry with another invite. */
   storeUnder(key: string): void {
     this.#key = key;
   }

@@ -19,7 +19,7 @@ export interface MailServerProviderOptions {
   /** URLs from this computer's own options, which are exempt from the SSRF guard. */
   readonly allowed: readonly string[] | RegExp;
   readonly logger: Logger;
-  /** For what the pool remembers across restarts. */
+  /** The folder in which the relay pool persists its state across restarts. */
   readonly folder?: string;
   readonly fileServers?: FileServers;
 }

@@ -147,12 +147,14 @@ export class MailboxSetup {
       .map(({ url }) => url);
     if (failing.length === 0) return;
     const before = relays.map(({ url }) => url);
-    const fresh = (await provider.findRelays(before)).slice(0, failing.length);
+    const replacements = (await provider.findRelays(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
     const current = chosenRelaysOf(this.#context.peerHandle?.status()).map(({ url }) => url);
-    if (fresh.length === 0 || current.join() !== before.join()) return;
-    const dropped = failing.slice(0, fresh.length);
-    const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
+    if (replacements.length === 0 || current.join() !== before.join()) return;
+    const dropped = failing.slice(0, replacements.length);
+    const next = [...before.filter((url) => !dropped.includes(url)), ...replacements].slice(
+      -RELAYS_MAX,
+    );
     const chosen = await this.#setRelays(next);
     logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
@@ -173,8 +175,8 @@ export class MailboxSetup {
   }
 
   /**
-   * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that an undecided group
-   * still gets the offer.
+   * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that the app still
+   * suggests file servers to a group that has not decided on them.
    */
   async #adoptFileServers(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;

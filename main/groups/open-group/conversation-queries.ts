@@ -77,7 +77,7 @@ export class ConversationQueries {
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, origin, peerHandle } = this.#deps;
-    // A dummy search: only `isComplete` matters.
+    // A dummy search: its `isComplete` is false while the view is still far behind the log.
     const search = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.query(search)).isComplete) return notReady(t.errors.notRead);
     const status = peerHandle.status();

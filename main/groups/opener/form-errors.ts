@@ -18,26 +18,26 @@ export interface FormContext {
 }
 
 /** The values that an error may name. */
-type Where = Pick<PeerProfile, 'id' | 'host' | 'port'>;
+type ProfileInError = Pick<PeerProfile, 'id' | 'host' | 'port'>;
 
 /** Maps an error to its form field and text. `freePort` is suggested if the chosen port is in use. */
 export function formErrorFor(
   error: PeerError,
-  identity: Where,
-  asked: FormContext,
+  identity: ProfileInError,
+  form: FormContext,
   freePort: number | null,
 ): FormError {
-  const [field, message] = fieldAndText(error, identity, asked);
+  const [field, message] = fieldAndText(error, identity, form);
   const offer = error.code === 'PORT_IN_USE' && freePort !== null ? { freePort } : {};
-  return { field: asked.isReopening ? null : field, code: error.code, message, ...offer };
+  return { field: form.isReopening ? null : field, code: error.code, message, ...offer };
 }
 
 function fieldAndText(
   error: PeerError,
-  { id, port, host }: Where,
+  { id, port, host }: ProfileInError,
   { byInvite, withCode }: FormContext,
 ): readonly [FormField, string] {
-  const through = byInvite ? 'invite' : 'seed';
+  const routeField = byInvite ? 'invite' : 'seed';
   switch (error.code) {
     case 'PORT_IN_USE':
       return ['port', t.form.portInUse(port)];
@@ -53,10 +53,10 @@ function fieldAndText(
       if (byInvite) return ['invite', t.form.inviteOutdated];
       return ['code', withCode ? t.form.codeWrong : t.form.codeUnknown];
     case 'VERSION':
-      return [through, versionErrorText(error)];
+      return [routeField, versionErrorText(error)];
     case 'BAD_OPTION':
       if (error.reason !== undefined) return [null, reasonText(error.reason)];
-      return badOption(error.message, host, through);
+      return badOption(error.message, host, routeField);
     default:
       return [null, fatalErrorText(error)];
   }
@@ -64,8 +64,9 @@ function fieldAndText(
 
 /** The peer includes the invite's expiry time only if the local clock confirms it. */
 function expiredText({ about }: PeerError): string {
-  const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
-  return `${over} ${t.form.inviteByWrongClock}`;
+  const expiry =
+    about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
+  return `${expiry} ${t.form.inviteByWrongClock}`;
 }
 
 /**
@@ -75,7 +76,7 @@ function expiredText({ about }: PeerError): string {
 function badOption(
   message: string,
   host: string,
-  through: 'invite' | 'seed',
+  routeField: 'invite' | 'seed',
 ): readonly [FormField, string] {
   if (message.startsWith('cannot listen')) {
     const isReserved = message.includes('EACCES');
@@ -85,7 +86,7 @@ function badOption(
   if (message.startsWith('an invite link begins')) return ['invite', t.invitation.none];
   if (message.includes('invite link')) return ['invite', t.invitation.damaged];
   if (/has no valid (host|port|id)|is not HOST:PORT/.test(message))
-    return [through, t.form.addressWrong];
+    return [routeField, t.form.addressWrong];
   const { makeWritable, title } = t.failures.data;
   if (message.startsWith('The data folder')) return [null, `${title}. ${makeWritable}`];
   // Only command-line options get here, and the command line is English.

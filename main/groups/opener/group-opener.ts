@@ -43,7 +43,7 @@ export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerHandleOpener;
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
-  /** The result lives as long as the attempt. */
+  /** Creates the `OpenGroup`, which lives as long as the opening attempt. */
   readonly createOpenGroup: (ready: PeerWithGroup) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;

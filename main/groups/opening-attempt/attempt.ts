@@ -18,7 +18,7 @@ type AttemptStage =
   | { readonly kind: 'seeking-group'; readonly peerHandle: PeerHandle }
   /** The peer knows its group. */
   | { readonly kind: 'group-known'; readonly peerHandle: PeerHandle }
-  /** The conversation loads. Until the stage is `open`, the renderer may show that of the previous attempt. */
+  /** The conversation loads. Until the stage is `open`, the renderer may still show the previous attempt's conversation. */
   | {
       readonly kind: 'loading' | 'open';
       readonly peerHandle: PeerHandle;
@@ -74,7 +74,7 @@ export class OpeningAttempt {
     return true;
   }
 
-  /** The attempt advances no further. False if it has failed before: only the first error counts. */
+  /** Records a fatal error, after which the attempt never opens. Returns false if it had failed already: only the first error is kept. */
   markFailed(error: PeerError): boolean {
     if (this.#fatalError !== null) return false;
     this.#fatalError = error;

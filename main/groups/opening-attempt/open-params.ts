@@ -84,12 +84,12 @@ export function resumeJoinParams(join: StoredJoin): OpenParams {
 /** Reopens a stored group with its stored values, except for the overrides. */
 export function reopenParams(
   stored: GroupSettings,
-  { seeds = [], usesNatTraversal, fork, ...asked }: ReopenOverrides = {},
+  { seeds = [], usesNatTraversal, fork, ...profileOverrides }: ReopenOverrides = {},
 ): OpenParams {
   const { host, id } = stored;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
   // dials them.
-  const profile = { id, name: null, host, port: 0, ...asked };
+  const profile = { id, name: null, host, port: 0, ...profileOverrides };
   return {
     route: joinRouteOf({ seeds }),
     groupName: null,

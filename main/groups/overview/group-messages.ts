@@ -70,15 +70,15 @@ export async function searchInGroup(
     status?.topics ?? [],
     startOf,
   );
-  const wanted = parseSearch(query);
+  const parsedSearch = parseSearch(query);
   const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
   const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(pending));
   const messages = rows.filter(isText).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.
-    const known = 'seq' in row ? indexed.get(row) : undefined;
-    if (known !== undefined) return [toListedMessage(group, names, row, known)];
+    const indexedMarks = 'seq' in row ? indexed.get(row) : undefined;
+    if (indexedMarks !== undefined) return [toListedMessage(group, names, row, indexedMarks)];
     if (matchesFilters?.(row) !== true) return [];
-    const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), wanted);
+    const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), parsedSearch);
     return hasAll ? [toListedMessage(group, names, row, marks)] : [];
   });
   return { messages, isComplete };

@@ -1,6 +1,6 @@
 /**
  * Answers the queries across all groups: the saved messages, and the search. Each answer is read from the groups'
- * views, also while their peers are suspended. After an answer, the first change in any group invalidates it, once.
+ * views, also while their peers are suspended. The first change in any group after an answer marks that answer as outdated.
  */
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { ListedMessage, MessageListing } from '../../../shared/ipc/overview.ts';

@@ -16,7 +16,7 @@ export interface PeerHandle extends Pick<
   readonly whenRunning: () => Promise<Peer>;
 }
 
-/** A handle's status, whether it is asked for or emitted, has passed `amendStatus`. */
+/** Opens a peer. `amendStatus` is applied to every status, whether it is returned by `status()` or emitted as an event. */
 export type PeerHandleOpener = (
   options: PeerOptions,
   onEvent: (event: PeerEvent) => void,

@@ -41,9 +41,9 @@ export class SuspendablePeers {
     };
     const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
-    // A fork happens once, and the name may have changed since. Port 0 means the stored port, or a free one if that is in use.
-    const { fork: _, ...lasting } = options;
-    const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
+    // Reopening must not repeat the fork or reset the name, which may have changed. Port 0 means the stored port, or else a free one.
+    const { fork: _, ...reopenOptions } = options;
+    const reopen = () => this.#open({ ...reopenOptions, name: null, port: 0 }, emit);
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,
       amendStatus,

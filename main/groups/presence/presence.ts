@@ -74,9 +74,9 @@ export class PresenceTracker {
     const { readReceipts, typingIndicators } = this.#context.settingsStore.settings();
     return {
       typing: typingIndicators ? [...this.#typing.keys()] : [],
-      readTo: readReceipts ? this.#ofEach(({ readTo }) => readTo) : {},
-      readOwnTo: readReceipts ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
-      lastSeen: this.#ofEach(({ activeAt, aliveAt, at, holds, storedTo }) => ({
+      readTo: readReceipts ? this.#mapLastKnown(({ readTo }) => readTo) : {},
+      readOwnTo: readReceipts ? this.#mapLastKnown(({ readOwnTo = '' }) => readOwnTo) : {},
+      lastSeen: this.#mapLastKnown(({ activeAt, aliveAt, at, holds, storedTo }) => ({
         activeAt,
         aliveAt,
         at,
@@ -86,45 +86,45 @@ export class PresenceTracker {
     };
   }
 
-  #ofEach<Part>(part: (known: LastKnownMember) => Part): Readonly<Record<PeerKey, Part>> {
+  #mapLastKnown<Part>(part: (known: LastKnownMember) => Part): Readonly<Record<PeerKey, Part>> {
     return Object.fromEntries(
       [...this.#lastKnownByDevice].map(([key, known]) => [key, part(known)]),
     );
   }
 
   /** Handles a member's presence frame. */
-  receive(who: PeerKey, frame: PresenceFrame): void {
+  receive(device: PeerKey, frame: PresenceFrame): void {
     if (frame.kind === 'has-read') {
-      this.#update(who, { readTo: frame.seq });
-      this.#trackPendingReads(who, frame.pending ?? []);
+      this.#update(device, { readTo: frame.seq });
+      this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();
       this.#deps.onViewChanged();
       return;
     }
     if (frame.kind !== 'typing') return;
-    const timer = this.#typing.get(who);
+    const timer = this.#typing.get(device);
     clearTimeout(timer);
     if (frame.isTyping) {
-      const stop = (): void => this.receive(who, { kind: 'typing', isTyping: false });
-      this.#typing.set(who, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
+      const stop = (): void => this.receive(device, { kind: 'typing', isTyping: false });
+      this.#typing.set(device, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
     } else {
-      this.#typing.delete(who);
+      this.#typing.delete(device);
     }
     if ((timer === undefined) === frame.isTyping) this.#deps.onViewChanged();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
   updateOnline(peers: readonly RemotePeerStatus[], others: readonly PeerKey[] = []): void {
-    const here = peers.filter(isLive);
+    const livePeers = peers.filter(isLive);
     const before = this.#connected;
-    this.#connected = new Set(here.map(({ key }) => key));
+    this.#connected = new Set(livePeers.map(({ key }) => key));
     const heard = [...this.#connected, ...others];
     const gone = this.#online.filter((key) =>
       before.has(key) ? !this.#connected.has(key) : !heard.includes(key),
     );
     const now = wallNow();
     for (const key of gone) this.#update(key, { at: now });
-    for (const { commit, key } of here) {
+    for (const { commit, key } of livePeers) {
       const { at, storedTo } = this.#lastKnownByDevice.get(key) ?? NEVER_SEEN;
       const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
       this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
@@ -188,57 +188,60 @@ export class PresenceTracker {
   /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
   trackHeardNow(devices: Iterable<PeerKey>): void {
     const now = wallNow();
-    for (const who of new Set(devices)) {
-      const { aliveAt = 0 } = this.#lastKnownByDevice.get(who) ?? NEVER_SEEN;
-      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(who, { aliveAt: now });
+    for (const device of new Set(devices)) {
+      const { aliveAt = 0 } = this.#lastKnownByDevice.get(device) ?? NEVER_SEEN;
+      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(device, { aliveAt: now });
     }
   }
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
-  trackActivityAt(who: PeerKey, at: number): void {
+  trackActivityAt(device: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
     // A connected member's last-seen time is set when it disconnects.
-    if (this.#connected.has(who) || activeAt <= (this.#lastKnownByDevice.get(who)?.activeAt ?? 0))
+    if (
+      this.#connected.has(device) ||
+      activeAt <= (this.#lastKnownByDevice.get(device)?.activeAt ?? 0)
+    )
       return;
-    this.#update(who, { activeAt });
+    this.#update(device, { activeAt });
     this.#persist();
     this.#deps.onViewChanged();
   }
 
   /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
-  trackReadByMail(who: PeerKey, postedAt: number): void {
+  trackReadByMail(device: PeerKey, postedAt: number): void {
     if (this.#context.settingsStore.settings().readReceipts)
-      this.trackActivityAt(who, postedAt - this.#deps.clockOffsetOf(who));
+      this.trackActivityAt(device, postedAt - this.#deps.clockOffsetOf(device));
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  trackStoredBy(who: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
-    const { holds = [], storedTo } = this.#lastKnownByDevice.get(who) ?? NEVER_SEEN;
-    const fresh = ids.filter((id) => !holds.includes(id));
-    if (fresh.length === 0 && seq <= storedTo) return;
-    this.#update(who, {
+  trackStoredBy(device: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
+    const { holds = [], storedTo } = this.#lastKnownByDevice.get(device) ?? NEVER_SEEN;
+    const newIds = ids.filter((id) => !holds.includes(id));
+    if (newIds.length === 0 && seq <= storedTo) return;
+    this.#update(device, {
       storedTo: Math.max(storedTo, seq),
-      holds: [...holds, ...fresh].slice(-HOLDS_MAX),
+      holds: [...holds, ...newIds].slice(-HOLDS_MAX),
     });
     this.#persist();
     this.#deps.onViewChanged();
   }
 
   /**
-   * Keeps the highest id of the user's pending messages that `who` has read. It never decreases, because a message that is final at the
+   * Keeps the highest id of the user's pending messages that `device` has read. It never decreases, because a message that is final at the
    * reader, and so missing from its receipt, may still be pending on this peer.
    */
-  #trackPendingReads(who: PeerKey, reads: PendingReads): void {
+  #trackPendingReads(device: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#context.selfPerson ?? '') ?? '';
-    if (last > (this.#lastKnownByDevice.get(who)?.readOwnTo ?? ''))
-      this.#update(who, { readOwnTo: last });
+    if (last > (this.#lastKnownByDevice.get(device)?.readOwnTo ?? ''))
+      this.#update(device, { readOwnTo: last });
   }
 
-  #update(who: PeerKey, held: Partial<LastKnownMember>): void {
-    this.#lastKnownByDevice.set(who, {
+  #update(device: PeerKey, change: Partial<LastKnownMember>): void {
+    this.#lastKnownByDevice.set(device, {
       ...NEVER_SEEN,
-      ...this.#lastKnownByDevice.get(who),
-      ...held,
+      ...this.#lastKnownByDevice.get(device),
+      ...change,
     });
   }
 

@@ -56,11 +56,11 @@ export class ReadMarkSync {
     const devices = devicesOf(personKeyOf(status), status.members);
     const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
     this.#ownDevices = new Set(own.map(({ key }) => key));
-    const near = status.peers.filter(
+    const connectedOwnPeers = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
     );
     this.#connected = new Map(
-      near.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
+      connectedOwnPeers.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
     );
     this.#send();
   }
@@ -72,9 +72,9 @@ export class ReadMarkSync {
   }
 
   /** Handles a read receipt. Those of other people are ignored. */
-  onReadReceipt(who: PeerKey, readTo: Seq): void {
-    if (!this.#ownDevices.has(who)) return;
-    const device = this.#connected.get(who);
+  onReadReceipt(sender: PeerKey, readTo: Seq): void {
+    if (!this.#ownDevices.has(sender)) return;
+    const device = this.#connected.get(sender);
     if (device !== undefined) device.knows = Math.max(device.knows, readTo);
     this.adopt({ readTo });
   }

@@ -49,9 +49,12 @@ export class ReadState {
     const readTo = Math.max(seq, this.#context.groupSettings?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
     for (const { author, id } of this.#context.conversation?.pending ?? []) newest.set(author, id);
-    const known = this.#context.groupSettings?.readPending;
+    const storedPending = this.#context.groupSettings?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#context.updateSettingsLater({ readTo, ...((readPending ?? known) && { readPending }) });
+    this.#context.updateSettingsLater({
+      readTo,
+      ...((readPending ?? storedPending) && { readPending }),
+    });
     this.#onRead();
     return null;
   }
@@ -129,9 +132,10 @@ export class ReadState {
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
     if (readTo !== null && readTo > after) this.#context.updateSettingsLater({ readTo: after });
-    const kept = Object.entries(readIn).map(
+    const cappedMarks = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#context.updateSettingsLater({ readIn: Object.fromEntries(kept) });
+    if (cappedMarks.length > 0)
+      this.#context.updateSettingsLater({ readIn: Object.fromEntries(cappedMarks) });
   }
 }

@@ -18,7 +18,7 @@ import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './rec
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 
-/** How many other groups carry the note about a newer group. */
+/** The recovery note for a group that is newer than the file is written to at most this many other groups. */
 const CARRIERS_MAX = 3;
 
 type Devices = Pick<LazyDeviceService, 'loaded'>;

@@ -41,7 +41,7 @@ const schema = v.object({
   isOfferDismissed: v.boolean(),
   /** This data folder began as a copy of another device's, and its device id has since been renewed. */
   isCopy: v.optional(v.boolean()),
-  /** Stands in for `file.withheld` after that was lost to damage: all groups that this device had at that time. */
+  /** Replaces `file.withheld` after `recovery.json` was found damaged: the refs of all groups that this device had at that time. */
   withheld: v.optional(v.array(v.string())),
 });
 

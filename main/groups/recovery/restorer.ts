@@ -49,8 +49,8 @@ export class Restorer {
 
   /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
   isOwn({ groups }: RecoveryContent, all: readonly ActiveMembership[]): boolean {
-    const held = new Set(groups.map(({ link }) => inviteKeyOf(link)));
-    return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
+    const fileInviteKeys = new Set(groups.map(({ link }) => inviteKeyOf(link)));
+    return all.flatMap(recoveryInvitesIn).some(({ key }) => fileInviteKeys.has(key));
   }
 
   /** Advances the restore in each group, and ends it once all are done or it has timed out. */
@@ -108,11 +108,11 @@ export class Restorer {
     if (self === null || status.commit === 0 || status.progress !== null) return false;
     const livePeers = status.peers.filter(isLive);
     // A peer's commit index is 0 until it has reported one.
-    const hasPeersCommit =
+    const hasReachedPeersCommit =
       livePeers.length > 0 &&
       livePeers.every(({ commit }) => commit > 0 && commit <= status.commit);
     // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
-    const isCaughtUp = hasPeersCommit && status.established;
+    const isCaughtUp = hasReachedPeersCommit && status.established;
     await this.#join(await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
     // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
     // Finish only once it is caught up and a voter.
@@ -122,7 +122,7 @@ export class Restorer {
       ({ key }) => key !== self.key,
     );
     const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
-    if (hasPeersCommit && haveAllLeft) {
+    if (hasReachedPeersCommit && haveAllLeft) {
       // The user has left the group since the file was made.
       await this.#deps.manager.leavePermanently(session);
       return true;
@@ -132,11 +132,11 @@ export class Restorer {
       await peer.devices.retire({ device: key, isLost: true });
     }
     // Revoke the invites of all other recovery files, because a thief may have made a file too.
-    const own = [
+    const ownInviteKeys = [
       restoreInvite,
       ...(this.#deps.recoveryStore.data.file?.groups[origin]?.invites ?? []),
     ];
-    await revokeRecoveryInvites(group, (key) => !own.includes(key));
+    await revokeRecoveryInvites(group, (key) => !ownInviteKeys.includes(key));
     return isCaughtUp;
   }
 }

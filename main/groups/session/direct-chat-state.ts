@@ -60,7 +60,7 @@ export class DirectChatState {
     if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());
   }
 
-  /** Adds the partner's departure to a peer's status: its record may never reach this log. */
+  /** Marks the partner as departed in a peer's status if a note said so, because the departure record may never reach this log. */
   amendStatus(status: PeerStatus): PeerStatus {
     if (this.#context.groupSettings?.hasPartnerLeft !== true) return status;
     const own = devicesOf(personKeyOf(status), status.members);
@@ -71,7 +71,7 @@ export class DirectChatState {
   }
 }
 
-/** By the order of admission: the chat's founder has the first colour. */
+/** Assigns colours in the order of admission: the chat's founder has the first colour. */
 function defaultColoursOf(chat: PeerStatus): ChatColours {
   return chat.direct?.founder === personKeyOf(chat)
     ? { own: 0, partner: 1 }

@@ -32,10 +32,10 @@ export function openConversation(
     admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
-    isAdmin: (who) => {
-      // An appointment and the admin's first act may become final in one turn.
+    isAdmin: (person) => {
+      // Use a fresh status: a member's promotion to admin and their first admin action may become final before the next status event.
       const { members } = peerHandle.status();
-      return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
+      return members.some(({ admin, key }) => admin === true && personOf(key, members) === person);
     },
     isBehind: () => context.mayBeBehind,
     clocks: () => clockOffsets.update(peerHandle.peerEvenIfClosed.clocks),

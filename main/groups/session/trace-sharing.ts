@@ -30,7 +30,7 @@ const SHARING_EXPIRY_MS = 2_000;
  */
 const RECEIVED_CHARS_MAX = 64_000_000;
 
-type Node = Pick<Peer, 'sendEphemeral' | 'status' | 'setTraceListener'>;
+type TracedPeer = Pick<Peer, 'sendEphemeral' | 'status' | 'setTraceListener'>;
 
 export interface TraceSharingDeps {
   readonly isAllowed: () => boolean;
@@ -40,16 +40,16 @@ export interface TraceSharingDeps {
 
 export class TraceSharing {
   readonly #deps: TraceSharingDeps;
-  #peer: Node | null = null;
+  #peer: TracedPeer | null = null;
   /** The user's inspector window. */
-  #window: PeerTraceListener | null = null;
+  #inspector: PeerTraceListener | null = null;
   #renewTimer: Timer | null = null;
   /** Watching members, each with its expiry timer. */
-  readonly #members = new Map<PeerKey, Timer>();
+  readonly #subscribers = new Map<PeerKey, Timer>();
   #unsent: ReportedTraceEvent[] = [];
   #sendTimer: Timer | null = null;
   /** An upper bound on how far each member's clock is behind this one, milliseconds. */
-  readonly #behind = new Map<PeerKey, number>();
+  readonly #clockLags = new Map<PeerKey, number>();
   /** Characters received since the inspector was opened. */
   #receivedChars = 0;
   /** Members that are currently sharing, each with its expiry timer. */
@@ -66,20 +66,20 @@ export class TraceSharing {
 
   /** The members that currently receive this peer's trace. */
   get traceSubscribers(): readonly PeerKey[] {
-    return this.#deps.isAllowed() ? [...this.#members.keys()] : [];
+    return this.#deps.isAllowed() ? [...this.#subscribers.keys()] : [];
   }
 
   /** Sets the group's running peer; null if there is none. */
-  attach(peer: Node | null): void {
+  attach(peer: TracedPeer | null): void {
     this.#peer = peer;
     this.#updateTracing('everybody');
   }
 
   /** Subscribes the inspector to trace events; null unsubscribes. */
   setTraceListener(listener: PeerTraceListener | null): void {
-    this.#window = listener;
+    this.#inspector = listener;
     this.#receivedChars = 0;
-    this.#behind.clear();
+    this.#clockLags.clear();
     if (this.#renewTimer !== null) clearInterval(this.#renewTimer);
     this.#renewTimer =
       listener === null ? null : setInterval(() => this.#subscribe(true), RENEW_MS);
@@ -93,46 +93,46 @@ export class TraceSharing {
   }
 
   /** Handles a member's subscription or batch of events. */
-  receive(who: PeerKey, frame: TraceFrame): void {
-    if (frame.kind === 'trace-events') this.#onBatch(who, frame);
-    else this.#onSubscription(who, frame.isSubscribed);
+  receive(device: PeerKey, frame: TraceFrame): void {
+    if (frame.kind === 'trace-events') this.#onBatch(device, frame);
+    else this.#onSubscription(device, frame.isSubscribed);
   }
 
   #subscribe(isSubscribed: boolean): void {
     this.#peer?.sendEphemeral({ kind: 'trace-subscribe', isSubscribed });
   }
 
-  #onSubscription(who: PeerKey, isSubscribed: boolean): void {
-    const timer = this.#members.get(who);
+  #onSubscription(device: PeerKey, isSubscribed: boolean): void {
+    const timer = this.#subscribers.get(device);
     clearTimeout(timer);
     if (isSubscribed) {
-      const stop = (): void => this.#onSubscription(who, false);
-      this.#members.set(who, runtime.unref(setTimeout(stop, SUBSCRIPTION_MS)));
-    } else this.#members.delete(who);
+      const stop = (): void => this.#onSubscription(device, false);
+      this.#subscribers.set(device, runtime.unref(setTimeout(stop, SUBSCRIPTION_MS)));
+    } else this.#subscribers.delete(device);
     if ((timer === undefined) !== isSubscribed) return;
     this.#updateTracing('members');
     this.#deps.onSubscribersChanged();
   }
 
   /**
-   * Resubscribes to the peer when the watchers change. The peer then emits its initial state, which the inspector skips
-   * if only the members changed.
+   * Resubscribes to the peer when the watchers change. The peer then emits its initial state, which is not passed to the inspector
+   * if only the subscribed members changed.
    */
   #updateTracing(changed: 'window' | 'members' | 'everybody'): void {
     const isShared = this.traceSubscribers.length > 0;
     this.#unsent = [];
     if (this.#sendTimer !== null) clearInterval(this.#sendTimer);
     this.#sendTimer = isShared ? setInterval(() => this.#sendBatch(), SEND_MS) : null;
-    if (this.#window === null && !isShared) {
+    if (this.#inspector === null && !isShared) {
       this.#peer?.setTraceListener(null);
       return;
     }
-    let isBeginning = true;
+    let isInitialState = true;
     this.#peer?.setTraceListener((events) => {
-      if (!isBeginning || changed !== 'members') this.#window?.(events);
+      if (!isInitialState || changed !== 'members') this.#inspector?.(events);
       if (isShared) this.#unsent.push(...events.map(shortened));
     });
-    isBeginning = false;
+    isInitialState = false;
   }
 
   /** Sends watching members as many queued events as fit into a frame. */
@@ -150,7 +150,7 @@ export class TraceSharing {
     this.#unsent = this.#unsent.slice(lines.length).slice(-UNSENT_MAX);
     const eventsJson = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
-      if (this.#members.has(key))
+      if (this.#subscribers.has(key))
         peer.sendEphemeral({ kind: 'trace-events', at: monotonicNow(), eventsJson }, id);
     }
   }
@@ -159,18 +159,21 @@ export class TraceSharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #onBatch(who: PeerKey, { at, eventsJson }: Extract<TraceFrame, { kind: 'trace-events' }>): void {
-    const id = this.#peer?.status().peers.find(({ key }) => key === who)?.id ?? null;
-    if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
+  #onBatch(
+    device: PeerKey,
+    { at, eventsJson }: Extract<TraceFrame, { kind: 'trace-events' }>,
+  ): void {
+    const id = this.#peer?.status().peers.find(({ key }) => key === device)?.id ?? null;
+    if (this.#inspector === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
     this.#receivedChars += eventsJson.length;
     const now = monotonicNow();
-    const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
-    this.#behind.set(who, behind);
+    const behind = Math.min(now - at, this.#clockLags.get(device) ?? Infinity);
+    this.#clockLags.set(device, behind);
     const events = parseNodeTraceEvents(eventsJson) ?? [];
     // A member may report only its own events.
     const own = events.filter(({ peer }) => peer === id);
     // Clamped to now: the inspector would hold back an event from the future.
-    this.#window(own.map((event) => ({ ...event, at: Math.min(event.at + behind, now) })));
+    this.#inspector(own.map((event) => ({ ...event, at: Math.min(event.at + behind, now) })));
     clearTimeout(this.#sharing.get(id));
     this.#sharing.set(
       id,
@@ -180,7 +183,7 @@ export class TraceSharing {
 
   #expireSharing(id: PeerId): void {
     this.#sharing.delete(id);
-    this.#window?.([{ at: monotonicNow(), peer: id, kind: 'hushes' }]);
+    this.#inspector?.([{ at: monotonicNow(), peer: id, kind: 'hushes' }]);
   }
 }
 

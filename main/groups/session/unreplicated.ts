@@ -32,10 +32,10 @@ export interface ReplicationState {
 
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
-  const isAwaited = members.some((member) => member.key !== self && isCurrentMember(member));
+  const hasOtherMember = members.some((member) => member.key !== self && isCurrentMember(member));
   const isCutOff =
     diverged || members.some((member) => member.key === self && member.removed === true);
-  return isAwaited && !isCutOff;
+  return hasOtherMember && !isCutOff;
 }
 
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. */
@@ -60,12 +60,15 @@ export function unreplicatedMessagesOf({
 export function countUnreplicated({ people, rows, status, pending }: ReplicationState): number {
   const { peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
-  const partedAt = Math.max(0, ...people.map(({ at }) => at));
+  const lastConnectedAt = Math.max(0, ...people.map(({ at }) => at));
   const storedTo = Math.max(0, ...people.map((member) => member.storedTo));
   // This peer has never been connected to a member, so it cannot know what they have.
-  if (partedAt === 0) return 0;
+  if (lastConnectedAt === 0) return 0;
   const isNew = ({ author, writtenAt }: Pick<Row, 'author' | 'writtenAt'>): boolean =>
-    author === personKeyOf(status) && writtenAt > partedAt;
-  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(pending).rows];
-  return open.filter((row) => row.kind === 'text' && isNew(row)).length;
+    author === personKeyOf(status) && writtenAt > lastConnectedAt;
+  const unconfirmedRows = [
+    ...rows.filter(({ seq }) => seq > storedTo),
+    ...foldPending(pending).rows,
+  ];
+  return unconfirmedRows.filter((row) => row.kind === 'text' && isNew(row)).length;
 }

@@ -140,12 +140,14 @@ function salvage(json: unknown, backup: SettingsJson): SettingsJson {
   if (!parts.success) return backup;
   const { settings, place, closingExplained } = settingsContentSchema.entries;
   const found = parts.output;
-  const known = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
-  const others = backup.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));
+  const salvagedGroups = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
+  const backupOnlyGroups = backup.groups.filter(
+    ({ ref }) => !salvagedGroups.some((group) => group.ref === ref),
+  );
   const bookmarks = itemsIn(found['bookmarks'] ?? backup.bookmarks, bookmarkSchema);
   return {
     version: 1,
-    groups: [...known, ...others],
+    groups: [...salvagedGroups, ...backupOnlyGroups],
     joins: itemsIn(found['joins'], joinSchema).map(([, join]) => join),
     settings: v.parse(v.fallback(settings, backup.settings), found['settings']),
     hasTopicDrafts: found['hasTopicDrafts'] === true,

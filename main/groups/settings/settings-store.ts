@@ -93,7 +93,7 @@ export class SettingsStore {
     return topicsWithEntry({ ...this.#content.drafts, ...this.#content.draftTargets }, ref);
   }
 
-  /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
+  /** The messages to send after admission. `to` is the group id in the invite, or the group's ref if there is no invite. */
   earlyMessages(to: string): readonly EarlyMessage[] {
     return this.#content.early[to] ?? [];
   }

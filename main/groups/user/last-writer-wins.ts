@@ -1,4 +1,4 @@
-/** Last-writer-wins registers, for the choices that follow the user between devices. Pure. */
+/** Last-writer-wins registers, for the settings that are synced between the user's devices. Pure. */
 import { TIME_MAX } from '../../../shared/model.ts';
 
 interface Timestamped {

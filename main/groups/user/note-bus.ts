@@ -1,4 +1,4 @@
-/** The notes of one channel in all of the user's groups. Each is delivered at least once, also across restarts and forks. */
+/** Delivers one channel's notes from all of the user's groups to a handler: each at least once, also across restarts and forks. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';

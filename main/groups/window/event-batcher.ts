@@ -1,8 +1,8 @@
 /**
  * Batches events for the renderer. A catch-up finalises tens of thousands of entries a second, and one IPC message each
- * would saturate both processes. Events are collected for one frame and sent in order, with adjacent row changes
+ * would saturate both processes. Events are collected for one display frame and sent in order, with adjacent row changes
  * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
- * events are merged, so a message is never reported final before it is reported accepted.
+ * events are merged, so a message is never reported final before it is reported durable.
  */
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';

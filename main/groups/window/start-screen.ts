@@ -101,7 +101,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /**
    * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
-   * unless it goes by mail: the next command line decides.
+   * unless it uses the mailbox: the next start's command line decides what to join.
    */
   async joinFromCommandLine(
     requested: RequestedProfile,
