@@ -1,4 +1,4 @@
-/** An archive in the conversation. It is part of the first screen, so it imports no parser. */
+/** The card of an archive attached to a message. It is loaded at startup, so it must not import the archive parsers. */
 import { Archive } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';

@@ -102,7 +102,7 @@ function ChosenFile(props: {
   );
 }
 
-/** The largest chats first. */
+/** Lets the user pick one chat of a whole account's export. The largest chats are listed first. */
 function ChatChoice(props: {
   readonly chats: readonly ListedChat[];
   readonly onChoose: (id: string) => void;

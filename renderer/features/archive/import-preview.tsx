@@ -77,7 +77,7 @@ export function ImportPreview(props: {
   );
 }
 
-/** Nothing is preselected: a default would be a silent guess. */
+/** Asks how to interpret ambiguous timestamps. Nothing is preselected, because a wrong default could go unnoticed. */
 function ReadingChoice(props: {
   readonly readings: readonly ImportedChat[];
   readonly chosen: ImportedChat | undefined;

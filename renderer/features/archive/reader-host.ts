@@ -1,4 +1,4 @@
-/** The browser's primitives for reading exports and archives on the page's own thread, in slices. */
+/** The browser's `ReaderDeps`: exports and archives are parsed on the UI thread, in time slices. */
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 
 /** Length of a time slice, after which the reader yields to rendering. */
@@ -20,7 +20,7 @@ export function createReaderHost(signal: AbortSignal): ReaderDeps {
   };
 }
 
-/** Not a timer: a hidden page gets one timer a second. */
+/** Yields to the event loop. Uses a message channel, because browsers throttle a hidden page's timers to one per second. */
 function nextTask(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   return new Promise((resolve) => {

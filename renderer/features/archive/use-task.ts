@@ -1,4 +1,4 @@
-/** Runs sliced work for a component, and cancels it when the work changes or the component unmounts. */
+/** Runs a time-sliced async task for a component, and cancels it when the task changes or the component unmounts. */
 import { useEffect, useState } from 'react';
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { createReaderHost } from './reader-host.ts';

@@ -18,20 +18,20 @@ import { useToday } from '../../hooks/use-today.ts';
 
 /** Messages per request. */
 const PAGE_SIZE = 100;
-/** With fewer messages than this the list may not scroll, so older ones are loaded unasked. */
+/** With fewer messages than this the list may not scroll, so older ones are loaded without waiting for a scroll event. */
 const SCREENFUL = 30;
 
 const addresses = new WeakMap<AnyTextRow, readonly string[]>();
 
 /** The distinct web addresses that the conversation shows as links in this message, outside spoilers. */
 function addressesIn(row: AnyTextRow): readonly string[] {
-  const known =
+  const urls =
     addresses.get(row) ??
     [...new Set(linksIn(parseText(concealSpoilers(row.text))))].filter((url) =>
       /^https?:/i.test(url),
     );
-  addresses.set(row, known);
-  return known;
+  addresses.set(row, urls);
+  return urls;
 }
 
 export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
@@ -107,7 +107,7 @@ const MessageLinks = memo(function MessageLinks(props: {
   );
 });
 
-/** Names an item's message. A click closes the gallery, and shows that message in the conversation. */
+/** Shows the author and date of an item's message. A click closes the gallery, and shows that message in the conversation. */
 export function SourceButton(props: { readonly row: AnyHit['row']; readonly onClose: () => void }) {
   const actions = useActions();
   function show(): void {

@@ -73,11 +73,11 @@ export function completionsFor(
 function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
   const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
-  const gone = new Set(
+  const formerMembers = new Set(
     personsOf(members).flatMap((member) => (hasLeftOrWasRemoved(member) ? [member.key] : [])),
   );
   const names = mentionCandidates(members)
-    .filter(({ who }) => who === null || !(isSelfPerson(status, who) || gone.has(who)))
+    .filter(({ who }) => who === null || !(isSelfPerson(status, who) || formerMembers.has(who)))
     .filter(({ name }) => ` ${foldCaseAndDiacritics(name)}`.includes(` ${wanted}`))
     .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
   // The name is already complete: suggest nothing.

@@ -28,10 +28,10 @@ export function DropZone() {
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
   const acceptsFiles = rejection === null;
   const { attachFiles, endSelection, showWarning, selectGroup } = useActions();
-  const isOwn = useOwnDrag();
+  const isOwnDrag = useOwnDrag();
   useListener(window, 'dragover', (event) => {
     const transfer = event.dataTransfer;
-    if (transfer === null || isOwn.current) return;
+    if (transfer === null || isOwnDrag.current) return;
     const hasFiles = transfer.types.includes('Files');
     if (!hasFiles && isField(event.target)) return;
     event.preventDefault();
@@ -45,7 +45,7 @@ export function DropZone() {
   useListener(window, 'drop', (event) => {
     const transfer = event.dataTransfer;
     setDrag(null);
-    if (transfer === null || isOwn.current) return;
+    if (transfer === null || isOwnDrag.current) return;
     if (isImageUrlOnly(transfer)) showWarning(t.files.onlyAddress);
     if (!transfer.types.includes('Files')) {
       if (!isField(event.target)) insertDroppedText(event, transfer.getData('text/plain'));
@@ -95,9 +95,9 @@ function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): s
 
 /** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */
 function useOwnDrag(): RefObject<boolean> {
-  const isOwn = useRef(false);
+  const isOwnDrag = useRef(false);
   const trackDrag = ({ type }: Event): void => {
-    isOwn.current = type === 'dragstart';
+    isOwnDrag.current = type === 'dragstart';
   };
   useListener(window, 'dragstart', trackDrag);
   useListener(window, 'dragend', trackDrag);
@@ -105,7 +105,7 @@ function useOwnDrag(): RefObject<boolean> {
   // released or the window loses the focus.
   useListener(window, 'pointermove', (event) => event.buttons === 0 && trackDrag(event));
   useListener(window, 'blur', trackDrag);
-  return isOwn;
+  return isOwnDrag;
 }
 
 /** Inserts dropped text into the composer, wherever it was dropped. */

@@ -73,15 +73,17 @@ function SendingFiles({ files }: { readonly files: readonly DraftAttachment[] })
 function LocationHint({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { setSendUnchanged } = useActions();
   const hasPictures = files.some(({ fileMetadata }) => fileMetadata?.media === 'picture');
-  const changed = files.filter(
+  const strippedFiles = files.filter(
     ({ fileMetadata }) =>
       fileMetadata?.media === 'picture' || fileMetadata?.metadata === 'stripped',
   );
-  const isUnchanged = changed.some((file) => file.isUnchanged);
-  const [kept, ...more] = files.filter(({ fileMetadata }) => fileMetadata?.metadata === 'kept');
+  const isUnchanged = strippedFiles.some((file) => file.isUnchanged);
+  const [firstWithMetadata, ...othersWithMetadata] = files.filter(
+    ({ fileMetadata }) => fileMetadata?.metadata === 'kept',
+  );
   return (
     <div className="file-place">
-      {changed.length > 0 && (
+      {strippedFiles.length > 0 && (
         <label>
           <input
             type="checkbox"
@@ -92,8 +94,10 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
         </label>
       )}
       {isUnchanged && <span>{t.files.tellsPlace}</span>}
-      {kept !== undefined && (
-        <span role="alert">{t.files.keepsPlace(sanitizeLine(kept.file.name), more.length)}</span>
+      {firstWithMetadata !== undefined && (
+        <span role="alert">
+          {t.files.keepsPlace(sanitizeLine(firstWithMetadata.file.name), othersWithMetadata.length)}
+        </span>
       )}
     </div>
   );

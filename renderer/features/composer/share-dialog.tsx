@@ -40,8 +40,10 @@ export function ShareDialog({ files, onClose, text }: Props) {
     attachFiles(files);
   }, [attachFiles, exported, files, imports, isShown, onClose, openDialog, setTextToAppend, text]);
 
-  const what = [...files.map(({ name }) => sanitizeLine(name)), text].filter(Boolean).join(', ');
-  if (what === '') {
+  const sharedSummary = [...files.map(({ name }) => sanitizeLine(name)), text]
+    .filter(Boolean)
+    .join(', ');
+  if (sharedSummary === '') {
     return (
       <Dialog title={t.sharing.nothing} onClose={onClose}>
         <p>{t.sharing.whyNothing}</p>
@@ -51,7 +53,7 @@ export function ShareDialog({ files, onClose, text }: Props) {
   return (
     <Dialog title={t.sharing.title} onClose={onClose}>
       <p className="share-excerpt" dir="auto">
-        {what}
+        {sharedSummary}
       </p>
       {exported !== undefined && (
         <ToggleField label={t.sharing.imports} checked={imports} onChange={setImports} />

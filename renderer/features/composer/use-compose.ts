@@ -18,7 +18,7 @@ import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 /** Threshold above which the composer shows the text's size and the limit, in bytes. */
 export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
 
-/** A submitted text that is not persisted yet. */
+/** A submitted text that the peer has not stored durably yet. */
 export interface SubmittedText {
   readonly key: number;
   readonly text: string;

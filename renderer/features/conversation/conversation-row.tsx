@@ -114,7 +114,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
 });
 
-/** Whether a row is one that every direct chat has: its founding, its automatic mailbox record, and the admission. */
+/** Whether a row is one that every direct chat has: its founding, the automatic switching on of its mailbox, or the other person's join. */
 function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
   if (status?.direct === undefined) return false;
   const { content } = row;

@@ -14,7 +14,7 @@ import './history-gap-line.css';
 /** Time after a member's last mailbox activity during which they are assumed to still have Lockstep open. */
 const STILL_OPEN_MS = 10 * 60_000;
 
-/** How much of the history is loaded, from 0 to 1; null if it is not on its way. */
+/** How much of the history is loaded, from 0 to 1; null if no download is running or expected. */
 function loadedFraction({ status }: ChatState): number | null {
   if (status === null) return 0;
   const { commit, mailbox, peers, progress } = status;

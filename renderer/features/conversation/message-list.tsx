@@ -100,7 +100,7 @@ function VirtualMessageList(props: MessageListProps) {
   useEffect(() => setConversationVisible(focused), [focused, setConversationVisible]);
 
   const { atEnd, jumping, showsEnd } = list;
-  // Don't report the read mark while the list moves: rows may yet be measured taller, and push the end out of the viewport.
+  // Don't report that the user sees the end while the list moves: rows may yet be measured taller, and push the end out of the viewport.
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
     // With missed messages, check the actual scroll position too: those that just arrived may extend beyond the viewport.
@@ -275,15 +275,15 @@ type ScrollState = ReturnType<typeof useScrollState>;
 
 /** The band that is laid out, the pending jump, and the position to hold. */
 function useScrollState(total: number, missed: RowIndex | null) {
-  const opening = missed === null ? endBand(total) : bandAround(missed, total);
-  const [band, setBand] = useState<Band>(opening);
+  const initialBand = missed === null ? endBand(total) : bandAround(missed, total);
+  const [band, setBand] = useState<Band>(initialBand);
   const [atEnd, setAtEnd] = useState(true);
   const [jumping, setJumping] = useState<Jump>(missed === null ? 'end' : 'missed');
   /** The target of the last jump, until the user interacts with the list. */
   const [jumpTarget, setJumpTarget] = useState<ScrollAnchor | null>(null);
   const bounded = boundBand(band, total, atEnd);
   if (bounded !== band) {
-    setBand(atEnd ? opening : bounded);
+    setBand(atEnd ? initialBand : bounded);
     if (atEnd) {
       setJumpTarget(null);
       setJumping(missed === null ? 'end' : 'missed');

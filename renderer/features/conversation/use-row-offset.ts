@@ -6,15 +6,15 @@ import type { VirtualItem } from '@tanstack/react-virtual';
 import { useRef } from 'react';
 
 /**
- * The container's vertical offset in a list of this height, px. The middle row keeps its offset within the container.
+ * Returns the container's vertical offset, px, chosen so that the middle row does not move within it. `height` is the whole list's.
  */
 export function useRowOffset(
   items: readonly Pick<VirtualItem, 'key' | 'start'>[],
   height: number,
 ): number {
   const anchor = useRef({ key: items[0]?.key, top: 0 });
-  const kept = items.find(({ key }) => key === anchor.current.key);
-  const anchoredShift = kept === undefined ? Infinity : kept.start - anchor.current.top;
+  const anchorRow = items.find(({ key }) => key === anchor.current.key);
+  const anchoredShift = anchorRow === undefined ? Infinity : anchorRow.start - anchor.current.top;
   // Re-anchor at the first row if the anchor row is gone, or if the container would pass the list's end and add empty scrollable space.
   const shift = anchoredShift <= height ? anchoredShift : (items[0]?.start ?? 0);
   const middle = items[items.length >> 1];

@@ -48,7 +48,7 @@ export function DeviceDialogs() {
   );
 }
 
-/** The section of the settings that leads to the list. */
+/** The section of the settings dialog that opens the device list. */
 export function DevicesSettingsSection() {
   const { openDialog } = useActions();
   return (

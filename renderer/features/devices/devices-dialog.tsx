@@ -46,7 +46,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** The actions below the device list, or the progress of moving away from this device. */
+/** The actions below the device list, or the progress while this device retires itself. */
 function DeviceActions(props: {
   readonly devices: DevicesView;
   readonly onRetire: (id: DeviceId) => void;

@@ -77,7 +77,7 @@ function Step({ onEnd, request }: StepProps) {
   );
   switch (request.kind) {
     case 'question':
-      return <Question usesInternet={request.usesInternet} onEnd={onEnd} />;
+      return <OwnLinkConfirmation usesInternet={request.usesInternet} onEnd={onEnd} />;
     case 'waiting':
       return (
         <>
@@ -105,8 +105,11 @@ function Step({ onEnd, request }: StepProps) {
   }
 }
 
-/** Neither button is the default, so that a stray Enter links nothing. */
-function Question(props: { readonly usesInternet: boolean; readonly onEnd: () => void }) {
+/** Asks whether the link is from the user's own device. Neither button is the default, so that a stray Enter links nothing. */
+function OwnLinkConfirmation(props: {
+  readonly usesInternet: boolean;
+  readonly onEnd: () => void;
+}) {
   const { acceptLinking } = useActions();
   const proposed = useChat(({ app }) => app.devices?.list[0]?.name ?? '');
   const [name, setName] = useState(proposed);

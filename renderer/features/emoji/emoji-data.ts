@@ -22,9 +22,9 @@ const loaded = new Map<Language, Promise<EmojiData>>();
 
 /** Returns a cached promise, so that a component can suspend on it. */
 export function loadEmojis(): Promise<EmojiData> {
-  const known = loaded.get(language) ?? load(language);
-  loaded.set(language, known);
-  return known;
+  const emojiData = loaded.get(language) ?? load(language);
+  loaded.set(language, emojiData);
+  return emojiData;
 }
 
 async function load(wanted: Language): Promise<EmojiData> {

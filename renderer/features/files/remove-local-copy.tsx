@@ -18,8 +18,8 @@ export function RemoveLocalCopyItem(props: {
 }) {
   const { digest, message, onLastCopy } = props;
   const { evictFile } = useActions();
-  const isHere = useChat(({ files }) => (files.get(digest)?.localBytes ?? 0) > 0);
-  if (!isHere) return null;
+  const hasLocalBytes = useChat(({ files }) => (files.get(digest)?.localBytes ?? 0) > 0);
+  if (!hasLocalBytes) return null;
   const free = async (): Promise<void> => {
     if (!(await evictFile({ message, evenIfLastCopy: false }))) onLastCopy();
   };

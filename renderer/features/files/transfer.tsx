@@ -28,7 +28,7 @@ export interface AttachmentProps {
 export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
   const { setDownloadRequested, ensureFileState } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
-  const hasAsked = useRef(false);
+  const hasRequestedDownload = useRef(false);
   // A snapshot clears all file states while the row may stay mounted. Each snapshot has a new phase object, which
   // triggers a reload.
   const phase = useChat((chat) => chat.phase);
@@ -38,8 +38,8 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   const isAutoFetched =
     (file.media === 'picture' || isVoice(file)) && file.size <= SMALL_FILE_BYTES_MAX;
   useEffect(() => {
-    if (!isMissing || !isAutoFetched || hasAsked.current) return;
-    hasAsked.current = true;
+    if (!isMissing || !isAutoFetched || hasRequestedDownload.current) return;
+    hasRequestedDownload.current = true;
     void setDownloadRequested({ message, isOn: true });
   }, [isAutoFetched, setDownloadRequested, isMissing, message]);
   // A file that waits for an unmetered connection gets the same button as one that the user has not asked for.
@@ -165,7 +165,7 @@ export function DownloadStatus({ state }: { readonly state: FileState }) {
   return <span className="transfer-no-source">{note}</span>;
 }
 
-/** An album has one tick, so each of its pictures shows its own upload. */
+/** The upload icon of one album picture. The album has only one delivery tick, which cannot show each picture's upload state. */
 export function TileUpload({ isTile, state }: AttachmentStateProps) {
   if (isTile !== true || state?.isUndelivered !== true) return null;
   const { mail } = state;

@@ -27,7 +27,7 @@ export function handleFormatKey(event: KeyboardEvent, field: HTMLTextAreaElement
   return true;
 }
 
-/** One replacement, so that one Ctrl+Z undoes it. */
+/** Toggles the style with a single text replacement, so that one Ctrl+Z undoes it. */
 function applyStyle(field: HTMLTextAreaElement | null, style: TextStyle): void {
   if (field === null) return;
   const { selectionEnd: to, selectionStart: from, value } = field;
@@ -48,11 +48,11 @@ export function FormatBar(props: {
       const input = field.current;
       const focused =
         event?.type === 'focusout' ? (event as FocusEvent).relatedTarget : document.activeElement;
-      const isHere = focused === input || bar.current?.contains(focused as Node | null) === true;
-      setIsShown(input !== null && isHere && input.selectionStart !== input.selectionEnd);
+      const hasFocus = focused === input || bar.current?.contains(focused as Node | null) === true;
+      setIsShown(input !== null && hasFocus && input.selectionStart !== input.selectionEnd);
     };
     update();
-    // Captured: browsers differ in whether an input's selection events bubble.
+    // Listen in the capture phase, because browsers differ in whether an input's selection events bubble.
     const events = ['selectionchange', 'select', 'focusin', 'focusout'];
     for (const name of events) document.addEventListener(name, update, true);
     return () => {
@@ -69,7 +69,7 @@ export function FormatBar(props: {
           size={16}
           label={t.formatting.styles[style]}
           title={withChord(t.formatting.styles[style], chord)}
-          // The input keeps its focus and selection, and a phone its keyboard.
+          // Keep the input's focus and selection, so that a phone's on-screen keyboard stays open too.
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => applyStyle(field.current, style)}
         />

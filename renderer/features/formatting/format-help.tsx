@@ -14,7 +14,7 @@ export function useSpoilerWarning(typed: string): string {
   return older > 0 && hasSpoiler(storedText(typed)) ? t.formatting.uncovered(older) : '';
 }
 
-/** Not part of the input's description, which a screen reader repeats at every focus. */
+/** Hidden from screen readers: as part of the input's description, it would be read out at every focus. */
 export function FormatHelp() {
   // A phone has no room to spare above its keyboard.
   if (useIsTouch()) return null;

@@ -147,14 +147,14 @@ function toggleAtCaret(text: string, at: number, style: keyof typeof DELIMITERS)
     if (text.endsWith(delimiter, at)) return edit(at - length, at + length, '', at - length);
     const end = text.slice(0, at).trimEnd().length;
     const runs = text.slice(wholeLines(text, { from: at, to: at }).from, at).split(delimiter);
-    // A closing delimiter must touch its word.
+    // A closing delimiter must directly follow its word, so move it before any trailing whitespace.
     if (runs.length % 2 === 0)
       return edit(end, at + length, delimiter + text.slice(end, at), at + length);
   }
   const word = extendOver(text, { from: at, to: at }, /[\p{L}\p{N}\p{M}]/u);
   if (word.from === word.to) return edit(at, at, delimiter + delimiter, at + length);
   const styled = toggleStyle(text, word, style);
-  // The caret stays a caret, so that the next key does not replace the word.
+  // Keep the selection collapsed, so that the next key does not replace the word.
   const caret = Math.min(styled.selection.from + at - word.from, styled.selection.to);
   return { ...styled, selection: { from: caret, to: caret } };
 }

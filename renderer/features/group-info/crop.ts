@@ -3,7 +3,7 @@ import type { Size } from '../../../shared/files/webp.ts';
 
 export const ZOOM_MAX = 5;
 
-/** The square's centre in the picture's pixels. At zoom 1 it is as large as fits. */
+/** The square's centre in the picture's pixels. At zoom 1 the square is the largest that fits in the picture. */
 export interface Crop {
   readonly x: number;
   readonly y: number;

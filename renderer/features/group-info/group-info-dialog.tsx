@@ -28,7 +28,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   if (group === undefined || status === null) return null;
   const { description, infoRestricted = false, picture } = status;
   const mayEdit = mayEditInfo(status);
-  // A chat of two has the other person's name and picture.
+  // A direct chat shows the other person's name and picture, so neither can be edited.
   const isDirect = status.direct !== undefined;
 
   return (

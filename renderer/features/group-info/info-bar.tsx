@@ -31,7 +31,7 @@ export function InfoBar() {
           <PreviewLine className="info-words" text={description} />
         </button>
       )}
-      {/* A new pin comes to the front. */}
+      {/* The key remounts the line when a message is pinned, so that it shows the new pin. */}
       {pins?.[0] !== undefined && <PinnedLine key={pins[0].message} pins={pins} latest={pins[0]} />}
     </section>
   );

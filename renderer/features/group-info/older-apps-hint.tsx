@@ -1,4 +1,4 @@
-/** Names the members who see neither pins, nor the description, nor pictures. */
+/** Names the members whose app is too old to show pins, the group description and avatar pictures. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { namesWithOlderApps } from '../../store/group-info.ts';
 import { useChat } from '../../store/store-context.tsx';

@@ -50,7 +50,7 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
     goToMessage(message);
   };
   const unpin = (): void => {
-    // The button is about to vanish.
+    // Move the focus to the dialog, because the focused button is about to unmount.
     item.current?.closest('dialog')?.focus();
     void pinMessage({ message, isOn: false });
   };

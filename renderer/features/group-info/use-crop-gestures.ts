@@ -14,7 +14,7 @@ const ARROWS: Readonly<Record<string, readonly [right: number, down: number]>> =
 const ZOOM_KEYS: Readonly<Record<string, number>> = { '+': 1.1, '=': 1.1, '-': 1 / 1.1 };
 /** Scrolling by this many pixels doubles the zoom. */
 const WHEEL_PX = 400;
-/** A pointer that has travelled less has tapped, pixels. */
+/** A press during which the pointer moves less than this many pixels counts as a tap. */
 const TAP_PX = 4;
 
 interface Point {

@@ -17,7 +17,7 @@ const FORMATS: readonly ExportFormat[] = ['page', 'text', 'json'];
 export function ExportDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const { exportConversation, showExportInFolder } = useActions();
-  const [format, setForm] = useState<ExportFormat>('page');
+  const [format, setFormat] = useState<ExportFormat>('page');
   /** Null unless the last export was saved. */
   const [path, setPath] = useState<string | null>(null);
   const { isBusy: isWriting, problem, run } = useCommand();
@@ -37,7 +37,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
               type="radio"
               name="form"
               checked={format === value}
-              onChange={() => setForm(value)}
+              onChange={() => setFormat(value)}
             />
             <span>
               {t.export.forms[value].name}

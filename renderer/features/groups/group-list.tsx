@@ -270,13 +270,13 @@ function GroupLine(props: {
   );
 }
 
-/** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
+/** The group's error, or else its last message. Text whose writing direction differs from the UI's is truncated at the other side. */
 function GroupPreview({ group }: { readonly group: GroupCard }) {
   const { earlyMessages, isDirect, name, ref, phase, problem } = group;
   const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
-  const own = earlyMessages?.at(-1);
-  const beforeAdmission = own
-    ? { ...own, author: '', isSelf: true }
+  const lastEarlyMessage = earlyMessages?.at(-1);
+  const beforeAdmission = lastEarlyMessage
+    ? { ...lastEarlyMessage, author: '', isSelf: true }
     : first && { ...first, author: name, isSelf: false };
   const newest = group.newest ?? beforeAdmission ?? null;
   if (problem !== null || newest === null) {

@@ -52,7 +52,7 @@ export function GroupMenu({ group }: { readonly group: GroupCard }) {
 
 export function GroupMenuItems(props: {
   readonly group: GroupCard;
-  /** For the sheet of a conversation: without unread, pin and archive, and with the rare items in a submenu. */
+  /** For the conversation header in touch mode: omits mark as unread, pin and archive, and moves the rare items to a submenu. */
   readonly isShort?: boolean;
 }) {
   const { group, isShort = false } = props;

@@ -50,7 +50,7 @@ export function describeTimedMute({ mutedUntil }: GroupCard): string {
 
 export function MuteMenu({ group }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
-  // The level that holds when the mute is over.
+  // The notification level that applies once the mute ends.
   const after = {
     group: group.ref,
     notificationLevel: group.notificationLevel === 'off' ? null : group.notificationLevel,

@@ -7,7 +7,7 @@ import type { OwnInvite } from './use-invites.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 
-/** Whether this invite admitted the group's first guest. It was then made while the founder was alone, so its preview keeps the intro. */
+/** Whether the first guest joined with this invite. If so, it was made while the founder was alone, and previews the founder's intro. */
 function hasAdmittedFirstGuest({ status }: ChatState, { key, maker }: OwnInvite): boolean {
   const guests = (status?.members ?? []).filter((member) => personKeyOf(member) !== maker);
   const [first] = guests.toSorted((a, b) => (a.admittedAt ?? 0) - (b.admittedAt ?? 0));

@@ -39,7 +39,7 @@ export function InviteDialog(props: {
   const { choose, reach, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
   const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
   const invitation = <Invitation reach={reach} self={self} onHere={() => void choose('here')} />;
-  // Until the question is answered, a loopback-only listener can invite only peers on this computer.
+  // Until the user has said where the invitees are, a loopback-only listener can invite only peers on this computer.
   const isLocal = reach === null && addressScopeOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
@@ -72,9 +72,9 @@ export function InviteDialog(props: {
 /** Lists the members who joined since the dialog opened. */
 export function Newcomers() {
   const status = useChat((state) => state.status);
-  const [known] = useState(() => new Set(status?.members.map(personKeyOf)));
+  const [initialMembers] = useState(() => new Set(status?.members.map(personKeyOf)));
   const names = personsOf(status?.members ?? [])
-    .filter(({ key }) => !known.has(key))
+    .filter(({ key }) => !initialMembers.has(key))
     .map(({ name }) => name);
   return (
     <p className="invite-newcomers" role="status">
@@ -102,23 +102,25 @@ function Invitation({
   const invites = useInvites();
   const { markCopied, make, own } = invites;
   const [isCopied, setCopied] = useState(false);
-  const anywhere = useChat((state) => state.status?.natTraversal ?? 'off');
+  const natTraversal = useChat((state) => state.status?.natTraversal ?? 'off');
   // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
-  const clock = useChat(({ warning }) => (warning?.code === 'CLOCK' ? warning.message : null));
+  const clockWarning = useChat(({ warning }) =>
+    warning?.code === 'CLOCK' ? warning.message : null,
+  );
   const isUsable =
     own !== null &&
     (reach !== 'elsewhere' ||
       isMailLink(own.link) ||
-      isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
+      isReachableFromInternet(seedsIn(own.link), self.id, natTraversal));
   return (
     <>
       {reach === 'here' && isUsable && <LanQrCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && (
         <NoPhoneInviteNote link={own.link} onHere={onHere} />
       )}
-      {clock !== null && (
+      {clockWarning !== null && (
         <p className="dialog-note" role="alert">
-          {clock}
+          {clockWarning}
         </p>
       )}
       {isUsable && <PreviewPrompt link={own.link} />}
@@ -139,7 +141,7 @@ function Invitation({
         <OfflineJoinOptions link={own.link} isInviteCopied={isCopied} />
       )}
       {own !== null && !isUsable && (
-        <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />
+        <InternetUnreachableWarning isBlocked={natTraversal === 'blocked'} />
       )}
       {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={isUsable && <LinkField link={own.link} />}>

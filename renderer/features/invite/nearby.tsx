@@ -26,7 +26,7 @@ export function NearbyGroups(props: {
   if (outgoingRequest !== null)
     return (
       <InviteRequestStatus
-        asked={outgoingRequest}
+        request={outgoingRequest}
         onEnd={() => void askToJoinNearby({ id: null, name })}
       />
     );
@@ -80,22 +80,22 @@ export function NearbyGroups(props: {
 
 /** Status of an invite request. */
 function InviteRequestStatus(props: {
-  readonly asked: NonNullable<NearbyView['outgoingRequest']>;
+  readonly request: NonNullable<NearbyView['outgoingRequest']>;
   readonly onEnd: () => void;
 }) {
-  const { asked, onEnd } = props;
+  const { request, onEnd } = props;
   return (
     <div className="nearby nearby-asked" role="status">
       <p>
-        <strong>{asked.name}</strong> {t.nearby[asked.state]}
+        <strong>{request.name}</strong> {t.nearby[request.state]}
       </p>
-      {asked.state === 'waiting' && asked.number !== '' && (
+      {request.state === 'waiting' && request.number !== '' && (
         <p>
-          {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
+          {t.nearby.sameNumber} <strong className="nearby-number">{request.number}</strong>
         </p>
       )}
-      <Button look={asked.state === 'waiting' ? 'quiet' : 'plain'} onClick={onEnd}>
-        {asked.state === 'waiting' ? t.common.cancel : t.common.close}
+      <Button look={request.state === 'waiting' ? 'quiet' : 'plain'} onClick={onEnd}>
+        {request.state === 'waiting' ? t.common.cancel : t.common.close}
       </Button>
     </div>
   );

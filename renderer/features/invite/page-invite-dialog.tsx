@@ -58,7 +58,7 @@ function Invitations() {
           <ShareButton key={own.link} invite={own} onShare={markCopied} />
           <TermsLine invite={own} onChange={make} />
           {isMailLink(own.link) && hint}
-          {/* Guests on the same LAN are near enough to scan. */}
+          {/* Expanded for a LAN-only link, whose guests are near enough to scan the QR code. */}
           <details className="invites" open={isLanOnlyLink(own.link)}>
             <summary>{t.phones.showCode}</summary>
             <QrCode text={urlOf(own.link)} label={t.phones.code} />

@@ -1,4 +1,4 @@
-/** Tells the user who failed to join because the user's invite was expired or used up, and offers to create a new invite. */
+/** Names the people who could not join because the user's invite was expired or used up, and offers to create a new invite. */
 import { UserX } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -11,7 +11,7 @@ import { canSwitchMailboxOn } from '../mailbox/use-mailbox.ts';
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: PeerProfile) {
   const { chooseRelays, setInviteReach, advertiseNearby } = useActions();
-  const known = useChat((state) => storedReach(state, self));
+  const savedReach = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
   const mailbox = useCommand();
@@ -20,15 +20,15 @@ export function useInviteLocation(self: PeerProfile) {
 
   async function applyReach(where: InviteReach) {
     setChosen(where);
-    const placed = await setInviteReach({ reach: where });
-    if (placed.ok && where === 'here') await advertiseNearby({ isOn: true });
-    if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
+    const result = await setInviteReach({ reach: where });
+    if (result.ok && where === 'here') await advertiseNearby({ isOn: true });
+    if (result.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ customUrls: null }));
-    if (!placed.ok) setChosen(null);
-    return placed;
+    if (!result.ok) setChosen(null);
+    return result;
   }
 
-  const reach = chosen ?? known;
+  const reach = chosen ?? savedReach;
   return {
     /** Null until the user has answered. */
     reach,

@@ -26,15 +26,15 @@ export function useInvites() {
     if (found !== null) setInvites(found);
   }, [getInvites]);
   useEffect(() => void load(), [load, site, status]);
-  const [madeKey, setMadeKey] = useState<InviteKey | null>(null);
+  const [createdKey, setCreatedKey] = useState<InviteKey | null>(null);
   const [openedAt] = useState(Date.now);
   const hasHalfItsLifetimeLeft = ({ madeAt = openedAt, until }: InviteView): boolean =>
-    covers(until, openedAt + (openedAt - madeAt));
-  const fits = (invite: InviteView): boolean =>
-    madeKey === null
-      ? covers(invite.uses, DEFAULT_USES) && hasHalfItsLifetimeLeft(invite)
-      : invite.key === madeKey;
-  const own = invites?.filter(isOwn).findLast(fits) ?? null;
+    isAtLeastAsWide(until, openedAt + (openedAt - madeAt));
+  const isSuitable = (invite: InviteView): boolean =>
+    createdKey === null
+      ? isAtLeastAsWide(invite.uses, DEFAULT_USES) && hasHalfItsLifetimeLeft(invite)
+      : invite.key === createdKey;
+  const own = invites?.filter(isOwn).findLast(isSuitable) ?? null;
   const [problem, setProblem] = useState<string | null>(null);
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
@@ -48,15 +48,15 @@ export function useInvites() {
     async (terms: InviteTerms) => {
       hasMade.current = true;
       setMaking(true);
-      const made = await makeInvite(terms);
-      setProblem(made.ok ? null : made.error.message);
-      if (made.ok) {
+      const created = await makeInvite(terms);
+      setProblem(created.ok ? null : created.error.message);
+      if (created.ok) {
         const wider = [...uncopied.current.values()].filter((invite) => isNarrower(terms, invite));
         for (const { key } of wider) uncopied.current.delete(key);
-        uncopied.current.set(made.value.key, made.value);
+        uncopied.current.set(created.value.key, created.value);
         // Load the new invite before revoking the old ones, so that the dialog always shows an invite and its selects keep the focus.
         await load();
-        setMadeKey(made.value.key);
+        setCreatedKey(created.value.key);
         if (wider.length > 0) {
           await Promise.all(wider.map(({ key }) => revokeInvite({ invite: key })));
           await load();
@@ -98,11 +98,11 @@ export function defaultInviteTerms(): InviteTerms {
 }
 
 function isNarrower(terms: InviteTerms, other: InviteTerms): boolean {
-  return !covers(terms.uses, other.uses) || !covers(terms.until, other.until);
+  return !isAtLeastAsWide(terms.uses, other.uses) || !isAtLeastAsWide(terms.until, other.until);
 }
 
-/** Whether a limit is at least as wide as another; 0 is no limit. */
-function covers(limit: number, other: number): boolean {
+/** Compares two use limits or two expiry times; 0 means no limit. */
+function isAtLeastAsWide(limit: number, other: number): boolean {
   return limit === 0 || (other !== 0 && limit >= other);
 }
 

@@ -81,8 +81,8 @@ function OptionButton(
   const isDisabled = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
   const { isProvisional, words } = summarisePick(selfPerson, option, list, message.finalList);
   const isOn = option.by.includes(selfPerson);
-  // The check mark already conveys this.
-  const isPlain = !dependsOnOrder(list, option);
+  // If the order of picks doesn't matter, the check mark says enough, so the text about the user's pick is omitted.
+  const ignoresOrder = !dependsOnOrder(list, option);
   const waitingList = waitingListOf(option);
   return (
     <button
@@ -106,7 +106,7 @@ function OptionButton(
           <Avatars people={waitingList} isOrdered />
         </span>
       )}{' '}
-      {words !== '' && !isPlain && (
+      {words !== '' && !ignoresOrder && (
         <span
           className="seat-standing"
           data-so-far={isProvisional}

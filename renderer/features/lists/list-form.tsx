@@ -29,11 +29,11 @@ export function ListForm(props: {
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
   const blank = blankOption(preset.seats);
-  const draft = useListDraft(style, (kept) => ({
+  const draft = useListDraft(style, (savedDraft) => ({
     options: hasLabels ? [blank, blank] : [blank],
     isSingle: preset.isSingle,
-    ...kept,
-    question: question || (kept?.question ?? ''),
+    ...savedDraft,
+    question: question || (savedDraft?.question ?? ''),
   }));
   const { isSingle, options: typed, question: text } = draft.typed;
 
@@ -98,7 +98,7 @@ export function OptionForm(props: {
   const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
   const draft = useListDraft(
     props.message,
-    (kept) => kept ?? { question: '', options: [blank], isSingle: false },
+    (savedDraft) => savedDraft ?? { question: '', options: [blank], isSingle: false },
   );
   const typed = draft.typed.options;
 

@@ -1,11 +1,11 @@
-/** Says that admitted guests still wait for their welcome, which the relays' rate limit holds up for minutes if they are many. */
+/** Says that the welcome mail for admitted guests is not posted yet. With many guests, the relays' rate limit delays it for minutes. */
 import { DoorOpen } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
 
-/** A few welcomes are posted within this time, which is not worth a banner. */
+/** Delay before the banner appears: posting only a few welcomes takes less time than this. */
 const QUICK_MS = 4_000;
 
 export function AdmittingNotice() {

@@ -6,7 +6,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
 
-/** An absence concerns all groups, so one dismissal does too, until the next start. */
+/** The user was away from all groups alike, so dismissing the notice hides it in all of them, until the app restarts. */
 const useIsDismissed = create(() => false);
 
 export function ExpiredMailNotice() {

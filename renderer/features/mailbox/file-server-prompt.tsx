@@ -19,7 +19,7 @@ function isUndecided({ app, status }: ChatState): boolean {
 export function FileServerPrompt() {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { isBusy, problem, run } = useCommand();
-  // Switching the mailbox on probes and picks file servers in the background. If none works, this offer waits until the next visit.
+  // Switching the mailbox on probes and picks file servers in the background. If none works, offer them on the group's next visit.
   const isOff = useChat(canSwitchMailboxOn);
   const [wasOff, setWasOff] = useState(false);
   if (isOff && !wasOff) setWasOff(true);

@@ -14,10 +14,10 @@ export function RelayProbes() {
   const probes = useAsyncValue(probeRelays);
   if (probes === null) return isUsed && <ProgressLine words={t.mailbox.probing} />;
   if (probes.length === 0) return null;
-  const keeping = probes.filter(({ result }) => result === 'keeps').length;
+  const workingCount = probes.filter(({ result }) => result === 'keeps').length;
   return (
     <div className="mailbox-probes" role="status">
-      <p>{t.mailbox.probed(keeping, probes.length)}</p>
+      <p>{t.mailbox.probed(workingCount, probes.length)}</p>
       <ul className="diagnostics">
         {probes.map((probe) => (
           <li key={probe.url} className="diagnostics-finding">

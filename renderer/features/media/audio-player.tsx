@@ -120,9 +120,9 @@ function useDuration(address: string | null): Duration {
   const [duration, setDuration] = useState<Duration>(() => durations.get(address ?? '') ?? null);
   useEffect(() => {
     if (address === null) return undefined;
-    const known = durations.get(address);
-    if (known !== undefined) {
-      setDuration(known);
+    const cachedDuration = durations.get(address);
+    if (cachedDuration !== undefined) {
+      setDuration(cachedDuration);
       return undefined;
     }
     const sound = new Audio();

@@ -14,10 +14,10 @@ import './now-playing.css';
 
 export function NowPlaying() {
   const { address, at, isRowVisible, isOn, title } = usePlayer();
-  const isOver = useChat((chat) => address !== null && isUnreadable(chat, address));
+  const isMessageGone = useChat((chat) => address !== null && isUnreadable(chat, address));
   useEffect(() => {
-    if (isOver) stopPlayback();
-  }, [isOver]);
+    if (isMessageGone) stopPlayback();
+  }, [isMessageGone]);
   if (address === null || isRowVisible || (!isOn && at === 0)) return null;
   const label = isOn ? t.sound.pause : t.sound.play;
   return (

@@ -28,7 +28,7 @@ export function useZoom(
   picture: RefObject<HTMLImageElement | null>,
 ) {
   const [shown, setShown] = useState({ zoom: FITTED, actual: 1, isLargest: false });
-  /** Several events may come before the next render. */
+  /** The current zoom, in a ref because several events may change it before the next render. */
   const latest = useRef(FITTED);
   const [change] = useState(() => (next: Change): boolean => {
     const sizes = sizesOf(frame.current, picture.current);
@@ -55,7 +55,7 @@ export function useZoom(
 
 const refitted: Change = (zoom, sizes) => zoomed(zoom, 1, CENTRE, sizes);
 
-/** Native listeners: React's wheel listener is passive, and the keys go to the dialog around the frame. */
+/** Adds native listeners, because React's wheel listener is passive, and key events fire on the dialog around the frame. */
 function listen(frame: HTMLElement, change: (next: Change) => boolean): () => void {
   const end = new AbortController();
   const { signal } = end;

@@ -34,10 +34,10 @@ export function Video(props: AttachmentStateProps) {
   const [isOn, setOn] = useState(false);
   const dragOut = useDragOut(props);
   if (duration === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
-  const isHere = isDownloaded(state);
+  const hasFile = isDownloaded(state);
   const start = (): void => {
     setOn(true);
-    if (!isHere) void setDownloadRequested({ message, isOn: true });
+    if (!hasFile) void setDownloadRequested({ message, isOn: true });
   };
   return (
     <figure
@@ -50,7 +50,7 @@ export function Video(props: AttachmentStateProps) {
       {file.thumbnail.length > 0 && (
         <img className="picture-thumbnail" src={thumbnailDataUrl(file.thumbnail)} alt="" />
       )}
-      {isHere && (
+      {hasFile && (
         <VideoPlayer
           address={attachmentUrl(group, message)}
           isOn={isOn}
@@ -68,7 +68,7 @@ export function Video(props: AttachmentStateProps) {
           </div>
         </>
       ) : (
-        !(isHere && isOn) && (
+        !(hasFile && isOn) && (
           <button
             type="button"
             className="video-start"
@@ -86,7 +86,7 @@ export function Video(props: AttachmentStateProps) {
           </button>
         )
       )}
-      {isHere && (
+      {hasFile && (
         <IconButton
           className="video-large"
           Icon={Maximize2}

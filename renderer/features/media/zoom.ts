@@ -15,7 +15,7 @@ export interface ZoomSizes {
   readonly frame: Point;
   /** The picture's size at factor 1. */
   readonly fitted: Point;
-  /** The factor at which a pixel of the picture is a CSS pixel; 1 for one that fits as it is. */
+  /** The zoom factor that shows the picture at its natural size; 1 if it fits the frame without shrinking. */
   readonly actual: number;
 }
 

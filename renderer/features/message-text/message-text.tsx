@@ -116,7 +116,7 @@ function render(node: TextNode, key: number): ReactNode {
         </NumberLink>
       );
     case 'spoiler': {
-      // An edit may put another spoiler in this place, which starts covered.
+      // The key includes the words, so that a revealed spoiler is covered again when an edit changes them.
       const words = plainTextOf(node);
       return (
         <Spoiler key={`${key} ${words}`} length={words.length}>

@@ -60,16 +60,16 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
 
 /**
  * The message that a dialog shows; null while it loads. Calls `onGone` once the message is deleted or hidden, or its content no
- * longer `fits` the dialog.
+ * longer passes `isSupported`.
  */
 export function useTextMessage(
   id: MessageId,
-  fits: (content: TextRow['content']) => boolean,
+  isSupported: (content: TextRow['content']) => boolean,
   onGone: () => void,
 ): TextRow | null {
   const row = useMessage(id);
   const message = row && isText(row) ? row : null;
-  const isGone = row !== undefined && (message === null || !fits(message.content));
+  const isGone = row !== undefined && (message === null || !isSupported(message.content));
   const notify = useEffectEvent(onGone);
   useEffect(() => {
     if (isGone) notify();

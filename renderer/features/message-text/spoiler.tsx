@@ -42,7 +42,7 @@ export function TextWithSpoilers(props: {
 }) {
   const { render = (run) => run } = props;
   return splitAtSpoilers(props.text).map((run, index) => {
-    // Another spoiler in the same place starts covered.
+    // The key includes the text, so that a revealed spoiler is covered again when its text changes.
     const key = `${index} ${run}`;
     if (index % 2 === 0) return <span key={key}>{render(run)}</span>;
     return (

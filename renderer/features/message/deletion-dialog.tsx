@@ -14,21 +14,21 @@ export function DeletionDialog(props: {
   const { messages, onClose, onDelete } = props;
   const { deleteMessage } = useActions();
   const status = useChat((state) => state.status);
-  const own = messages.filter((message) => isChangeable(status, message));
-  const others = messages.length - own.length;
+  const deletable = messages.filter((message) => isChangeable(status, message));
+  const others = messages.length - deletable.length;
   return (
     <ConfirmDialog
-      title={t.deletion.title(own.length, messages.length)}
+      title={t.deletion.title(deletable.length, messages.length)}
       label={t.deletion.delete}
       cancelLabel={t.deletion.keep}
       isDestructive
       onConfirm={() => {
-        for (const { id } of own) void deleteMessage({ message: id });
+        for (const { id } of deletable) void deleteMessage({ message: id });
         onDelete?.();
       }}
       onClose={onClose}
     >
-      <p>{t.deletion.body(own.length)}</p>
+      <p>{t.deletion.body(deletable.length)}</p>
       {others > 0 && <p>{t.deletion.others(others)}</p>}
     </ConfirmDialog>
   );

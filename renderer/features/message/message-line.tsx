@@ -164,7 +164,7 @@ function MessageParts(
   const { author, captioned, isActive, isSelecting, name, showsAuthor, time, topic, words } = props;
   const written = formatFull(props.writtenAt);
   const isTouch = useIsTouch();
-  // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
+  // In touch mode, rows show sequence numbers only if the `showsProtocol` setting is on. A message's details always do.
   const showsNumber = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
   const place = showsNumber || props.seq === null ? words.place : '';
   const number = (
@@ -290,7 +290,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   } = content;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
-  // An album's bubble has the caption at its end.
+  // In touch mode, `AlbumCaption` shows an album's text below its last picture instead.
   const hasText = !isTouch || props.part === 'alone';
   return (
     <div className="row-body">

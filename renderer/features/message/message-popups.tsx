@@ -73,7 +73,7 @@ interface VirtualAnchor {
   readonly getBoundingClientRect: () => DOMRect;
 }
 
-/** A sheet is not positioned, so any anchor will do. */
+/** A dummy anchor for touch mode, where a menu is a bottom sheet and ignores its anchor's position. */
 export const SHEET_ANCHOR: VirtualAnchor = { getBoundingClientRect: () => new DOMRect() };
 
 export function clickAnchorOf({ clientX, clientY }: MouseEvent): VirtualAnchor {
@@ -248,7 +248,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
   readonly message: TextRow;
 }
 
-/** Three groups of items: edit and forward, copy and save, delete and hide. A sheet has only the common items at first. */
+/** Three groups of items: edit and forward, copy and save, delete and hide. Touch mode moves the rarer ones to a submenu. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { setDraftTarget, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
@@ -339,10 +339,10 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
 function RareItems({ message, onOpen }: MenuItemsProps) {
   const { beginSelection, copyText } = useActions();
   const { seq } = message;
-  const isPlain = useHidesProtocolDetails();
+  const hidesProtocolDetails = useHidesProtocolDetails();
   return (
     <>
-      {seq !== null && !isPlain && (
+      {seq !== null && !hidesProtocolDetails && (
         <MenuItem
           Icon={Hash}
           label={t.message.copyNumber(seq)}

@@ -9,7 +9,7 @@ import { isInClosedTopic } from '../../store/topics.ts';
 import { SHEET_ANCHOR, useMessagePopups } from './message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
 
-/** A long press opens the message's sheet, and a swipe replies. Both are off for a null message. */
+/** A long press opens the message's menu as a bottom sheet, and a swipe replies. Both are off for a null message. */
 export function useMessageTouch(message: TextRow | null) {
   const { setDraftTarget } = useActions();
   const { open } = useMessagePopups();
@@ -22,7 +22,7 @@ export function useMessageTouch(message: TextRow | null) {
   return { isSwiped, openSheet, gestures: message === null ? {} : gestures };
 }
 
-/** `colour` is the author's avatar colour, which the name takes. */
+/** A message bubble. The author's name is shown in `colour`, the colour of their avatar. */
 export function Bubble(props: {
   readonly colour: number;
   readonly head: ReactNode;

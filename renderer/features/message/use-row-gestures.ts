@@ -7,7 +7,7 @@ const LONG_PRESS_MS = 450;
 /** Touch slop: a smaller movement is ignored, px. */
 const SLOP = 10;
 
-/** A swipe counts from this distance, and the row follows the finger no further, px. */
+/** Distance at which a swipe triggers its action, px. The row follows the finger only up to this distance. */
 const SWIPE_DISTANCE = 56;
 
 /** Elements that use horizontal drags themselves. */
@@ -28,7 +28,7 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
 
   function end({ currentTarget: row }: PointerEvent<HTMLElement>): void {
     clearTimeout(gesture.current?.timer);
-    // `touchend` comes later, and needs to know of a long press.
+    // Keep a long press for `onTouchEnd`, which runs after this handler.
     if (gesture.current?.kind !== 'long-press') gesture.current = null;
     row.style.removeProperty('--swiped');
     delete row.dataset['swipe'];

@@ -9,13 +9,13 @@ import { useActions } from '../../store/store-context.tsx';
 export function useSeqGap(seqAbove: Seq | null, seq: Seq | null, isWanted: boolean): string {
   const { getSeqGap } = useActions();
   const [from, to] = seqAbove === null || seq === null ? [1, 0] : [seqAbove + 1, seq - 1];
-  const [known, setKnown] = useState<{ from: Seq; to: Seq; gap: SeqGap } | null>(null);
-  const gap = known?.from === from && known.to === to ? known.gap : null;
+  const [loaded, setLoaded] = useState<{ from: Seq; to: Seq; gap: SeqGap } | null>(null);
+  const gap = loaded?.from === from && loaded.to === to ? loaded.gap : null;
   const isMissing = isWanted && from <= to && gap === null;
   useEffect(() => {
     if (!isMissing) return;
     void getSeqGap({ from, to }).then((found) => {
-      if (found !== null) setKnown({ from, to, gap: found });
+      if (found !== null) setLoaded({ from, to, gap: found });
     });
   }, [from, getSeqGap, isMissing, to]);
   if (gap === null) return '';

@@ -42,8 +42,8 @@ export function EarlyMessages() {
   const isStalled = useChat(
     ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
   );
-  const [own, theirs] = [useEarlyMessages(), chat?.texts ?? []];
-  const others =
+  const [own, partnerTexts] = [useEarlyMessages(), chat?.texts ?? []];
+  const guestGreetings =
     useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
   const preview = useChat(({ phase }) =>
     phase.kind === 'joining' && phase.mail !== 'refused' ? phase.preview : undefined,
@@ -51,12 +51,13 @@ export function EarlyMessages() {
   const intro = preview?.intro;
   const today = useToday();
   const list = useRef<HTMLDivElement>(null);
-  const count = own.length + theirs.length + others.length + (intro?.texts.length ?? 0);
+  const count =
+    own.length + partnerTexts.length + guestGreetings.length + (intro?.texts.length ?? 0);
   useEffect(() => {
-    // The parent's end, because an explanation may follow the messages.
+    // Scroll to the end of the parent, because an explanation may follow the messages.
     list.current?.parentElement?.scrollIntoView({ block: 'end' });
   }, [count]);
-  const until = Math.max(0, ...others.map(({ sentAt }) => sentAt));
+  const until = Math.max(0, ...guestGreetings.map(({ sentAt }) => sentAt));
   const isShown = useIsVisible();
   useEffect(() => {
     if (isShown && until > 0) void markGreetingsRead({ until });
@@ -64,8 +65,8 @@ export function EarlyMessages() {
   if (count === 0) return null;
   const self = chat?.own ?? { name, colour: preferredColourOf(name) };
   const rows: EarlyRowProps[] = [
-    ...theirs.map((text) => ({ ...text, face: chat ?? self, tick: null })),
-    ...others.map(({ name, sentAt, text, who }) => {
+    ...partnerTexts.map((text) => ({ ...text, face: chat ?? self, tick: null })),
+    ...guestGreetings.map(({ name, sentAt, text, who }) => {
       const face = { name, colour: GUEST_COLOUR };
       return { face, guest: who, sentAt, text, tick: null };
     }),
@@ -80,7 +81,8 @@ export function EarlyMessages() {
           },
     ),
   ];
-  if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
+  if (guestGreetings.length > 0)
+    rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
   if (preview !== undefined && intro !== undefined) {
     const face = { name: intro.name, colour: intro.colour % COLOUR_COUNT };
     const pinned = pinnedIntroTexts(preview);
@@ -135,7 +137,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const [text, setText] = useState(useChat((state) => state.draft));
   const [wantsFiles, setWantsFiles] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
-  const line = useId();
+  const statusLineId = useId();
   const storedText = useStoredText();
   const bytes = new TextEncoder().encode(text).length;
   const isTooLong = bytes > TEXT_BYTES_MAX;
@@ -186,7 +188,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
           rows={1}
           dir="auto"
           aria-label={t.composer.field}
-          aria-describedby={line}
+          aria-describedby={statusLineId}
           placeholder={wantsInvitation ? t.joining.tooFar.paste : placeholder}
           value={text}
           onChange={({ target }) => type(target.value)}
@@ -196,7 +198,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
         />
         <SendButton isReady={isReady} />
       </div>
-      <div className="composer-line" id={line}>
+      <div className="composer-line" id={statusLineId}>
         {isTooLong ? (
           <p className="composer-error" role="alert">
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}

@@ -19,7 +19,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 
 export interface EarlyRowProps {
   readonly face: ChatProfile;
-  /** The author's key, if that is another waiting guest. The label keeps a guest from posing as the inviter. */
+  /** The author's key, if that is another waiting guest. The row is then labelled, so that a guest cannot pose as the inviter. */
   readonly guest?: PeerKey;
   readonly text: string;
   /** Absent for a queued message, which gets its timestamp when it is sent. */

@@ -108,12 +108,12 @@ function InviteSummary({
   // Touch mode omits the instructions: the field and the button are the only things on a phone's screen.
   const isTouch = useIsTouch();
   const whatToDo = !isTouch && (hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin);
-  const known = useChat((state) =>
+  const existingGroup = useChat((state) =>
     state.app.groups.find(({ ref }) => ref === invite.existingGroup),
   );
-  const name = sanitizeLine(known?.name ?? invite.name);
+  const name = sanitizeLine(existingGroup?.name ?? invite.name);
   const by = sanitizeLine(invite.by);
-  const who = by === '' ? '' : t.invitation.invites(by);
+  const inviterText = by === '' ? '' : t.invitation.invites(by);
   return (
     <div className="start-found" role="status">
       {name === '' ? (
@@ -122,9 +122,9 @@ function InviteSummary({
         <Avatar name={name} colour={preferredColourOf(invite.groupId)} size="large" isGroup />
       )}
       <p>
-        <strong>{name || who || t.invitation.complete}</strong>{' '}
-        {known === undefined && name !== '' && who !== '' && `${who} `}
-        {known === undefined ? whatToDo : t.invitation.known}
+        <strong>{name || inviterText || t.invitation.complete}</strong>{' '}
+        {existingGroup === undefined && name !== '' && inviterText !== '' && `${inviterText} `}
+        {existingGroup === undefined ? whatToDo : t.invitation.known}
       </p>
     </div>
   );

@@ -1,4 +1,4 @@
-/** The start card's heading in a browser that an invite link has opened. It follows the site's invitation page. */
+/** The start card's heading in a browser that an invite link has opened. The user sees it right after the site's invitation page. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';

@@ -112,7 +112,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const isPosted = phase.mail === 'posted';
   const [isFirstVisit] = useState(phase.mail === 'posting');
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
-  const isSilent = names.length === 0 && phase.willNotify !== true;
+  const notifiesNobody = names.length === 0 && phase.willNotify !== true;
   const isWhole = phase.preview?.intro?.isWhole === true;
   return (
     <>
@@ -120,7 +120,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
         {isPosted && names.length > 0 && <strong>{notified(names)} </strong>}
         {(isPosted || isFirstVisit) && next(by)}
       </p>
-      {isPosted && isSilent && !isWhole && (
+      {isPosted && notifiesNobody && !isWhole && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

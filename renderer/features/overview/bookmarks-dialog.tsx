@@ -40,7 +40,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
                 Icon={BookmarkX}
                 label={t.bookmarks.remove}
                 onClick={({ currentTarget }) => {
-                  // This button is about to disappear.
+                  // Move the focus to a neighbouring line or to the dialog, because this button is about to unmount.
                   const line = currentTarget.closest('li');
                   const next = (
                     line?.nextElementSibling ?? line?.previousElementSibling

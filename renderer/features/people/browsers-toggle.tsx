@@ -11,14 +11,14 @@ export function BrowsersToggle() {
   const mayChoose = useChat(({ status }) => isAdmin(status));
   const isAllowed = useChat(({ status }) => status?.browsersForbidden !== true);
   /** The choice that is not final yet. The switch itself shows only the final setting. */
-  const [asked, setAsked] = useState<boolean | null>(null);
+  const [pendingChoice, setPendingChoice] = useState<boolean | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  if (asked === isAllowed) setAsked(null);
+  if (pendingChoice === isAllowed) setPendingChoice(null);
   if (!mayChoose) return null;
 
   async function choose(wanted: boolean): Promise<void> {
     const outcome = await allowBrowsers({ isAllowed: wanted });
-    setAsked(outcome.ok ? wanted : null);
+    setPendingChoice(outcome.ok ? wanted : null);
     setProblem(outcome.ok ? null : outcome.error.message);
   }
 
@@ -26,7 +26,7 @@ export function BrowsersToggle() {
     <>
       <ToggleField
         label={t.browser.allow}
-        hint={asked === null ? t.browser.allowHint : t.browser.allowPending}
+        hint={pendingChoice === null ? t.browser.allowHint : t.browser.allowPending}
         checked={isAllowed}
         onChange={(wanted) => void choose(wanted)}
       />

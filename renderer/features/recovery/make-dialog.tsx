@@ -13,11 +13,11 @@ import { UncoveredGroups } from './recovery-section.tsx';
 export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => void }) {
   const { finishRecoveryFile, makeRecoveryFile } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
-  const [made, setMade] = useState<NewRecoveryFile | null>(null);
+  const [newFile, setNewFile] = useState<NewRecoveryFile | null>(null);
   const { isBusy, problem, run } = useCommand();
   // Discard an unsaved recovery file when the dialog unmounts.
   useEffect(() => () => void finishRecoveryFile({ wasSaved: false }), [finishRecoveryFile]);
-  if (made !== null) return <PassphraseDialog file={made} onClose={onClose} />;
+  if (newFile !== null) return <PassphraseDialog file={newFile} onClose={onClose} />;
   if (recovery === undefined) return null;
 
   const texts = t.recovery;
@@ -36,7 +36,7 @@ export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => vo
         <Button
           look="primary"
           aria-disabled={isBusy}
-          onClick={() => void run(makeRecoveryFile, setMade)}
+          onClick={() => void run(makeRecoveryFile, setNewFile)}
         >
           {texts.make}
         </Button>

@@ -81,7 +81,7 @@ function RecoveryHint() {
   );
 }
 
-/** Names the groups that have refused a restore. They leave no card in the list. */
+/** Names the groups that have refused a restore. Such groups do not appear in the group list. */
 export function RestoreRefusedNotice() {
   const { dismissRecoveryNotice } = useActions();
   const refused = useChat(({ app }) => app.recovery?.refused);

@@ -12,7 +12,7 @@ export function RecoverySection() {
   const { checkRecovery, revokeRecoveryFiles, openDialog } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const title = useId();
-  // No event says that another device has created or revoked a recovery file.
+  // Check on mount, because no event reports that another device has created or revoked a recovery file.
   useEffect(() => void checkRecovery(), [checkRecovery]);
   if (recovery === undefined) return null;
   const { coverable, file, hasOtherFiles, uncovered } = recovery;

@@ -94,7 +94,7 @@ function PassphraseForm({
       <Field
         label={t.recovery.restore.words}
         value={words}
-        // On a phone the field shows only part of the passphrase.
+        // After an error, repeat the whole passphrase, because on a phone the field shows only part of it.
         hint={problem !== null && words}
         error={problem}
         inputRef={setField}

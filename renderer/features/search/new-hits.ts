@@ -84,7 +84,7 @@ export function idsWithPendingEdits({ foldedPending }: ConversationState): reado
   );
 }
 
-/** Each row's result for the latest query: the search is repeated whenever the conversation or the status changes. */
+/** Caches each row's result for the latest query, because the search is repeated whenever the conversation or the status changes. */
 const matches = new WeakMap<
   object,
   { readonly query: string } & ReturnType<typeof matchSearchTerms>

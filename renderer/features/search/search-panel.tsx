@@ -184,14 +184,14 @@ function HitLine(props: {
   const { author: key, writtenAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
   const canSend = useChat(({ status }) => canSendToGroup(status));
-  const isPlain = useHidesProtocolDetails();
+  const hidesProtocolDetails = useHidesProtocolDetails();
   const today = useToday();
   return (
     <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
       <span className="hit-head">
         <bdi className="hit-author truncate">{author}</bdi>
         <time title={formatFull(writtenAt)}>{formatShortDay(writtenAt, today)}</time>
-        {!isPlain && (
+        {!hidesProtocolDetails && (
           <span className="hit-number mono">
             {'seq' in hit.row ? `#${hit.row.seq}` : !canSend && t.states.unsendable.place}
           </span>

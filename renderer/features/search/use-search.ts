@@ -94,7 +94,7 @@ export function useSearch() {
     setQuery,
     show,
     findOlder,
-    /** Shows another hit: the next older one by 1, the next newer one by -1. */
+    /** Shows the next older hit if `by` is 1, or the next newer one if it is -1. */
     step: (by: 1 | -1): void => {
       if (!hasResult) {
         setJumpQueued(query.trim() !== '');
@@ -142,11 +142,11 @@ function useMergedHits(result: Result | null, limit: number) {
     if (result === null) return { hits: [], isTruncated: false };
     const edited = new Set(idsWithPendingEdits(conversation));
     const indexed = result.hits.filter(({ row }) => !edited.has(row.id));
-    const known = new Set(indexed.map(({ row }) => row.id));
+    const indexedIds = new Set(indexed.map(({ row }) => row.id));
     const state = { conversation, referencedRows, status };
     const found = findNewHits(state, result.query, result.searched, limit + 1);
     if (found.length > limit) return { hits: found.slice(0, limit), isTruncated: true };
-    const hits = [...found.filter(({ row }) => !known.has(row.id)), ...indexed];
+    const hits = [...found.filter(({ row }) => !indexedIds.has(row.id)), ...indexed];
     return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isTruncated: false };
   }, [conversation, limit, referencedRows, result, status]);
 }
@@ -160,7 +160,7 @@ function useIndexedHits(query: string, limit: number) {
   last.current = seq;
   const [result, setResult] = useState<Result | null>(null);
   const [round, setRound] = useState(0);
-  const asked = useRef<SearchHit | null>(null);
+  const lastRequestedCursor = useRef<SearchHit | null>(null);
 
   useEffect(() => {
     if (query.trim() === '') {
@@ -191,8 +191,9 @@ function useIndexedHits(query: string, limit: number) {
 
   function findOlder(): void {
     const last = result?.hits.at(-1);
-    if (result?.hasOlder !== true || last === undefined || asked.current === last) return;
-    asked.current = last;
+    if (result?.hasOlder !== true || last === undefined || lastRequestedCursor.current === last)
+      return;
+    lastRequestedCursor.current = last;
     const before = last.row.rowIndex;
     void search({ query: result.query, before, limit }).then(({ hits }) => {
       setResult((current) => {

@@ -9,10 +9,10 @@ export function InternetJoinToggle() {
   const { setNatTraversal } = useActions();
   const reachability = useChat((state) => state.status?.natTraversal ?? 'off');
   const { isBusy, problem, run } = useCommand();
-  const [asked, setAsked] = useState(false);
+  const [pendingChoice, setPendingChoice] = useState(false);
 
-  function ask(isOn: boolean): void {
-    setAsked(isOn);
+  function toggle(isOn: boolean): void {
+    setPendingChoice(isOn);
     void run(() => setNatTraversal({ isOn }));
   }
 
@@ -22,9 +22,9 @@ export function InternetJoinToggle() {
       <ToggleField
         label={t.invite.anywhere}
         hint={t.invite.anywhereHint}
-        checked={isBusy ? asked : reachability !== 'off'}
+        checked={isBusy ? pendingChoice : reachability !== 'off'}
         disabled={isBusy}
-        onChange={ask}
+        onChange={toggle}
       />
       {state !== '' && (
         <p className="dialog-note" role="status">

@@ -21,7 +21,7 @@ export function useStayingOnline() {
   const quitsWhenClosed = lacksTray || (level === 'computer' && !runsWhenClosed);
   return {
     level,
-    /** Explains the third level, or warns that closing the window still quits the app. */
+    /** Explains the `computer` level (start at login), or warns that closing the window still quits the app. */
     computerHint: quitsWhenClosed ? t.online.endsClosed : t.online.steps.computer.hint,
     /** The app keeps running when its window is closed. */
     runsWhenClosed,
@@ -75,7 +75,7 @@ export function StayingOnline() {
 }
 
 /**
- * A one-click toggle for the third level, shown while the user waits for other members. Not needed in an always-on app.
+ * A one-click toggle for the `computer` level, shown while the user waits for other members. Not needed in an always-on app.
  */
 export function StartAtLoginToggle(props: { readonly label: string; readonly hint?: string }) {
   const { choose, computerHint, disableStartAtLogin, level } = useStayingOnline();

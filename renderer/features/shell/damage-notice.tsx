@@ -1,4 +1,4 @@
-/** Says which of the app's files were damaged. It belongs to no group, since the list of groups may be among them. */
+/** Says which of the app's files were damaged. It is independent of any group, since the file that lists the groups may be damaged too. */
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';

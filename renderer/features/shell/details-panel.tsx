@@ -1,6 +1,6 @@
 /**
  * The right sidebar, with the tabs “People”, “Lists” and “Under the hood” (protocol status). The first and the last
- * stay mounted, so that switching tabs preserves their state. In touch mode the last needs a switch in the settings.
+ * stay mounted, so that switching tabs preserves their state. In touch mode the last appears only if `showsProtocol` is on.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';

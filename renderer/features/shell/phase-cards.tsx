@@ -14,8 +14,8 @@ export const LoadingScreen = createContext<ReactNode>(null);
 
 /** Shown until the first snapshot arrives. */
 export function LoadingCard() {
-  const ofHost = use(LoadingScreen);
-  if (ofHost !== null) return ofHost;
+  const hostScreen = use(LoadingScreen);
+  if (hostScreen !== null) return hostScreen;
   return (
     <main className="start">
       <div className="plain-card" role="status">

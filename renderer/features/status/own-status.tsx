@@ -1,4 +1,4 @@
-/** This peer's name, id, role and address, and the leader. Visible on every tab, or in touch mode only under the hood. */
+/** This peer's name, id, role and address, and the leader. Visible on every tab, or in touch mode only on “Under the hood”. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { statusQuorumOf } from '../../../shared/quorum-view.ts';

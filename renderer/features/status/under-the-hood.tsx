@@ -65,14 +65,14 @@ function Section(props: { readonly name: string; readonly children: ReactNode })
 function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const quorum = statusQuorumOf(status);
   if (quorum.members.length === 0) return null;
-  const there = new Set(quorum.connected);
+  const connectedIds = new Set(quorum.connected);
   const wanted = new Set(quorum.wanted);
   const oneIsEnough = quorum.anyOneOf.length > 0;
   return (
     <Section name={t.protocolPanel.quorum}>
       <ul className="dots" data-quorum={quorum.isQuorum}>
         {quorum.members.map((id) => {
-          const state = there.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
+          const state = connectedIds.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
           const needed = oneIsEnough ? t.protocolPanel.isNeeded : t.protocolPanel.isOneNeeded;
           const words = {
             there: t.protocolPanel.isThere,

@@ -34,8 +34,8 @@ export function TouchMode({ children }: { readonly children: ReactNode }) {
 }
 
 /**
- * Sets `:root[data-tapped]` from a touch to the next key. `:focus-visible` is not enough: focus that a script moves out of a text
- * field, as a long press does, inherits it.
+ * Sets `:root[data-tapped]` on a touch, and clears it on a key press. `:focus-visible` is not enough: when a script moves the focus out
+ * of a text field, as after a long press, the newly focused element matches `:focus-visible` too.
  */
 function followInputKind(signal: AbortSignal): void {
   const mark = ({ type }: Event): void =>
@@ -56,8 +56,8 @@ function followFieldFocus(signal: AbortSignal): void {
 }
 
 /**
- * Safari's keyboard covers the layout viewport instead of shrinking it. This publishes how much is hidden above and
- * below, and sets `:root[data-low]` in place of a media query, until `signal` aborts.
+ * Safari's keyboard covers the layout viewport instead of shrinking it. Until `signal` aborts, this sets CSS variables for the
+ * heights hidden above and below, and sets `:root[data-low]` while the visible area is short, which a media query cannot detect.
  */
 function followVisualViewport(signal: AbortSignal): void {
   const viewport = window.visualViewport;

@@ -41,7 +41,7 @@ export class Recording {
 
   stop(): void {
     this.#isOver = true;
-    // The recorder first: WebKit drops the recording if its track ends before.
+    // Stop the recorder before the track: WebKit drops the recording if its track ends first.
     this.#recorder?.stop();
     this.#track?.stop();
   }

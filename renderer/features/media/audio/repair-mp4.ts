@@ -5,7 +5,7 @@
 import { childrenOf, findBox, uintAt } from '../../../../shared/files/boxes.ts';
 import { viewOf } from '../../../../shared/files/bytes.ts';
 
-/** Any other recording is returned as it is. */
+/** Writes the duration into the header and drops repeated boxes. Returns a recording without WebKitGTK's zero duration unchanged. */
 export async function repairMp4(recording: Blob, seconds: number): Promise<Blob> {
   const bytes = new Uint8Array(await recording.arrayBuffer());
   const root = { type: '', at: 0, body: 0, end: bytes.length };
