@@ -3,7 +3,7 @@ import { truncateToLength } from '../markup/truncate.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { isLocalTime, type LocalTime } from './calendar.ts';
 
-/** Below the size up to which members download a new file automatically. */
+/** Small enough that members download an archive automatically. */
 export const ARCHIVE_BYTES_MAX = 64_000_000;
 export const ARCHIVE_MESSAGES_MAX = 500_000;
 /** In UTF-16 units. WhatsApp allows 65,536, and Telegram 4,096. */

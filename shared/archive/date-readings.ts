@@ -38,9 +38,11 @@ export function readingsOf(
   latestDay: LocalDay,
 ): readonly TimestampReading[] {
   const shape = ownShape(timestamps.map((timestamp) => timestamp.shape));
-  const own = timestamps.filter((timestamp) => timestamp.shape === shape);
-  const dates = own.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
-  const clocks = clocksOf(own);
+  const ownTimestamps = timestamps.filter((timestamp) => timestamp.shape === shape);
+  const dates = ownTimestamps
+    .map(({ date }) => date)
+    .filter((date, at, all) => date !== all[at - 1]);
+  const clocks = clocksOf(ownTimestamps);
   return likelyOrders(dates, latestDay).flatMap(({ dayOf, order }) =>
     clocks.map(({ guess, hourOf }): TimestampReading => {
       const timeOf = (timestamp: Timestamp): LocalTime | null => {
@@ -93,7 +95,7 @@ function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
 }
 
 function dayReader(order: DateOrder, latestDay: LocalDay): (date: string) => LocalDay | null {
-  const known = new Map<string, LocalDay | null>();
+  const dayCache = new Map<string, LocalDay | null>();
   const read = (date: string): LocalDay | null => {
     const numbers = date.split('/');
     const [year = '', month = '', day = ''] = ORDERS[order].map((at) => numbers[at]);
@@ -101,18 +103,18 @@ function dayReader(order: DateOrder, latestDay: LocalDay): (date: string) => Loc
     return found !== null && found >= FIRST_DAY && found <= latestDay ? found : null;
   };
   return (date) => {
-    if (!known.has(date)) known.set(date, read(date));
-    return known.get(date) ?? null;
+    if (!dayCache.has(date)) dayCache.set(date, read(date));
+    return dayCache.get(date) ?? null;
   };
 }
 
 function clocksOf(timestamps: readonly Timestamp[]): readonly Clock[] {
-  const others = timestamps.filter(({ periodStart }) => periodStart === null);
-  const [word = '', second] = byFrequency(others.map(({ unknownWords }) => unknownWords));
-  if (others.length * 2 < timestamps.length) {
+  const withoutPeriod = timestamps.filter(({ periodStart }) => periodStart === null);
+  const [word = '', second] = byFrequency(withoutPeriod.map(({ unknownWords }) => unknownWords));
+  if (withoutPeriod.length * 2 < timestamps.length) {
     return [{ guess: null, hourOf: ({ hour, periodStart }) => hourIn(periodStart, hour) }];
   }
-  const withWord = others.filter(({ unknownWords }) => unknownWords === word);
+  const withWord = withoutPeriod.filter(({ unknownWords }) => unknownWords === word);
   if (word === '' || withWord.some(({ hour }) => hour > 12)) {
     const hourOf = ({ hour, periodStart, unknownWords }: Timestamp): number | null =>
       periodStart === null && unknownWords === word ? hour : null;

@@ -36,7 +36,7 @@ export class JsonSplitter {
     this.#isWanted = isWanted;
   }
 
-  /** The outermost value is closed. */
+  /** Whether the outermost object or array has been closed. */
   get isComplete(): boolean {
     return this.#hasEnded;
   }
@@ -87,7 +87,7 @@ export class JsonSplitter {
     return this.#isInString;
   }
 
-  /** A string ends with its line at the latest, so that a stray quotation mark spoils only its own value. */
+  /** Whether `char` ends the current string. A line break ends it too, so that a stray quotation mark corrupts only its own value. */
   #endsString(char: string): boolean {
     const isClosed = char === '"' && !this.#isEscaped;
     this.#isEscaped = char === '\\' && !this.#isEscaped;

@@ -70,16 +70,17 @@ const ERAS: ReadonlyMap<string, number> = new Map([
 /** The timestamp at the start of a line, and what follows it; null if there is none. */
 export function splitTimestamp(line: string): readonly [Timestamp, string] | null {
   for (const [frame, pattern] of FRAMES) {
-    const [all = '', written] = pattern.exec(line) ?? [];
-    const timestamp = written === undefined ? null : parseTimestamp(normalised(written), frame);
+    const [all = '', timestampText] = pattern.exec(line) ?? [];
+    const timestamp =
+      timestampText === undefined ? null : parseTimestamp(normalised(timestampText), frame);
     if (timestamp !== null) return [timestamp, line.slice(all.length)];
   }
   return null;
 }
 
-function parseTimestamp(written: string, frame: Timestamp['frame']): Timestamp | null {
+function parseTimestamp(timestampText: string, frame: Timestamp['frame']): Timestamp | null {
   for (const [order, pattern] of ORDERS.entries()) {
-    const groups = pattern.exec(written)?.groups;
+    const groups = pattern.exec(timestampText)?.groups;
     if (groups === undefined) continue;
     const { a = '', b = '', c = '', colon, date = '', seconds, separator } = groups;
     const era = ERAS.get(a.trim());
@@ -112,9 +113,9 @@ function meaningfulWords(between: string): string {
   return PERIOD_STARTS.has(joined) ? joined : words.filter((word) => !FILLERS.has(word)).join('');
 }
 
-function normalised(written: string): string {
-  if (/^[ -~]*$/.test(written)) return written;
-  return written
+function normalised(timestampText: string): string {
+  if (/^[ -~]*$/.test(timestampText)) return timestampText;
+  return timestampText
     .replaceAll(ALL_MARKS, '')
     .replaceAll(/\s/g, ' ')
     .replaceAll('：', ':')

@@ -98,7 +98,7 @@ export class WhatsAppAuthors {
     const verdict = this.#verdictOn(head);
     const [label, after] = verdict.labels.size > 0 ? this.#splitAtColon(text) : ['', text];
     const isLabelled = verdict.labels.has(label);
-    // `Choir: Ada left`
+    // A prefix without a known label starts a notice: `Choir: Ada left`.
     if (!isLabelled && verdict.isPrefix) return { author: '', text: rest, isDoubtful: false };
     const author = isLabelled ? `${name}: ${this.#nameOf(label)}` : name;
     const isDoubtful = verdict.isDoubtful && !this.#reported.has(author);
@@ -110,17 +110,17 @@ export class WhatsAppAuthors {
   }
 
   #verdictOn(head: Head): Verdict {
-    const known = this.#verdicts.get(head);
-    if (known !== undefined) return known;
+    const cached = this.#verdicts.get(head);
+    if (cached !== undefined) return cached;
     const parts = head.name.split(' ');
-    const isRare = !head.hasOtherTexts;
+    const hasOneText = !head.hasOtherTexts;
     const beginsWithName = parts.some(
       (next, at) => this.#heads.has(parts.slice(0, at).join(' ')) && /^[\p{Ll}\p{Lo}]/u.test(next),
     );
-    // An export begins with the notice that somebody has added its owner.
+    // The first head is likelier to be a notice: an export often begins with “Ada added you”.
     const words = uncapitalisedWords(head.name) + (head.isFirst && beginsWithName ? 2 : 0);
-    const isSentence = words >= SENTENCE_WORDS[isRare ? 'likely' : 'certain'];
-    // `Ben added Choir: Ada`
+    const isSentence = words >= SENTENCE_WORDS[hasOneText ? 'likely' : 'certain'];
+    // A notice can end in a name that contains a colon: `Ben added Choir: Ada`.
     const endsInName = parts.some((_, at) => {
       const other = at > 0 ? this.#heads.get(parts.slice(at).join(' ')) : undefined;
       if (other === undefined || head.labels.size > 0) return false;
@@ -129,7 +129,7 @@ export class WhatsAppAuthors {
     });
     const names = namesUnder(head);
     const isDoubtful =
-      !endsInName && (isSentence || (isRare && beginsWithName) || names.isDoubtful);
+      !endsInName && (isSentence || (hasOneText && beginsWithName) || names.isDoubtful);
     const verdict = { ...names, isNotice: isSentence || endsInName, isDoubtful };
     this.#verdicts.set(head, verdict);
     return verdict;

@@ -98,8 +98,8 @@ export async function readWhatsApp(
  * messages around them, which pasted lines rarely do.
  */
 function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySet<Block> {
-  const inner = blocks.slice(1).filter(({ followsCrlf }) => !followsCrlf);
-  const isUniform = inner.length === 0 || inner.length === blocks.length - 1;
+  const afterBareLf = blocks.slice(1).filter(({ followsCrlf }) => !followsCrlf);
+  const isUniform = afterBareLf.length === 0 || afterBareLf.length === blocks.length - 1;
   if (isUniform || blocks[0]?.timestamp.frame === 'dash') return new Set();
   const [reading] = readingsOf(
     blocks.map(({ timestamp }) => timestamp),
@@ -114,7 +114,7 @@ function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySe
       outerTime = time;
     } else if (time > outerTime) newer.push(time);
   }
-  return new Set(fitting + newer.length > Math.max(1, inner.length / 2) ? [] : inner);
+  return new Set(fitting + newer.length > Math.max(1, afterBareLf.length / 2) ? [] : afterBareLf);
 }
 
 /** Turns blocks into messages. A block that is pasted, or has no valid timestamp in this reading, is appended to the message above. */
@@ -177,7 +177,7 @@ async function chatOf(
   const messages: ArchivedMessage[] = [];
   const unclearName: number[] = [];
   const outOfOrder: number[] = [];
-  const seen = new Set(['']);
+  const seenAuthors = new Set(['']);
   for (const [index, message] of dated.entries()) {
     if (index % BATCH === 0) await pause();
     const { line, time } = message;
@@ -186,9 +186,9 @@ async function chatOf(
     messages.push(...splitToLimit({ time, ...content }));
     if (authored.isDoubtful) unclearName.push(line);
     // Delayed messages are out of order by minutes. So a known author's message is compared by day, and a new author's by minute.
-    const compared = seen.has(content.author) ? 10 : 16;
-    if (time.slice(0, compared) < above.slice(0, compared)) outOfOrder.push(line);
-    seen.add(content.author);
+    const comparedLength = seenAuthors.has(content.author) ? 10 : 16;
+    if (time.slice(0, comparedLength) < above.slice(0, comparedLength)) outOfOrder.push(line);
+    seenAuthors.add(content.author);
   }
   if (messages.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
   return ok({
@@ -198,7 +198,7 @@ async function chatOf(
   });
 }
 
-/** `WhatsApp Chat with Lake weekend (2).zip`. In other languages the file's whole name is the title. */
+/** Extracts “Lake weekend” from `WhatsApp Chat with Lake weekend (2).zip`. In an unknown language, the prefix stays in the title. */
 function titleIn(fileName: string): string {
   const stem = archivedName(fileName).replace(/(?: \(\d+\))?(?:\.(?:txt|zip))+$/i, '');
   const prefix =

@@ -23,7 +23,7 @@ const SIGNATURE = { entry: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, loca
 const [STORED, DEFLATED] = [0, 8];
 /** The real value is in a ZIP64 field. */
 const OVERFLOW = 0xff_ff_ff_ff;
-/** Enough for 300,000 photos. */
+/** Size limit of the central directory; enough for 300,000 photos. */
 const DIRECTORY_BYTES_MAX = 32_000_000;
 /** Limit on the compression ratio. Chats compress about 5:1, Telegram's JSON 20:1, and a ZIP bomb 1000:1. */
 const RATIO_MAX = 400;
@@ -87,9 +87,9 @@ async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<rea
     const name = folders.pop() ?? '';
     // macOS adds a `._` file for each file that it packs.
     if (/\.(?:txt|json)$/i.test(name) && !name.startsWith('._')) {
-      const wide = zip64Values(bytes.subarray(extraAt, extraEnd)).values();
+      const zip64Fields = zip64Values(bytes.subarray(extraAt, extraEnd)).values();
       const [size = 0, packedSize = 0, headerAt = 0] = [24, 20, 42].map((field) =>
-        u32(at + field) === OVERFLOW ? wide.next().value : u32(at + field),
+        u32(at + field) === OVERFLOW ? zip64Fields.next().value : u32(at + field),
       );
       const [flags, method, crc] = [u16(at + 8), u16(at + 10), u32(at + 16)];
       entries.push({ name, depth: folders.length, flags, method, crc, packedSize, size, headerAt });

@@ -1,7 +1,7 @@
 /**
  * Delay-based congestion window for file downloads on one connection. A transfer would otherwise saturate the
  * connection and delay all other traffic. The window grows while round-trip times stay near the minimum, and shrinks
- * when they rise. On a busy computer only some replies are late; on a congested connection all are.
+ * when they rise. Occasional late replies are tolerated: they indicate a busy computer, whereas congestion delays all replies.
  */
 
 /** The smallest window. A chat message then waits behind at most this much file data: 17 ms at 2 Mbit/s. */

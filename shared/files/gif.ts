@@ -12,7 +12,7 @@ export function isGif(head: Uint8Array): boolean {
   return /^GIF8[79]a/.test(latin1At(head, 0, 6));
 }
 
-/** Timing, plain text, the number of loops, and the colour profile. Comments and XMP are extensions, too. */
+/** The extensions that stripping keeps: timing, plain text, loop count and colour profile. Comments and XMP are dropped. */
 const KEPT_EXTENSIONS = [
   '\xf9',
   '\x01',
@@ -39,7 +39,7 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
     const block = bytes.subarray(at, end ?? bytes.length);
     const label = latin1At(block, 1, 13);
     if (isFrame || KEPT_EXTENSIONS.some((kept) => label.startsWith(kept))) out.bytes(block);
-    // A frame that has lost bytes may have swallowed an extension.
+    // A truncated frame extends to the end of the file, so it may contain an XMP extension.
     if (end === null) return indexOfLatin1(block, 'XMP DataXMP') < 0 ? out.peek() : null;
     hasFrame ||= isFrame;
     at = end;

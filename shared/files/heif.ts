@@ -78,16 +78,17 @@ export function stripHeifMeta({ bytes, root }: LoadedBox): readonly (readonly [n
     bytes.set(FREE, typeAt);
   }
   const inFile: [number, number][] = [];
-  let inBox = 0;
+  let idatBytes = 0;
   for (const { from, id, length, method } of extentsOf(bytes.subarray(iloc.body, iloc.end))) {
     if (!items.has(id)) continue;
     if (method === 0 && length > 0) {
       inFile.push([from, from + length]);
       continue;
     }
-    inBox += length;
-    const fits = idat && length > 0 && Math.max(inBox, from + length) <= idat.end - idat.body;
-    if (method !== 1 || !fits) throw new RangeError('an item that can’t be found');
+    idatBytes += length;
+    const fitsIdat =
+      idat && length > 0 && Math.max(idatBytes, from + length) <= idat.end - idat.body;
+    if (method !== 1 || !fitsIdat) throw new RangeError('an item that can’t be found');
     bytes.fill(0, idat.body + from, idat.body + from + length);
   }
   for (const box of children) if (/^(?:xml |bxml|uuid)$/.test(box.type)) blankBox(bytes, box);

@@ -51,14 +51,14 @@ export function stripMovie(moov: LoadedBox): StrippedMovie {
   const tracks = tracksOf(moov);
   const children = childrenOf(bytes, root);
   const has = (wanted: string): boolean => children.some(({ type }) => type === wanted);
-  // A compressed box shows no tracks.
+  // The tracks of a compressed `moov` box are not visible, so it cannot be stripped.
   if (tracks.length === 0) throw new RangeError('no tracks');
   const isSound = tracks.every(({ handler }) => handler !== 'vide' && handler !== 'pict');
   // A dashcam's `gps ` box points into the media data.
   let isComplete = !has('gps ');
   const samples: (readonly [number, number])[] = [];
   for (const track of tracks) {
-    // The samples of a fragmented file are not listed here.
+    // A fragmented file (`mvex`) lists its samples outside `moov`, so its metadata tracks can't be removed.
     if (METADATA_TRACK.test(track.handler) && !has('mvex')) {
       addChunks(bytes, track, samples);
       blankBox(bytes, track);
@@ -93,7 +93,7 @@ function containsLocation(bytes: Uint8Array, { at, end, type }: Box): boolean {
   return LOCATION_KEYS.some((key) => indexOfLatin1(bytes.subarray(at, end), key) >= 0);
 }
 
-/** The times of creation and modification in a header box. */
+/** Zeroes the creation and modification times in a header box. */
 function zeroDates(bytes: Uint8Array, header: Box | null): void {
   if (header === null) return;
   const from = header.body + 4;
@@ -114,7 +114,7 @@ function addChunks(bytes: Uint8Array, track: Box, ranges: (readonly [number, num
   let [run, sample] = [0, 0];
   for (let chunk = 0; chunk < uintAt(offsets, 0, 4); chunk++) {
     if (ranges.length === CHUNKS_MAX) throw new RangeError('too many chunks');
-    // A run names its first chunk, counted from 1, and the samples in each.
+    // Each `stsc` entry describes a run of chunks: its first chunk, counted from 1, and the number of samples per chunk.
     while (run + 1 < uintAt(stsc, 0, 4) && uintAt(stsc, 16 + 12 * run, 4) <= chunk + 1) run++;
     const count = uintAt(stsc, 8 + 12 * run, 4);
     let length = count * commonSize;

@@ -27,7 +27,7 @@ export function orientationOfPng(head: Uint8Array): number | null {
   return null;
 }
 
-/** Pixels, colours, and the frames of an animation. */
+/** The chunk types that stripping keeps: pixels, colours, and the frames of an animation. */
 const KEPT =
   /^(?:IHDR|CgBI|PLTE|IDAT|IEND|tRNS|cHRM|gAMA|iCCP|sBIT|sRGB|cICP|mDCV|cLLI|bKGD|pHYs|hIST|sPLT|acTL|fcTL|fdAT)$/;
 

@@ -65,7 +65,7 @@ function hasMatroskaCodec(head: Uint8Array, prefix: string): boolean {
   const cluster = indexOfLatin1(head, '\x1f\x43\xb6\x75');
   const tracks = cluster < 0 ? head : head.subarray(0, cluster);
   for (let at = tracks.indexOf(CODEC_ID); at >= 0; at = tracks.indexOf(CODEC_ID, at + 1)) {
-    // The leading zeros of a length say how many more bytes it has.
+    // An EBML length has a variable width: one byte, plus one for each leading zero bit.
     const lengthBytes = Math.clz32(tracks[at + 1] ?? 0) - 23;
     if (latin1At(tracks, at + 1 + lengthBytes, 2) === prefix) return true;
   }

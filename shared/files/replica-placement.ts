@@ -32,6 +32,6 @@ export function replicasBefore(
     // `~` sorts after every hex digit, which puts senders first.
     return (authors.has(key) ? '' : '~') + readKey(sha256(w.take()), 0);
   };
-  const own = rankOf(self);
-  return others.filter((key) => rankOf(key) < own);
+  const selfRank = rankOf(self);
+  return others.filter((key) => rankOf(key) < selfRank);
 }

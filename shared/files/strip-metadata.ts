@@ -73,7 +73,7 @@ function endsOf(source: ByteSource): Promise<readonly Uint8Array[]> {
 /** Audio and video containers with free-form tags: Matroska, Ogg, FLAC, ID3, FLV and ASF. */
 const TAGGED = ['\x1a\x45\xdf\xa3', 'OggS', 'fLaC', 'ID3', 'FLV\x01', '0&\xb2u'];
 
-/** ID3 and ASF write names in UTF-16, too. */
+/** Tag names that indicate a location, in Latin-1 and in UTF-16, which ID3 and ASF also use. */
 const LOCATION_TAGS = ['location', 'Location', 'LOCATION'].flatMap((name) => [
   name,
   name.split('').join('\0'),
@@ -114,7 +114,7 @@ const UNSTRIPPABLE: readonly (readonly [at: number, signature: string])[] = [
 ];
 
 function isUnstrippable(head: Uint8Array): boolean {
-  // A camcorder's AVCHD has packets of 192 bytes, and its position within the video stream.
+  // AVCHD is recognised by its 192-byte packets. Camcorders store the GPS position inside its video stream.
   const isAvchd = [4, 196, 388, 580, 772].every((at) => head[at] === 0x47) && head[5] === 0x40;
   return (
     isAvchd ||

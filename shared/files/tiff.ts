@@ -30,7 +30,7 @@ interface Entry {
   readonly valueBytes: number;
 }
 
-/** Null for a file that needs its metadata, or hides some elsewhere. Throws a RangeError for a malformed one. */
+/** Null if the file is unusable without its metadata, or still has some after stripping. Throws a RangeError if it is malformed. */
 export function stripTiff(original: Uint8Array): Uint8Array | null {
   // Canon's raw format.
   if (hasSignature(original, 8, 'CR\x02')) return null;
@@ -65,7 +65,7 @@ class Tiff {
   readonly #original: Uint8Array;
   readonly #view: DataView;
   readonly #isLittle: boolean;
-  /** Directories and values that overlap could otherwise take quadratic time. */
+  /** The remaining work budget, in bytes. Without it, overlapping directories and values could take quadratic time. */
   #budget: number;
 
   constructor(original: Uint8Array) {

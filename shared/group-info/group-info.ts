@@ -96,20 +96,20 @@ class InfoState {
   }
 
   #change(change: InfoChange, record: RecordSource): void {
-    const made = { by: record.by, at: record.at };
+    const attribution = { by: record.by, at: record.at };
     switch (change.verb) {
       case 'pin': {
         const { author, message } = change;
         const isFull = this.pins.size >= PINS_MAX;
         if (isFull || this.pins.has(message) || this.isGone(message, author)) return;
-        this.pins.set(message, { message, author, ...made });
+        this.pins.set(message, { message, author, ...attribution });
         return;
       }
       case 'unpin':
         this.pins.delete(change.message);
         return;
       case 'describe':
-        this.description = change.text === '' ? null : { text: change.text, ...made };
+        this.description = change.text === '' ? null : { text: change.text, ...attribution };
         return;
       case 'picture':
         this.picture = change.picture && pictureRecordOf(change.picture, record);

@@ -36,14 +36,14 @@ export function reworded<Part>(part: Part, rules: readonly Rule[]): Part {
       return quotesUser ? result : reworded(result, rules);
     }) as Part;
   }
-  // The other parts of a sentence are React elements.
+  // An array is a `Sentence`. Only its strings are reworded; its other items are React elements.
   if (Array.isArray(part)) {
     return part.map((item: unknown) =>
       typeof item === 'string' ? reworded(item, rules) : item,
     ) as Part;
   }
   if (typeof part !== 'object' || part === null) return part;
-  // On first use: rewording both catalogues whole would delay a phone's first screen.
+  // Each entry is reworded on first use: rewording both catalogues up front would delay a phone's first screen.
   const copy = {};
   for (const [key, value] of Object.entries(part))
     Object.defineProperty(copy, key, {

@@ -16,16 +16,16 @@ type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: st
 /** The first Intl formatter costs 20 ms, so each is created lazily to keep it out of startup. */
 export function grammarOf(locale: string) {
   const rules = lazy(() => new Intl.PluralRules(locale));
-  const ands = lazy(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
-  const ors = lazy(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
-  const orders = lazy(() => new Intl.Collator(locale, { numeric: true }));
+  const andFormat = lazy(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
+  const orFormat = lazy(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
+  const collator = lazy(() => new Intl.Collator(locale, { numeric: true }));
   /** 12,400 */
-  const count = (value: number): string => numbersIn(regionalLocale(locale)).format(value);
+  const count = (value: number): string => numberFormatOf(regionalLocale(locale)).format(value);
   return {
     count,
     /** The number, or “1,000+” if counting stopped at the cap. */
-    countUpTo: (most: number, value: number): string =>
-      value < most ? count(value) : `${count(most)}+`,
+    countUpTo: (cap: number, value: number): string =>
+      value < cap ? count(value) : `${count(cap)}+`,
     /** 2.4 MB */
     fileSize: (bytes: number): string => {
       const [unit, factor] = UNITS.find(([, least]) => bytes >= least) ?? ['byte', 1];
@@ -45,19 +45,19 @@ export function grammarOf(locale: string) {
       }).format(time),
     plural: (value: number, forms: Forms): string => forms[rules().select(value)] ?? forms.other,
     /** Ann, Ben and Chiara */
-    and: (items: readonly string[]): string => ands().format(items),
-    or: (items: readonly string[]): string => ors().format(items),
+    and: (items: readonly string[]): string => andFormat().format(items),
+    or: (items: readonly string[]): string => orFormat().format(items),
     /** Locale-aware comparison for sorting. */
-    compare: (a: string, b: string): number => orders().compare(a, b),
+    compare: (a: string, b: string): number => collator().compare(a, b),
   };
 }
 
-const numbers = new Map<string, Intl.NumberFormat>();
+const numberFormats = new Map<string, Intl.NumberFormat>();
 
 /** Looked up per call, because the region may be set later. */
-function numbersIn(locale: string): Intl.NumberFormat {
-  const format = numbers.get(locale) ?? new Intl.NumberFormat(locale);
-  numbers.set(locale, format);
+function numberFormatOf(locale: string): Intl.NumberFormat {
+  const format = numberFormats.get(locale) ?? new Intl.NumberFormat(locale);
+  numberFormats.set(locale, format);
   return format;
 }
 

@@ -7,33 +7,33 @@
 let region: string | null = null;
 
 /** Sets the region for formatting numbers and times. */
-export function setRegion(place: string): void {
-  region = place;
+export function setRegion(systemLocale: string): void {
+  region = systemLocale;
 }
 
 /** Cache of resolved locales. The first Intl call costs some milliseconds, so they are resolved lazily. */
-const known = new Map<string, string>();
+const resolvedLocales = new Map<string, string>();
 
 /** Combines a locale like `en-GB` with the system's region. */
 export function regionalLocale(locale: string): string {
   if (region === null) return locale;
-  const asked = `${locale} ${region}`;
-  const found = known.get(asked) ?? find(locale, region);
-  known.set(asked, found);
+  const cacheKey = `${locale} ${region}`;
+  const found = resolvedLocales.get(cacheKey) ?? resolveLocale(locale, region);
+  resolvedLocales.set(cacheKey, found);
   return found;
 }
 
-function find(locale: string, region: string): string {
-  const place = placeOf(region);
-  if (place === undefined) return locale;
-  const own = `${new Intl.Locale(locale).language}-${place}`;
-  if (new Intl.DateTimeFormat(own).resolvedOptions().locale === own) return own;
+function resolveLocale(locale: string, region: string): string {
+  const regionCode = regionCodeOf(region);
+  if (regionCode === undefined) return locale;
+  const combined = `${new Intl.Locale(locale).language}-${regionCode}`;
+  if (new Intl.DateTimeFormat(combined).resolvedOptions().locale === combined) return combined;
   // There is no locale data for this language in that region; apply at least the region's hour cycle.
-  return `${locale}-u-hc-${hoursIn(region)}`;
+  return `${locale}-u-hc-${hourCycleOf(region)}`;
 }
 
 /** Undefined if the locale names no region, or is not one: WebKit passes on POSIX's `C`. */
-function placeOf(locale: string): string | undefined {
+function regionCodeOf(locale: string): string | undefined {
   try {
     return new Intl.Locale(locale).region;
   } catch {
@@ -41,6 +41,6 @@ function placeOf(locale: string): string | undefined {
   }
 }
 
-function hoursIn(locale: string): string {
+function hourCycleOf(locale: string): string {
   return new Intl.DateTimeFormat(locale, { hour: 'numeric' }).resolvedOptions().hourCycle ?? 'h23';
 }

@@ -32,11 +32,11 @@ export function describeCount({ style }: List, option: ListOption): string {
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
-    const [seated, line] = [seatedIn(option).map(nameOf), waitingListOf(option).map(nameOf)];
+    const [seated, waiting] = [seatedIn(option).map(nameOf), waitingListOf(option).map(nameOf)];
     return [
       `${option.number}. ${option.label === '' ? count : `${sanitizeLine(option.label)} (${count})`}`,
       seated.length === 0 ? '' : `: ${seated.join(', ')}`,
-      line.length === 0 ? '' : `; ${t.lists.inLine}: ${line.join(', ')}`,
+      waiting.length === 0 ? '' : `; ${t.lists.inLine}: ${waiting.join(', ')}`,
     ].join('');
   });
   return list.isClosed ? [...lines, t.lists.closed] : lines;
@@ -54,20 +54,22 @@ export function textWithResult(
 const QUESTION_LENGTH = 100;
 
 /** The text of a notification about the list with this question. */
-export function describeListNotification(turn: SeatEvent, question: string): string {
+export function describeListNotification(event: SeatEvent, question: string): string {
   const about = sanitizeLine(plainText(truncateToLength(question, QUESTION_LENGTH)));
-  if (turn.kind !== 'seated') return t.lists.turns[turn.kind](about);
-  return t.lists.turns.seated(turn.label === '' ? about : `${about} – ${sanitizeLine(turn.label)}`);
+  if (event.kind !== 'seated') return t.lists.turns[event.kind](about);
+  return t.lists.turns.seated(
+    event.label === '' ? about : `${about} – ${sanitizeLine(event.label)}`,
+  );
 }
 
 /**
- * The text of a row, or a description of its event: “Ann joined”. `nameOf` returns a person's display name, and `shown`
+ * The text of a row, or a description of its event: “Ann joined”. `nameOf` returns a person's display name, and `formatName`
  * adapts a name from the row to the output format.
  */
 export function rowAsText(
   row: Row,
   nameOf: (who: PersonKey) => string,
-  shown: (name: string) => string = (name) => name,
+  formatName: (name: string) => string = (name) => name,
 ): string {
   switch (row.kind) {
     case 'text':
@@ -94,8 +96,11 @@ export function rowAsText(
     case 'group-info':
       return describeInfoChange(row.change, nameOf(row.author));
     case 'group-name':
-      return t.rows.groupName(nameOf(row.author), shown(row.name));
+      return t.rows.groupName(nameOf(row.author), formatName(row.name));
     case 'member-name':
-      return t.rows.memberName(shown(row.previousName) || t.common.somebody, shown(row.name));
+      return t.rows.memberName(
+        formatName(row.previousName) || t.common.somebody,
+        formatName(row.name),
+      );
   }
 }

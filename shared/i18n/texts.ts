@@ -29,11 +29,11 @@ export let t: Texts = english;
 export let language: Language = 'en';
 
 /** Each language's default locale, used if the system names no region. */
-const HOMES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de' };
+const DEFAULT_LOCALES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de' };
 
 /** For dates and numbers: 12/17/2026 or 17/12/2026. */
 export function locale(): string {
-  return regionalLocale(HOMES[language]);
+  return regionalLocale(DEFAULT_LOCALES[language]);
 }
 
 /**
@@ -41,8 +41,8 @@ export function locale(): string {
  * regional settings.
  */
 export function setAppLanguage(choice: LanguageChoice, system: string, region = system): void {
-  const [spoken] = system.split('-');
-  language = choice === 'system' ? (spoken === 'de' ? 'de' : 'en') : choice;
+  const [systemLanguage] = system.split('-');
+  language = choice === 'system' ? (systemLanguage === 'de' ? 'de' : 'en') : choice;
   t = catalogues[language];
   setRegion(region);
 }

@@ -16,9 +16,9 @@ export function pairingLinkOf(invite: string): string {
  * before the link; null if there is no link.
  */
 export function inviteInPairingLink(text: string): string | null {
-  const whole = PAIRING_LINK.test(text) ? text : text.replaceAll(/\s/g, '');
-  const start = whole.search(PAIRING_LINK);
-  return start === -1 ? null : whole.slice(start).replace(PAIRING_LINK, INVITE_START);
+  const unwrapped = PAIRING_LINK.test(text) ? text : text.replaceAll(/\s/g, '');
+  const start = unwrapped.search(PAIRING_LINK);
+  return start === -1 ? null : unwrapped.slice(start).replace(PAIRING_LINK, INVITE_START);
 }
 
 /** Whether a text has a pairing link or a device link. Either would make this a device of the person who made the link. */

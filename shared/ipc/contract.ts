@@ -101,7 +101,7 @@ export interface GroupCard {
   /** The record of the group's picture; absent unless its file is on this disk. */
   readonly picture?: MessageId;
   readonly phase: GroupPhase['kind'];
-  /** A chat of two, which has the other person's name. */
+  /** A direct chat between two people. `name` is then the other person's name. */
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
@@ -133,7 +133,7 @@ export interface GroupCard {
   readonly shownTopic?: TopicId;
   /** Messages queued until the user is admitted; absent if there are none. */
   readonly earlyMessages?: readonly EarlyMessage[];
-  /** The name with which the user joins; only with `early`. */
+  /** The name with which the user joins; only with `earlyMessages`. */
   readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
@@ -520,7 +520,7 @@ export interface RowsChange extends ConversationRows {
 /** The selected group's events, as kind → payload. For other groups only the cards are updated. */
 interface GroupEvents {
   'phase-changed': GroupPhase;
-  /** Own message stored; shown as pending at once. */
+  /** The user's message is on disk, and is shown as pending at once. */
   'message-durable': PendingMessage;
   /** Pending messages that got a provisional position, came by mail, or are detached. */
   'message-pending': readonly PendingMessage[];

@@ -14,9 +14,9 @@ export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
 const sending = v.object({
   /** When the user pressed Send, milliseconds since 1970. The files of one batch share it. */
   at: positiveInteger,
-  /** Its card showed by then whether it may reveal a location. */
+  /** The file had been probed when the user pressed Send, so any warning about location metadata was already visible. */
   wasProbed: v.boolean(),
-  /** Only one file of a batch has the text, and is the reply. */
+  /** Only one file of a batch carries `text` and `replyTo`. */
   text,
   replyTo: v.nullable(message),
   topic: v.optional(topic),

@@ -25,7 +25,7 @@ export const labAction = v.variant('kind', [
 ]);
 
 /** Null for an invalid action. */
-export function decodeLabAction(asked: unknown): LabAction | null {
-  const decoded = v.safeParse(labAction, asked);
+export function decodeLabAction(input: unknown): LabAction | null {
+  const decoded = v.safeParse(labAction, input);
   return decoded.success ? decoded.output : null;
 }

@@ -26,7 +26,7 @@ export interface ListedMessage {
 
 export interface MessageListing {
   readonly messages: readonly ListedMessage[];
-  /** A higher limit would yield more. */
+  /** There are more messages than the requested `limit`. */
   readonly hasMore: boolean;
   /** False while a group is still opening or being indexed. */
   readonly isComplete: boolean;

@@ -277,7 +277,7 @@ export const MAILBOX_REQUESTS = {
   chooseFileServers: groupRequest({ customUrls: v.nullable(shortString) }, orError<null>),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
   switchFileServersOff: groupRequest({}, orError<null>),
-  /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
+  /** Opts this app out of the group's mailbox, or back in. The choice persists. */
   setMailboxOptOut: groupRequest({ isOptedOut: v.boolean() }, orError<null>),
   dismissMailboxPrompt: groupRequest({}, noResult),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
@@ -494,7 +494,7 @@ export const WINDOW_REQUESTS = {
   dismissDamage: appRequest({}, noResult),
 };
 
-/** What concerns several groups, or the user's other devices; handled by main/groups/user-services.ts. */
+/** Requests that affect several groups or the user's other devices; handled by main/groups/user-services.ts. */
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),

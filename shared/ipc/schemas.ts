@@ -120,7 +120,7 @@ export const settings = v.strictObject({
   statusPanel: v.boolean(),
   /** Shows the protocol's details: election rows, and in touch mode also numbers and the “Under the hood” tab. */
   showsProtocol: v.boolean(),
-  /** The user has switched election rows off. Until then, groups with typed ids show them even without `protocol`. */
+  /** The user has switched election rows off. Until then, groups with typed ids show them even without `showsProtocol`. */
   hidesElections: v.optional(v.boolean()),
   /** The default notification level, for groups that the user is not looking at. Each group can override it. */
   notifications: notificationLevel,

@@ -8,7 +8,7 @@ export function usesMailbox(status: Pick<PeerStatus, 'mailbox'> | null): boolean
   return status?.mailbox?.state === 'on';
 }
 
-/** Whether a relay works, or may soon: a rate limit passes by itself. */
+/** Whether a relay works, or may soon: a rate limit is temporary. */
 export function hasUsableRelay({ relays }: MailboxStatus): boolean {
   return relays.some(
     ({ detail, state }) => state === 'ok' || state === 'connecting' || detail === 'rate-limit',

@@ -35,11 +35,11 @@ export interface HistoryPointer {
 
 /** Each file is identified by the `shortIdOf` of its message's id. */
 export interface BlobSection {
-  /** The recent files that the sender has whole. */
+  /** The recent files of which the sender has a complete copy. */
   readonly has: readonly number[];
   /** The files that the sender is trying to download, and that no server has. */
   readonly wants: readonly number[];
-  /** The last history offer that the sender has loaded or given up, by {@link offerIdOf}; 0 if none. */
+  /** The last history pointer that the sender has loaded or given up, by {@link offerIdOf}; 0 if none. */
   readonly triedOffer: number;
   readonly offer: HistoryPointer | null;
 }

@@ -1,6 +1,6 @@
 /**
  * Tracks from which time on each relay must be read. Relays filter by an event's timestamp, which comes from its author's clock. So
- * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailMachine.stamp`).
+ * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailState.stamp`).
  */
 import { HOUR_MS } from '../util/durations.ts';
 import { CLOCK_ERROR_MS, type Cursor, type MailState, RETENTION_MS } from './state.ts';
@@ -35,19 +35,19 @@ export interface StoredEvent {
 }
 
 /** The read progress at one relay since startup. */
-interface Reading {
+interface ReadProgress {
   /** When the relay's stored events were requested; null until all of them have arrived. */
   syncedAt: number | null;
   isSweep: boolean;
   readonly newest: Map<string, number>;
 }
 
-const short = (key: string): string => key.slice(0, KEY_DIGITS);
+const keyPrefix = (key: string): string => key.slice(0, KEY_DIGITS);
 
 export class Cursors {
   readonly #state: MailState;
-  readonly #readings = new Map<string, Reading>();
-  /** The events whose letters still lack a fragment: no cursor passes them. */
+  readonly #readings = new Map<string, ReadProgress>();
+  /** The events of letters that still lack a fragment. Cursors do not advance past them, so they are fetched again. */
   readonly #held = new Map<string, StoredEvent>();
   #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
 
@@ -67,7 +67,7 @@ export class Cursors {
     const reading = this.#reading(relay);
     reading.syncedAt = null;
     const cursor = this.#state.cursors[relay];
-    if (cursor?.keys.includes(short(key)) !== true || key === this.#watch.welcome) return 0;
+    if (cursor?.keys.includes(keyPrefix(key)) !== true || key === this.#watch.welcome) return 0;
     if (this.#watch.invites.includes(key) && Math.abs(wall - cursor.sweptAt) > SWEEP_MS) {
       reading.isSweep = true;
       return 0;
@@ -76,7 +76,7 @@ export class Cursors {
     if (!this.#watch.authors.includes(key)) return byOwnClock;
     // After a long absence, request the newest known event again: if it is still there, the later ones have not expired either.
     const skipMs = wall - cursor.at > RETENTION_MS ? 0 : EVENT_TIME_RESOLUTION_MS;
-    return Math.min(byOwnClock, (cursor.newest[short(key)] ?? -skipMs) + skipMs);
+    return Math.min(byOwnClock, (cursor.newest[keyPrefix(key)] ?? -skipMs) + skipMs);
   }
 
   served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
@@ -129,23 +129,26 @@ export class Cursors {
     const { authors, tags } = this.#watch;
     const newest: Record<string, number> = {};
     for (const author of authors) {
-      const time = Math.max(before?.newest[short(author)] ?? 0, reading.newest.get(author) ?? 0);
-      if (time > 0) newest[short(author)] = time;
+      const time = Math.max(
+        before?.newest[keyPrefix(author)] ?? 0,
+        reading.newest.get(author) ?? 0,
+      );
+      if (time > 0) newest[keyPrefix(author)] = time;
     }
     for (const { author, createdAt } of this.#held.values()) {
-      const time = newest[short(author)];
+      const time = newest[keyPrefix(author)];
       if (time !== undefined)
-        newest[short(author)] = Math.min(time, createdAt - EVENT_TIME_RESOLUTION_MS);
+        newest[keyPrefix(author)] = Math.min(time, createdAt - EVENT_TIME_RESOLUTION_MS);
     }
     return {
       at: reading.syncedAt,
-      keys: [...authors, ...tags].map(short),
+      keys: [...authors, ...tags].map(keyPrefix),
       sweptAt: reading.isSweep || before === undefined ? reading.syncedAt : before.sweptAt,
       newest,
     };
   }
 
-  #reading(relay: string): Reading {
+  #reading(relay: string): ReadProgress {
     const reading = this.#readings.get(relay) ?? {
       syncedAt: null,
       isSweep: false,

@@ -26,14 +26,14 @@ export class Deliveries {
     this.#records = records;
   }
 
-  /** Keeps the user's records in the order of their acceptance, even one that {@link restore} has seen before it was durable. */
+  /** Appends a record that has become durable. If {@link restore} has already added it, it is moved to the end to keep the order. */
   accepted(message: Message): void {
     const at = this.#records.findIndex(({ id }) => id === message.id);
     this.#records.push(...(at < 0 ? [ownRecordOf(message)] : this.#records.splice(at, 1)));
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
   }
 
-  /** Adds those of the user's pending messages, given in order, that were accepted after the state was last saved. */
+  /** Adds those of the user's pending messages, given in order, that became durable after the state was last saved. */
   restore(pending: readonly Message[]): void {
     const records = this.#records;
     let successor = records.length;

@@ -5,7 +5,7 @@ import type { MessageId, Seq } from '../model.ts';
 import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
 import { type Deposit, type MailState, RETENTION_MS } from './state.ts';
 
-/** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
+/** A deposit counts as expired a day before the relay may delete it, so that it is reposted in time. */
 export const LIFETIME_MS = RETENTION_MS - DAY_MS;
 /** After this long, a relay is asked again whether it still has an event. */
 const RECHECK_INTERVAL_MS = HOUR_MS;
@@ -82,36 +82,37 @@ export class Deposits {
       this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt });
   }
 
-  #mayMerge(known: Deposit, added: Deposit): boolean {
+  #mayMerge(existing: Deposit, added: Deposit): boolean {
     const hasSameRoute =
-      known.relay === added.relay &&
-      known.from === added.from &&
-      known.isWelcome === added.isWelcome &&
-      known.to.join() === added.to.join();
+      existing.relay === added.relay &&
+      existing.from === added.from &&
+      existing.isWelcome === added.isWelcome &&
+      existing.to.join() === added.to.join();
     if (!hasSameRoute || added.relay === null) return hasSameRoute;
-    if (Math.floor(known.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS)) return false;
-    if (added.isWelcome && known.event !== added.event) return false;
+    if (Math.floor(existing.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS))
+      return false;
+    if (added.isWelcome && existing.event !== added.event) return false;
     // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
     // served the current event since startup; otherwise the current event's loss would go unnoticed.
-    const isServed = this.#events.get(known.event)?.relays.has(added.relay) === true;
-    if (added.createdAt < known.createdAt && !isServed) return false;
+    const isServed = this.#events.get(existing.event)?.relays.has(added.relay) === true;
+    if (added.createdAt < existing.createdAt && !isServed) return false;
     // The letters before a device's refill request must stay apart from the letters that answer it.
-    const isBetween = (mark: number): boolean => known.sentAt > mark !== added.sentAt > mark;
+    const isBetween = (mark: number): boolean => existing.sentAt > mark !== added.sentAt > mark;
     return !Object.values(this.#state.members).some(({ missedUpTo }) => isBetween(missedUpTo));
   }
 
   #add(added: Deposit): void {
     const { deposits } = this.#state;
-    const alike = deposits.findLast((known) => this.#mayMerge(known, added));
-    if (alike === undefined) {
+    const mergeTarget = deposits.findLast((existing) => this.#mayMerge(existing, added));
+    if (mergeTarget === undefined) {
       if (deposits.push(added) > DEPOSITS_MAX) deposits.shift();
       return;
     }
-    if (added.createdAt < alike.createdAt)
-      Object.assign(alike, { event: added.event, createdAt: added.createdAt });
-    alike.sentAt = Math.min(alike.sentAt, added.sentAt);
-    alike.ids = [...new Set([...alike.ids, ...added.ids])];
-    alike.seqRanges = unionOf([...alike.seqRanges, ...added.seqRanges]);
+    if (added.createdAt < mergeTarget.createdAt)
+      Object.assign(mergeTarget, { event: added.event, createdAt: added.createdAt });
+    mergeTarget.sentAt = Math.min(mergeTarget.sentAt, added.sentAt);
+    mergeTarget.ids = [...new Set([...mergeTarget.ids, ...added.ids])];
+    mergeTarget.seqRanges = unionOf([...mergeTarget.seqRanges, ...added.seqRanges]);
   }
 
   /** Forgets the records that no device can still be missing, and merges the expired deposits. */

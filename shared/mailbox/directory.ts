@@ -118,12 +118,12 @@ export class MailDirectory {
     keys: MailKeys | null,
     seq: Seq | null,
   ): MailDevice | null {
-    const who = keys?.member.key ?? author;
-    if (who !== author && this.#devices.has(who)) return null;
-    if (keys !== null && !this.#checks.verify(who, mailKeysSignedBytes(keys), keys.signature))
+    const deviceKey = keys?.member.key ?? author;
+    if (deviceKey !== author && this.#devices.has(deviceKey)) return null;
+    if (keys !== null && !this.#checks.verify(deviceKey, mailKeysSignedBytes(keys), keys.signature))
       return null;
     const device = keys && { ...keys, publishedBy: author, publishedAt: sentAt, record: id, seq };
-    this.#devices.set(who, device);
+    this.#devices.set(deviceKey, device);
     return device;
   }
 

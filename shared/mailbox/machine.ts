@@ -208,7 +208,7 @@ export class MailMachine {
     if (welcome === null) {
       this.#trackStored(letter, events, contents);
     } else {
-      // The welcome has all that came before it, so the device's absence counts from then.
+      // A welcome covers everything posted before it, so an unexpired one ends this device's wait for expired mail.
       if (now.wall - letter.sentAt < RETENTION_MS)
         [this.#state.returnedAt, this.#lastContactAt] = [0, now.wall];
       // The records in this device's own welcome are assumed to be posted for all other devices.
@@ -257,8 +257,8 @@ export class MailMachine {
       ? state.clock
       : Math.min(sentAt, state.clock) - LETTER_MISSED_AFTER_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
-    const own = ackRanges.find(({ author }) => author === this.#group.self);
-    this.deliveries.received(sender.key, commit, own ?? null);
+    const ownRange = ackRanges.find(({ author }) => author === this.#group.self);
+    this.deliveries.received(sender.key, commit, ownRange ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       // Don't acknowledge a refill request while this device also awaits expired mail: each receipt would trigger the same retransmission
@@ -393,10 +393,12 @@ export class MailMachine {
    * False if an absent device runs an older app (its letters have no push section), since those request a shorter expiry.
    */
   #hasMailOutlastedAbsence(): boolean {
-    const keeping = [...this.#keptMs.values()].filter((ms) => ms + HOUR_MS > this.#absenceMs);
+    const sufficientRetentions = [...this.#keptMs.values()].filter(
+      (ms) => ms + HOUR_MS > this.#absenceMs,
+    );
     const senders = this.#group.absent.map((device) => this.#progressOf(device));
     return (
-      keeping.length >= Math.max(1, this.#keptMs.size - 1) &&
+      sufficientRetentions.length >= Math.max(1, this.#keptMs.size - 1) &&
       senders.every(({ hasJoined, push }) => !hasJoined || push !== null)
     );
   }
@@ -418,15 +420,17 @@ export class MailMachine {
   #dueSubscriptions(wall: number): DueSubscriptions {
     const group = this.#group;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
-    const lacked = subscriptionsOf(this.#state, group).filter((subscription) =>
+    const missingSubscriptions = subscriptionsOf(this.#state, group).filter((subscription) =>
       absent.some((device) => lacksSubscription(this.#progressOf(device), subscription)),
     );
-    if (lacked.length === 0) return { unposted: [], repair: [] };
+    if (missingSubscriptions.length === 0) return { unposted: [], repair: [] };
     const needs = new PostingNeeds(this.#state, { ...group, absent }, wall);
-    const kinds = lacked.map((subscription) => needs.ofSubscription(subscription).kind);
+    const kinds = missingSubscriptions.map(
+      (subscription) => needs.ofSubscription(subscription).kind,
+    );
     return {
-      unposted: lacked.filter((_, index) => kinds[index] === 'unposted'),
-      repair: lacked.filter((_, index) => kinds[index] === 'repair'),
+      unposted: missingSubscriptions.filter((_, index) => kinds[index] === 'unposted'),
+      repair: missingSubscriptions.filter((_, index) => kinds[index] === 'repair'),
     };
   }
 
@@ -445,7 +449,7 @@ export class MailMachine {
   #prune({ detached, now, pending }: PlannerInput): void {
     const { commit, devices, self } = this.#group;
     const others = devices.filter(({ member }) => member.key !== self);
-    const kept = new Set([
+    const keptIds = new Set([
       ...pending.map(({ id }) => id),
       ...devices.map(({ record }) => record),
       ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
@@ -456,7 +460,7 @@ export class MailMachine {
       ...others.map((device) => this.#progressOf(device).coveredTo),
     );
     const firstSeq = Math.max(coveredTo + 1, commit - REFILL_ENTRIES_MAX);
-    this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
+    this.#deposits.prune((id) => keptIds.has(id) || detached.has(id), firstSeq, now.wall);
   }
 
   /**

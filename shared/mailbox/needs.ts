@@ -215,7 +215,7 @@ export class PostingNeeds {
     const isResponsible =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     const hasPosted = deposits.some(({ from }) => from === this.#self);
-    const wanted = new Set<string>();
+    const relaysLackingCopy = new Set<string>();
     for (const absent of lacking) {
       const { relays, sealedDeposits, sufficientDeposits } = absent;
       const addresses = this.#addressesOf(deposits, sufficientDeposits);
@@ -227,12 +227,12 @@ export class PostingNeeds {
           return { kind: 'repair' };
       } else if (addresses.length < (isResponsible ? COPIES : 1) && (isCurrent || isRenewed)) {
         for (const relay of relays)
-          if (!addresses.includes(this.#addresses.get(relay) ?? '')) wanted.add(relay);
+          if (!addresses.includes(this.#addresses.get(relay) ?? '')) relaysLackingCopy.add(relay);
       }
     }
-    return wanted.size === 0
+    return relaysLackingCopy.size === 0
       ? { kind: 'fetchable' }
-      : { kind: 'under-replicated', relays: [...wanted], isResponsible };
+      : { kind: 'under-replicated', relays: [...relaysLackingCopy], isResponsible };
   }
 
   /**

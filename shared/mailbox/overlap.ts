@@ -12,8 +12,8 @@ function listsAfter(group: MailGroup, isHeld: (choice: RelayChange) => boolean):
   return [group.relays, ...group.replaced.slice(first).map(({ relays }) => relays)];
 }
 
-function listsOfLink(group: MailGroup, madeAt: number): RelayList[] {
-  return listsAfter(group, ({ sentAt }) => sentAt < madeAt);
+function listsSinceInvite(group: MailGroup, invitedAt: number): RelayList[] {
+  return listsAfter(group, ({ sentAt }) => sentAt < invitedAt);
 }
 
 /**
@@ -29,7 +29,7 @@ export function relayListsOf(
   const { key } = device.member;
   const progress = state.members[key];
   if (device.publishedBy !== key && progress?.hasJoined !== true)
-    return listsOfLink(group, group.invitedAt(key));
+    return listsSinceInvite(group, group.invitedAt(key));
   return listsAfter(
     group,
     ({ author, ids, seq }) =>
@@ -43,5 +43,5 @@ export function relayListsOf(
 export function relaysInUse(state: MailState, group: MailGroup): RelayList {
   const others = group.devices.filter(({ member }) => member.key !== group.self);
   const lists = others.flatMap((device) => relayListsOf(state, group, device));
-  return [...new Set([...listsOfLink(group, group.oldestInviteAt), ...lists].flat())];
+  return [...new Set([...listsSinceInvite(group, group.oldestInviteAt), ...lists].flat())];
 }

@@ -10,7 +10,7 @@ import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
 import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
 
-/** Other peers post what the poster has not posted within this time: the poster may be cut off from the relays. */
+/** How long other peers wait for the poster (see `isPoster`) before they post themselves: it may be cut off from the relays. */
 const NON_POSTER_DELAY_MS = 100_000;
 /** With a quorum, a pending record gets this long to become final, so that it is posted only once. */
 const COMMIT_WAIT_MS = 3_000;
@@ -47,7 +47,7 @@ export interface PlannerInput {
   readonly detached: ReadonlySet<MessageId>;
   /** See `PostingNeeds.ofMessages`. */
   readonly committed: ReadonlySet<MessageId>;
-  /** See `Receipt.readTo`. */
+  /** See `StorageReceipt.readTo`. */
   readonly readTo: Seq;
   readonly hasQuorum: boolean;
   /** This peer has the history that a welcome needs. */
@@ -55,7 +55,7 @@ export interface PlannerInput {
   /** This peer posts on behalf of the peers connected to it. */
   readonly isPoster: boolean;
   readonly claimUrgency: ClaimUrgency;
-  /** This peer's blob section has an offer or a request that other devices wait for. */
+  /** This peer's blob section has a history pointer or a file request that other devices wait for. */
   readonly hasBlobNews: boolean;
   /** This peer is about to stop, so delays are skipped. */
   readonly isFlushing: boolean;
@@ -155,19 +155,23 @@ export class Planner {
     );
     if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     // A device may have several candidate relay lists. Use its first list, or its last if the previous post of a welcome failed.
-    const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
+    const neighbourOffset = pacing.hasFailed('welcome') ? 1 : -1;
     const all = postable.filter(
-      (welcome, index) => welcome.device !== postable[index + neighbour]?.device,
+      (welcome, index) => welcome.device !== postable[index + neighbourOffset]?.device,
     );
     const isNew = ({ device }: { readonly device: MailDeviceInfo }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_HEAD_START_MS;
-    const own = all.find((welcome) => welcome.device.publishedBy === group.self && isNew(welcome));
+    const ownWelcome = all.find(
+      (welcome) => welcome.device.publishedBy === group.self && isNew(welcome),
+    );
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_HEAD_START_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnySynced ? all.filter((welcome) => !isNew(welcome)) : [];
-    const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
+    const next =
+      ownWelcome ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
     const excessMs = isPoster ? Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX) : 0;
-    const delayMs = own !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;
+    const delayMs =
+      ownWelcome !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
   }

@@ -50,10 +50,10 @@ export function selectMail(
   messages: readonly Planned<Message>[],
   space: LetterBudget,
 ): Selection | null {
-  let used = 0;
+  let usedBytes = 0;
   const tryReserve = ({ item }: Planned<Message>, limit: number): boolean => {
-    if (used > 0 && used + sizeOf(item) > limit) return false;
-    used += sizeOf(item);
+    if (usedBytes > 0 && usedBytes + sizeOf(item) > limit) return false;
+    usedBytes += sizeOf(item);
     return true;
   };
   const chosen = new Set<Planned<Message>>();
@@ -66,7 +66,7 @@ export function selectMail(
   while (to <= last && tryReserve(must(entries[to], 'the entry index is in range'), space.bytes))
     to++;
   const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
-  const dueBytes = used;
+  const dueBytes = usedBytes;
   if (dueBytes === 0) return null;
   for (const next of from < to ? entries.slice(to) : []) {
     if (next.item.kind === 'message' || !tryReserve(next, space.bytes)) break;
@@ -109,10 +109,10 @@ export function ackRangesOf(
   if (!isPartial) return [...ackRanges.values()];
   const byId = new Map(detached.map((message) => [message.id, message]));
   const newest = new Map<PeerKey, Message>();
-  const followed = new Set(detached.map(({ after }) => after));
+  const predecessorIds = new Set(detached.map(({ after }) => after));
   for (const message of detached) {
     const isNewer = message.sentAt >= (newest.get(message.author)?.sentAt ?? 0);
-    if (isNewer && !followed.has(message.id)) newest.set(message.author, message);
+    if (isNewer && !predecessorIds.has(message.id)) newest.set(message.author, message);
   }
   for (const [author, last] of newest) {
     let first = last;

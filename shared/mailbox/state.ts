@@ -48,7 +48,7 @@ const zero = v.optional(count, 0);
 const counts = listOf(count);
 const strings = listOf(v.string());
 
-/** An array that is replaced, never changed. */
+/** The schema of a read-only array. */
 function listOf<Item>(
   item: v.GenericSchema<unknown, Item>,
 ): v.GenericSchema<unknown, readonly Item[]> {

@@ -96,7 +96,7 @@ export function isOpenable(url: string): boolean {
   );
 }
 
-/** A bracket that can't begin a link is text. */
+/** Treats a `[` as plain text unless it begins a `LABELLED_LINK`. */
 inline.ruler.before('link', 'bracket', (state, silent) => {
   if (state.src.charAt(state.pos) !== '[' || matchesAt(LABELLED_LINK, state.src, state.pos))
     return false;

@@ -54,17 +54,17 @@ export function storedText(typed: string, before = ''): string {
  */
 export function withDoubledMarks(typed: string, before = ''): string {
   return SINGLE_MARKS.reduce((text, { mark, pattern }) => {
-    const kept = new Set([...before.matchAll(pattern)].map(([match]) => match));
+    const unchangedSpans = new Set([...before.matchAll(pattern)].map(([match]) => match));
     return replaceGroup(text, pattern, 'span', (span) =>
-      kept.has(span) ? span : mark + span + mark,
+      unchangedSpans.has(span) ? span : mark + span + mark,
     );
   }, typed);
 }
 
 function withBullets(items: string, before: string): string {
   const lines = items.trimEnd().split('\n');
-  const plain = new Set(before.split('\n').filter((line) => /^[ \t]*[-*]/.test(line)));
-  if (lines.length < 2 || lines.some((line) => plain.has(line))) return items;
+  const literalLines = new Set(before.split('\n').filter((line) => /^[ \t]*[-*]/.test(line)));
+  if (lines.length < 2 || lines.some((line) => literalLines.has(line))) return items;
   return items.replaceAll(/^([ \t]*)[-*]/gm, '$1•');
 }
 

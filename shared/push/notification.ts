@@ -49,12 +49,12 @@ export function payloadOfPush(
   );
 }
 
-/** A message's summary, after a sign for the kind of its file. “Photo” is in the sender's language, as a caption would be. */
+/** A message's summary, after an emoji for the kind of its file. “Photo” is in the sender's language, as a caption would be. */
 function previewOf(message: TextAlert): string {
   const { file, text } = message;
   if (file === undefined) return text;
-  const sign = file.media === 'picture' ? '📷' : '📎';
-  return `${isVoice(file) ? '🎤' : sign} ${messageSummaryOf(message)}`;
+  const icon = file.media === 'picture' ? '📷' : '📎';
+  return `${isVoice(file) ? '🎤' : icon} ${messageSummaryOf(message)}`;
 }
 
 /** The push about a direct chat, sent through the subscription of a group that both people are in. With previews off it has no name. */
@@ -85,12 +85,12 @@ export function declarativePush(
   { navigate, notice, previews, tag }: Subscription,
   { author, groupName, isDirect = false, summary, text }: PushedMessage,
 ): Uint8Array {
-  const line = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
+  const nameLine = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
   const words = plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim();
   const preview = words === '' ? notice : bidiIsolate(words);
-  const newest = isDirect ? preview : `${line(author)}: ${preview}`;
+  const newest = isDirect ? preview : `${nameLine(author)}: ${preview}`;
   const body = previews ? [summary ?? [], newest].flat().join('\n') : notice;
-  const title = line(isDirect ? author : groupName) || 'Lockstep';
+  const title = nameLine(isDirect ? author : groupName) || 'Lockstep';
   const notification = { title, body, navigate, tag };
   return encodeUtf8(JSON.stringify({ web_push: 8030, notification }));
 }

@@ -119,7 +119,7 @@ interface OwnClaim {
   /** Monotonic. */
   readonly at: number;
   /** The devices for which the texts were queued. */
-  readonly served: Set<PeerKey>;
+  readonly queuedFor: Set<PeerKey>;
 }
 
 function isMention(alert: Alert, { person }: PushSubscriber): boolean {
@@ -247,9 +247,9 @@ export class PushScheduler {
       for (const id of released) this.#ledger.toRelease.delete(id);
       for (const subscriber of subscribers)
         this.#enqueue(subscriber.key, texts, storedAt, { isThrottled: throttled.has(subscriber) });
-      const served = new Set(subscribers.map(({ key }) => key));
+      const queuedFor = new Set(subscribers.map(({ key }) => key));
       if (texts.length > 0)
-        this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, served }];
+        this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, queuedFor }];
       this.#enqueueForLateSubscribers(storedAt);
     };
     return {
@@ -263,10 +263,10 @@ export class PushScheduler {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
     if (alert.kind !== 'admission' || !this.#awaitingWelcome.delete(device)) return;
     // The admission's push replaces the queued pushes for chat messages. Only mentions and the admitter's own messages are queued again.
-    const waited = this.#batches.get(`${device} text`)?.alerts ?? [];
+    const queuedTexts = this.#batches.get(`${device} text`)?.alerts ?? [];
     this.#batches.delete(`${device} text`);
     const subscriber = this.#subscribers().find(({ key }) => key === device);
-    const personal = waited.filter(
+    const personal = queuedTexts.filter(
       (queued) =>
         queued.author === alert.author ||
         (subscriber !== undefined && isMention(queued, subscriber)),
@@ -322,8 +322,8 @@ export class PushScheduler {
 
   /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
   onSubscriptionGone({ alerts, subscriber }: DuePush, now: Now): void {
-    for (const { served, texts } of this.#ownClaims)
-      if (texts.some((text) => alerts.includes(text))) served.delete(subscriber.key);
+    for (const { queuedFor, texts } of this.#ownClaims)
+      if (texts.some((text) => alerts.includes(text))) queuedFor.delete(subscriber.key);
     this.#enqueueForLateSubscribers(now);
   }
 
@@ -352,15 +352,15 @@ export class PushScheduler {
   onAdmitted(device: PeerKey, now: Now): void {
     this.#admittedAt.set(device, now.wall);
     this.#awaitingWelcome.set(device, now.monotonic + WELCOME_WAIT_MS);
-    for (const { served } of this.#ownClaims) served.add(device);
+    for (const { queuedFor } of this.#ownClaims) queuedFor.add(device);
   }
 
   #enqueueForLateSubscribers(now: Now): void {
     this.#ownClaims = this.#ownClaims.filter(({ at }) => now.monotonic - at < LATE_SUBSCRIPTION_MS);
     for (const { key } of this.#ownClaims.length === 0 ? [] : this.#pushedBy('claimant')) {
-      for (const { served, texts } of this.#ownClaims) {
-        if (!served.has(key)) this.#enqueue(key, texts, now, {});
-        served.add(key);
+      for (const { queuedFor, texts } of this.#ownClaims) {
+        if (!queuedFor.has(key)) this.#enqueue(key, texts, now, {});
+        queuedFor.add(key);
       }
     }
   }
@@ -373,7 +373,10 @@ export class PushScheduler {
     return Math.abs(wall - (this.#pushedAt.get(shortKeyOf(device)) ?? -Infinity)) < THROTTLE_MS;
   }
 
-  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests notify each other themselves, but know no mentions. */
+  /**
+   * Whether a guest has already pushed this text: its author and the device were both guests when it was written, and guests notify
+   * each other. False for a mention, because guests don't detect mentions.
+   */
   #wasPushedByGuest(device: PeerKey, alert: Alert): boolean {
     const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
     if (alert.kind !== 'text') return false;

@@ -9,7 +9,7 @@ import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { decodeSubscription, type Subscription } from './subscription.ts';
 
-/** Above the largest valid subscription. */
+/** Size limit of a subscription's content; every valid subscription is smaller. */
 const CONTENT_BYTES_MAX = 12 * 1024;
 /** Owner, version, length and signature. */
 const FRAMING_BYTES = 32 + 8 + 2 + 64;
@@ -99,7 +99,7 @@ export function writeSubscriptions(w: ByteWriter, all: readonly SignedSubscripti
   w.u8(all.length);
   for (const subscription of all) {
     writeUnsigned(w, subscription);
-    // A signature is as long as two keys.
+    // The 64-byte hex signature is written as two 32-byte keys.
     w.key(subscription.signature.slice(0, 64));
     w.key(subscription.signature.slice(64));
   }

@@ -22,6 +22,9 @@ export function classifyPushEndpoint(
   { href }: { readonly href: string },
   setting: string,
 ): 'known' | 'own' | 'forbidden' {
-  if (setting === '') return ENDPOINTS.some((known) => known.test(href)) ? 'known' : 'forbidden';
-  return setting.split(',').some((own) => own.trim() === originOf(href)) ? 'own' : 'forbidden';
+  if (setting === '')
+    return ENDPOINTS.some((pattern) => pattern.test(href)) ? 'known' : 'forbidden';
+  return setting.split(',').some((origin) => origin.trim() === originOf(href))
+    ? 'own'
+    : 'forbidden';
 }

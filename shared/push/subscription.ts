@@ -36,7 +36,7 @@ const subscription = v.object({
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),
-  /** Localised “# new messages” and “You are in!”; absent from older pages. */
+  /** Localised “# new messages” and “You are in!”; absent from older web apps. */
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
   /**
@@ -44,7 +44,7 @@ const subscription = v.object({
    * join push.
    */
   waiting: v.optional(text(64)),
-  /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older pages. */
+  /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older web apps. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
 });
 

@@ -98,7 +98,7 @@ export interface MailboxStatus {
   readonly fileServers?: readonly string[];
   /** This peer is exchanging a file or a history with the servers. */
   readonly isTransferring?: true;
-  /** The progress of loading the group's history from a file server, from 0 to 1. Present from the history offer until it is loaded. */
+  /** The progress of loading the group's history from a file server, from 0 to 1. Present from its history pointer until it is loaded. */
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
@@ -116,7 +116,7 @@ export interface MailboxStatus {
   readonly willNotify?: true;
   /** While `joining`: the relays have been read since startup, and no welcome was found. */
   readonly isUnanswered?: true;
-  /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */
+  /** While `joining`: the invite expired before a request was posted, or refusal mail says that it has ended. A welcome still counts. */
   readonly isRequestRefused?: true;
   /** While `joining`: what the other waiting guests have written. */
   readonly otherGreetings?: readonly GuestGreeting[];
@@ -142,12 +142,12 @@ interface FileReach {
   readonly copies: number;
   /** The devices that have reported a whole copy. */
   readonly receivedBy: readonly string[];
-  /** The other devices, without those that are known to need a connection for it. */
+  /** The remaining devices, except those whose app is known not to support file servers. */
   readonly awaitedBy: readonly string[];
 }
 
 /**
- * A file's way through the group's file servers. For a file that the user has sent within two weeks:
+ * A file's upload or download state on the group's file servers. For a file that the user has sent within two weeks:
  * - `unneeded`: no absent device lacks it, so it was not uploaded.
  * - `refused`: too few servers have taken it, and the upload is retried.
  *
@@ -180,6 +180,6 @@ export function isUsableWithinGrace(
 
 /**
  * The timeout for fetching stored mail. After it, the mail is applied without the relays that have not answered. A peer that alone is a
- * quorum also waits at most this long for its mail before it assigns any seq (M7).
+ * quorum also waits at most this long for its mail before it assigns any seq (rule M7 in shared/protocol/README.md).
  */
 export const MAIL_FETCH_TIMEOUT_MS = 3_000;

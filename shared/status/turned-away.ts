@@ -17,7 +17,7 @@ export interface StoredTurnedAway extends TurnedAway {
   readonly state: (typeof TURNED_AWAY_STATES)[number];
 }
 
-/** Any holder of an old link can make up peers, so an invite is reported for only this many. */
+/** Limit on the refused peers reported per invite, because anyone with an old link can create any number of identities. */
 export const TURNED_AWAY_PER_INVITE_MAX = 30;
 
 /** Refusals are kept only for this many invites, the most recent ones. */

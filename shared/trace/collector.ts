@@ -105,16 +105,16 @@ export class TraceCollector {
 
   /** Connections are FIFO, so earlier frames that are still in flight are reported as lost. */
   #receive(from: PeerId, to: PeerId, content: FrameContent): void {
-    const open = this.#framesOn(`${from} ${to}`);
-    const isSeen = open.length > 0 || this.#traced.has(from);
+    const inFlight = this.#framesOn(`${from} ${to}`);
+    const isSeen = inFlight.length > 0 || this.#traced.has(from);
     const text = isSeen ? JSON.stringify(content) : '';
-    const find = (): number => open.findIndex((frame) => frame.text === text);
+    const find = (): number => inFlight.findIndex((frame) => frame.text === text);
     if (find() === -1 && this.#traced.has(from)) this.#sendEarly(from, to, text);
     const index = find();
     // No matching send: the sender was not traced at the time.
-    const number = open[index]?.number ?? this.#emitSent(from, to, content);
-    for (const passed of open.splice(0, index + 1)) {
-      if (passed.number !== number) this.#emitLost(passed.number);
+    const number = inFlight[index]?.number ?? this.#emitSent(from, to, content);
+    for (const overtaken of inFlight.splice(0, index + 1)) {
+      if (overtaken.number !== number) this.#emitLost(overtaken.number);
     }
     this.#listener({ kind: 'arrived', at: this.#at, frame: number });
   }

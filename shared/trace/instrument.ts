@@ -182,7 +182,7 @@ function epochTuple({ number, leader }: Epoch): readonly [number, number] {
   return [number, leader];
 }
 
-/** Reduces a protocol message to the fields that the views show. */
+/** Reduces a protocol frame to the fields that the views show. */
 export function frameContentOf(frame: ProtocolFrame, read: PayloadTextReader): FrameContent {
   const traced = frameCache.get(frame);
   if (traced !== undefined) return traced;

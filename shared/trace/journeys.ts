@@ -9,7 +9,7 @@ import { type PeerSnapshot, snapshotEntriesBetween } from './peer-snapshot.ts';
 
 export interface JourneyStep {
   readonly at: number;
-  /** `saved`: the author has persisted the message and reports it as accepted. */
+  /** `saved`: the author has persisted the message and reports it as durable. */
   readonly kind: 'written' | 'saved' | 'numbered' | 'stored' | 'final';
   readonly peer: PeerId;
 }

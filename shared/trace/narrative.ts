@@ -137,7 +137,7 @@ export type NarrativeContent =
 
 export type NarrativeItem = NarrativeContent & { readonly at: number };
 
-type OfPeer = Extract<TraceEvent, { readonly peer: PeerId }>;
+type EventOfPeer = Extract<TraceEvent, { readonly peer: PeerId }>;
 
 /** The replies that a candidate has received so far. */
 interface Campaign {
@@ -202,7 +202,7 @@ export class Narrator {
     }
   }
 
-  #narrateOfPeer(event: OfPeer, before: PeerSnapshot | undefined): void {
+  #narrateOfPeer(event: EventOfPeer, before: PeerSnapshot | undefined): void {
     const { at, peer } = event;
     switch (event.kind) {
       case 'begins':
@@ -329,19 +329,19 @@ export class Narrator {
     { at, peer, standing: status }: Extract<TraceEvent, { kind: 'stands' }>,
     before: PeerSnapshot | undefined,
   ): void {
-    const was = before?.status ?? null;
-    const known = was?.suspects ?? [];
+    const previousStatus = before?.status ?? null;
+    const earlierSuspects = previousStatus?.suspects ?? [];
     for (const about of status.suspects) {
-      if (!known.includes(about)) this.#narrateSilence(at, peer, about);
+      if (!earlierSuspects.includes(about)) this.#narrateSilence(at, peer, about);
     }
     const { leader, established } = status;
-    const isNews = leader !== was?.leader || established !== was.established;
+    const isNews = leader !== previousStatus?.leader || established !== previousStatus.established;
     if (leader !== null && isNews && !this.#isTraced(leader)) {
       this.#add({ at, kind: 'followed', peer, leader, established });
     }
     // The peer was not traced before its first status, so this is no change.
-    if (status.role !== 'leader' || was === null) return;
-    const wasLeader = was.role === 'leader' && was.established;
+    if (status.role !== 'leader' || previousStatus === null) return;
+    const wasLeader = previousStatus.role === 'leader' && previousStatus.established;
     if (status.established && !wasLeader) {
       const campaign = this.#campaigns.get(peer);
       const promisedBy = [...(campaign?.promises ?? [])];
@@ -350,7 +350,7 @@ export class Narrator {
       const isAgain = campaign === undefined && voters > 1;
       this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
       this.#campaigns.delete(peer);
-    } else if (!status.established && (wasLeader || was.role !== 'leader')) {
+    } else if (!status.established && (wasLeader || previousStatus.role !== 'leader')) {
       const { voters, connected } = status;
       const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
       this.#add({ at, kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
@@ -425,9 +425,9 @@ export class Narrator {
     switch (content.kind) {
       case 'accept': {
         if (isQuiet || this.#isTraced(from)) break;
-        const news = content.cells.filter((cell) => !this.#numbered.has(keyOf(cell)));
-        for (const cell of news) this.#numbered.add(keyOf(cell));
-        const messages = numberedMessagesIn(news);
+        const newEntries = content.cells.filter((cell) => !this.#numbered.has(keyOf(cell)));
+        for (const cell of newEntries) this.#numbered.add(keyOf(cell));
+        const messages = numberedMessagesIn(newEntries);
         if (messages.length === 0) break;
         this.#add({ at, kind: 'numbered', peer: from, messages });
         break;

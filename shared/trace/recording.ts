@@ -20,7 +20,7 @@ const number = v.number();
 const text = v.pipe(v.string(), v.maxLength(TEXT_LENGTH_MAX));
 const epoch = v.tuple([number, number]);
 const words = v.object({ id: text, author: text, text });
-const list = v.array(words);
+const messageList = v.array(words);
 const numbers = v.pipe(v.array(number), v.maxLength(PEERS_MAX));
 const kind = <const Kind extends string>(...kinds: readonly Kind[]) => v.picklist(kinds);
 
@@ -45,14 +45,14 @@ const content = v.variant('kind', [
   v.object({ kind: kind('prepare', 'promise'), epoch }),
   /** `established` is false for a leader without a quorum. */
   v.object({ kind: kind('coordinator'), established: v.boolean() }),
-  v.object({ kind: kind('submit'), messages: list }),
+  v.object({ kind: kind('submit'), messages: messageList }),
   v.object({ kind: kind('offer', 'want'), count: number }),
   /** Replicates entries; with no entries it only carries the commit index. */
   v.object({ kind: kind('accept'), cells, final: number }),
   v.object({ kind: kind('ack'), seq: number }),
   v.object({ kind: kind('behind'), last: number }),
   /** A provisional order, starting at position `from`. */
-  v.object({ kind: kind('tentative'), from: number, messages: list }),
+  v.object({ kind: kind('tentative'), from: number, messages: messageList }),
   v.object({ kind: kind('fetch'), after: number }),
   v.object({ kind: kind('entries'), cells }),
   v.object({ kind: kind('join', 'join-refused', 'leave', 'addresses') }),
@@ -81,50 +81,56 @@ const peerHealth = v.object({
   rttMs: v.nullable(number),
 });
 
-const ofPeer = { at: number, peer: number };
+const peerEventFields = { at: number, peer: number };
 
-const ofPeers = [
+const peerEvents = [
   /** The process starts from its persisted state. */
   v.object({
-    ...ofPeer,
+    ...peerEventFields,
     kind: kind('begins'),
     name: text,
     key: text,
     log: cells,
     final: number,
-    waiting: list,
+    waiting: messageList,
   }),
-  v.object({ ...ofPeer, kind: kind('ends'), how: kind('crashed', 'left', 'refused') }),
+  v.object({ ...peerEventFields, kind: kind('ends'), how: kind('crashed', 'left', 'refused') }),
   /** The process is paused and sends nothing. */
-  v.object({ ...ofPeer, kind: kind('freezes') }),
-  v.object({ ...ofPeer, kind: kind('thaws') }),
+  v.object({ ...peerEventFields, kind: kind('freezes') }),
+  v.object({ ...peerEventFields, kind: kind('thaws') }),
   /** The peer's user submits a message. */
-  v.object({ ...ofPeer, kind: kind('writes'), id: text, text }),
-  v.object({ ...ofPeer, kind: kind('link-up'), with: number }),
+  v.object({ ...peerEventFields, kind: kind('writes'), id: text, text }),
+  v.object({ ...peerEventFields, kind: kind('link-up'), with: number }),
   /** `refused`: the connection was refused, so the remote process has exited. */
-  v.object({ ...ofPeer, kind: kind('link-down'), with: number, refused: v.boolean() }),
+  v.object({ ...peerEventFields, kind: kind('link-down'), with: number, refused: v.boolean() }),
   /**
    * The log is truncated after `after`, then `cells` are appended. They are not persisted yet. Their messages leave the
    * pending set.
    */
-  v.object({ ...ofPeer, kind: kind('logs'), write: number, after: v.nullable(number), cells }),
+  v.object({
+    ...peerEventFields,
+    kind: kind('logs'),
+    write: number,
+    after: v.nullable(number),
+    cells,
+  }),
   /** Every write up to this one is on disk. */
-  v.object({ ...ofPeer, kind: kind('stores'), upTo: number }),
-  v.object({ ...ofPeer, kind: kind('finds-final'), seq: number }),
+  v.object({ ...peerEventFields, kind: kind('stores'), upTo: number }),
+  v.object({ ...peerEventFields, kind: kind('finds-final'), seq: number }),
   /** Messages enter the peer's pending set. */
-  v.object({ ...ofPeer, kind: kind('waits'), write: number, words: list }),
+  v.object({ ...peerEventFields, kind: kind('waits'), write: number, words: messageList }),
   /** A message gets a position in the provisional order. */
-  v.object({ ...ofPeer, kind: kind('places'), id: text, place: number }),
-  v.object({ ...ofPeer, kind: kind('stands'), standing }),
+  v.object({ ...peerEventFields, kind: kind('places'), id: text, place: number }),
+  v.object({ ...peerEventFields, kind: kind('stands'), standing }),
   /** Failure detector readings, sampled a few times a second. */
-  v.object({ ...ofPeer, kind: kind('hears'), others: v.array(peerHealth) }),
+  v.object({ ...peerEventFields, kind: kind('hears'), others: v.array(peerHealth) }),
 ] as const;
 
 export const traceEvent = v.variant('kind', [
-  ...ofPeers,
+  ...peerEvents,
   /** The activity of an untraced peer, as a traced peer infers it. */
   v.object({
-    ...ofPeer,
+    ...peerEventFields,
     kind: kind('seems'),
     name: text,
     key: text,
@@ -160,7 +166,7 @@ export const traceEvent = v.variant('kind', [
     kind: kind('judged'),
     /** Messages that are final on at least one peer. */
     final: number,
-    /** Messages that were accepted and are not final yet. */
+    /** Messages that are durable at their author and not final yet. */
     open: number,
     /** The checker's description of the first violated invariant; null if there is none. */
     broken: v.nullable(text),
@@ -171,14 +177,14 @@ export const traceEvent = v.variant('kind', [
 
 /** The events that a node reports, without its inferences about other peers. */
 export const reportedEvent = v.variant('kind', [
-  ...ofPeers,
+  ...peerEvents,
   v.object({
-    ...ofPeer,
+    ...peerEventFields,
     kind: kind('knows'),
     members: v.array(v.object({ id: number, key: text, name: text })),
   }),
-  v.object({ ...ofPeer, kind: kind('sends'), to: number, content }),
-  v.object({ ...ofPeer, kind: kind('gets'), from: number, content }),
+  v.object({ ...peerEventFields, kind: kind('sends'), to: number, content }),
+  v.object({ ...peerEventFields, kind: kind('gets'), from: number, content }),
 ]);
 
 /** Parses the events that another member's node shares; null if they are invalid. */

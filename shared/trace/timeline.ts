@@ -94,10 +94,11 @@ export class TraceTimeline implements DiagramData {
     this.journeys.apply(event);
     const changesBefore = this.#narrator.changes;
     this.#narrator.apply(event, before);
-    const isSeen = 'frame' in event && this.frame(event.frame)?.isQuiet === false;
-    const isStop = this.#narrator.changes > changesBefore || (isSeen && event.kind !== 'sent');
+    const isNotableFrame = 'frame' in event && this.frame(event.frame)?.isQuiet === false;
+    const isStop =
+      this.#narrator.changes > changesBefore || (isNotableFrame && event.kind !== 'sent');
     if (isStop) appendDistinct(this.stops, event.at);
-    if (isStop || isSeen) appendDistinct(this.moments, event.at);
+    if (isStop || isNotableFrame) appendDistinct(this.moments, event.at);
     if (isStop || 'frame' in event) appendDistinct(this.frameTimes, event.at);
   };
 
@@ -129,10 +130,10 @@ export class TraceTimeline implements DiagramData {
 
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
     const isTraced = kind === 'begins';
-    const known = this.lane(peer) as MutableLane | undefined;
-    if (known !== undefined) {
+    const existing = this.lane(peer) as MutableLane | undefined;
+    if (existing !== undefined) {
       // A peer may start or stop sharing its trace.
-      known.isTraced = isTraced;
+      existing.isTraced = isTraced;
       return;
     }
     this.#lanes.push({
@@ -176,11 +177,11 @@ export class TraceTimeline implements DiagramData {
   /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
     const direction = `${from} ${to}`;
-    const known = this.#alreadySent.get(direction) ?? new Map<string, number>();
-    this.#alreadySent.set(direction, known);
+    const lastSent = this.#alreadySent.get(direction) ?? new Map<string, number>();
+    this.#alreadySent.set(direction, lastSent);
     const isNews = (what: string, value: number): boolean => {
-      const before = known.get(what);
-      known.set(what, value);
+      const before = lastSent.get(what);
+      lastSent.set(what, value);
       return value !== before;
     };
     const areNews = (cells: readonly TracedEntry[]): boolean =>

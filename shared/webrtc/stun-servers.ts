@@ -3,8 +3,8 @@
 const SERVER = /^[a-z0-9.-]+:\d{1,5}$/i;
 
 /**
- * The value is `off`, `none`, or `host:port` separated by commas. Null switches WebRTC off. So does a malformed value: it
- * must never fall back to the public servers.
+ * The value is `off`, `none` (WebRTC without STUN), or `host:port` entries separated by commas. Returns null, which switches WebRTC
+ * off, for `off` and for a malformed value: that must never fall back to the public servers.
  */
 export function stunServersOf(
   value: string | undefined,
