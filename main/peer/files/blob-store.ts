@@ -92,8 +92,8 @@ export class BlobStore {
     const names = new Set(entries.filter((entry) => !entry.isFolder).map(({ name }) => name));
     const unfinished: string[] = [];
     for (const name of names) {
-      const [isOwn, digest = ''] = BLOB_FILE_NAME.exec(name) ?? [];
-      if (isOwn === undefined) continue;
+      const [matchedName, digest = ''] = BLOB_FILE_NAME.exec(name) ?? [];
+      if (matchedName === undefined) continue;
       const sizes = sizesOf(digest);
       if (sizes.length === 0) await tryRemove(files.join(folder, name));
       else if (name !== digest) continue;
@@ -152,8 +152,8 @@ export class BlobStore {
   ): Promise<Manifest | null> {
     const path = this.#pathOf(digest);
     const list = await files.read(path + suffix).catch(() => NOTHING);
-    const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
-    if (listed !== undefined) return { size: listed, list };
+    const matchingSize = sizes.find((size) => isManifestOf(digest, { size, list }));
+    if (matchingSize !== undefined) return { size: matchingSize, list };
     const { size } = await files.stat(path);
     const rebuilt = sizes.includes(size) ? { size, list: await hashChunks(path, size) } : null;
     if (rebuilt === null || !isManifestOf(digest, rebuilt)) {

@@ -18,15 +18,15 @@ export async function evictionCandidates(
 ): Promise<readonly EvictionCandidate[]> {
   const before = wallNow() - RECENT_USE_MS;
   const candidates: EvictionCandidate[] = [];
-  for (const [digest, known] of files) {
+  for (const [digest, file] of files) {
     const holding = blobs.holding(digest);
-    if (holding === null || known.viewedAt >= before || known.authors.has(self)) continue;
-    if (holding.isWhole && !known.isUsedAtLoaded) {
-      known.isUsedAtLoaded = true;
-      const stored = await blobs.usedAt(digest);
-      known.usedAt = Math.max(known.usedAt, stored);
+    if (holding === null || file.viewedAt >= before || file.authors.has(self)) continue;
+    if (holding.isWhole && !file.isUsedAtLoaded) {
+      file.isUsedAtLoaded = true;
+      const persistedUsedAt = await blobs.usedAt(digest);
+      file.usedAt = Math.max(file.usedAt, persistedUsedAt);
     }
-    candidates.push({ digest, usedAt: known.usedAt });
+    candidates.push({ digest, usedAt: file.usedAt });
   }
   return candidates;
 }

@@ -24,7 +24,7 @@ import { Uploader } from './upload.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
-/** Older apps don't announce a finished download, so FIND follows this long after the last PART of an undelivered file. */
+/** Older apps don't announce a finished download, so this peer sends FIND this long after its last PART of an undelivered file. */
 const DELIVERY_CHECK_MS = 3_000;
 
 export interface FileExchangeDeps {
@@ -112,7 +112,7 @@ export class FileExchange {
     this.#findResponder.sendHave(this.#peers.keys(), digest);
   }
 
-  /** Starts a download. */
+  /** Registers a download. It requests chunks once a peer has sent HAVE. */
   fetch(digest: string, file: KnownFile): void {
     const { begin, firstChunk, blobs: disk } = this.#deps;
     const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };

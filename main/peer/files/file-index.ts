@@ -76,7 +76,7 @@ export class FileIndex {
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
   add(message: Message): IndexedRecord | null {
     if (recordTypeOf(message.body) !== FILE || this.#digests.has(message.id)) return null;
-    // A pending message stays whole in memory after its deletion, and is seen again when it becomes final.
+    // A pending message keeps its content in memory after its deletion, and is seen again when it becomes final.
     if (this.#deleted.has(message.id)) return null;
     const payload = payloadOf(message.body);
     if (payload.kind !== 'text' || payload.file === undefined) return null;
@@ -98,8 +98,8 @@ export class FileIndex {
    * author of each picture record that they replace: the caller must {@link remove} those.
    */
   replacePictures(pictures: readonly PictureRecord[]): readonly (readonly [MessageId, PeerKey])[] {
-    const kept = new Set(pictures.map(({ message }) => message));
-    const replaced = [...this.#pictures].filter(([id]) => !kept.has(id));
+    const currentIds = new Set(pictures.map(({ message }) => message));
+    const replaced = [...this.#pictures].filter(([id]) => !currentIds.has(id));
     for (const { device, digest, message, size } of pictures) {
       const known = this.#track(message, digest, { author: device, size, isAutoDownload: true });
       known.usedAt = wallNow();

@@ -36,7 +36,7 @@ import type { FileImport } from './import.ts';
 import type { FileMailer, LocalFiles } from './mail-port.ts';
 import { MarkerFiles } from './marker-files.ts';
 
-/** The suffix keeps the system's search indexer out. */
+/** The `.noindex` suffix makes the system's search indexer skip the folder. */
 export const BLOB_FOLDER = 'files.noindex';
 /** The marker of an audio file that the user has played. */
 const PLAYED = '.heard';
@@ -315,12 +315,12 @@ export class FileSharing implements QuotaTenant {
     if (this.#components === null) return;
     const { downloads, exchange, blobs, preferences } = this.#components;
     const known = this.#index.files.get(digest);
-    const wasHere = this.#isDownloaded(digest);
+    const wasDownloaded = this.#isDownloaded(digest);
     if (known !== undefined) known.isDownloadRequested = false;
     downloads.stop(digest);
     preferences.set(digest, null);
     await blobs.remove(digest);
-    if (wasHere && known !== undefined) exchange.announce(digest);
+    if (wasDownloaded && known !== undefined) exchange.announce(digest);
     this.#onFileChanged(digest);
   }
 
@@ -349,7 +349,7 @@ export class FileSharing implements QuotaTenant {
     );
   }
 
-  /** The connected peers whose claim to hold a file counts. Others' don't: anyone with an invite link can connect and claim it. */
+  /** The connected peers whose claim to hold a file counts. Only long-time voters do, since any holder of an invite can connect. */
   get #credibleHolders(): readonly (readonly [PeerId, PeerKey])[] {
     return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
       ([, key]) => this.#deps.isLongTimeVoter(key) && !this.#deps.isLearner(key),
@@ -537,8 +537,8 @@ export class FileSharing implements QuotaTenant {
   readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
     if (this.#components !== null) return this.#components.exchange.onFrame(from, content);
     if (content.length <= FIND_BYTES && (this.#deferred?.length ?? 0) < DEFERRED_MAX) {
-      const kept = Uint8Array.from(content);
-      this.#afterLoad(({ exchange }) => exchange.onFrame(from, kept));
+      const frameCopy = Uint8Array.from(content);
+      this.#afterLoad(({ exchange }) => exchange.onFrame(from, frameCopy));
     }
     return true;
   };

@@ -1,5 +1,5 @@
 /**
- * Answers FIND with HAVE. Other peers evict their copy when they learn that a file is complete here, so a complete file
+ * Answers FIND with HAVE. Other peers may evict their copy when they learn that a file is complete here, so a complete file
  * is verified first. During a long verification, interim HAVEs list the chunks verified so far, so that a download can
  * start.
  */
@@ -51,9 +51,9 @@ export class FindResponder {
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
   sendHave(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
     const holding = this.#blobs.holding(digest);
-    const isHere = (chunkIndex: number): boolean =>
+    const isListed = (chunkIndex: number): boolean =>
       chunkIndex < end && holding?.hasChunk(chunkIndex) === true;
-    const bitmap = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isHere);
+    const bitmap = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isListed);
     for (const to of peers) this.#send(to, { kind: 'have', digest, bitmap });
   }
 
@@ -65,17 +65,17 @@ export class FindResponder {
     this.#requesters.set(digest, requesters);
     const version = count < CACHED_CHUNKS_MIN ? null : await this.#blobs.versionOf(digest);
     const last = this.#verifiedFiles.get(digest);
-    let passed = count;
+    let validChunkCount = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
       this.#verifiedFiles.delete(digest);
-      passed = await this.#verify(requesters, digest, count);
-      if (passed === count && version !== null) {
+      validChunkCount = await this.#verify(requesters, digest, count);
+      if (validChunkCount === count && version !== null) {
         this.#verifiedFiles.set(digest, { version, at: monotonicNow() });
       }
     }
     this.#requesters.delete(digest);
     if (this.#requesters.size === 0) this.#buffer = null;
-    this.sendHave(requesters, digest, passed);
+    this.sendHave(requesters, digest, validChunkCount);
   }
 
   /** Verifies the chunks in order, and returns how many passed before the first failure. */

@@ -24,7 +24,7 @@ const upload = v.object({
   silent: v.array(v.string()),
   /** When an upload or a check last ended with at least one copy; 0 if never. */
   checkedAt: count,
-  /** The `wantedAt` of the last request that this upload has served. */
+  /** The `wantedAt` of the last device's request for the file that this upload has fulfilled. */
   servedWant: count,
 });
 
@@ -37,7 +37,7 @@ const device = v.object({
   wantedAt: count,
   /** The device lacks more history than letters should carry. */
   isBehind: v.boolean(),
-  /** A history offer, by any member, that the device has not tried yet, with the `sentAt` of the letter that made it. */
+  /** A history pointer, from any member, that the device has not tried yet, with the `sentAt` of the letter that carried it. */
   openOffer: v.nullable(v.object({ id: count, sentAt: count })),
   /** When this peer last sealed a history for it. */
   offeredAt: count,
@@ -48,7 +48,7 @@ const ownHistory = v.object({
   seq: count,
   madeAt: count,
   upload,
-  /** Null once a letter has announced the offer. */
+  /** The history pointer; null once a letter has announced it. */
   offer: v.nullable(offer),
 });
 
@@ -57,7 +57,7 @@ const receivedOffer = v.object({
   receivedAt: count,
   offer,
   /**
-   * The seq up to which a trusted checkpoint covers the offered entries. It is stored because a partly loaded log may not show the
+   * The seq up to which a trusted checkpoint covers the history's entries. It is stored because a partly loaded log may not show the
    * signer as a voter.
    */
   trustedTo: count,
@@ -75,9 +75,9 @@ export const BLOB_STATE = v.object({
   ),
   /** The newest checkpoint signed by another voter whose seq is within this peer's committed log. */
   checkpoint: v.nullish(checkpoint, null),
-  /** Each member's newest history offer for this device. */
+  /** Each member's newest history pointer for this device. */
   offers: v.optional(v.array(receivedOffer), () => []),
-  /** This device's own `BlobSection`. */
+  /** `wants` and `triedOffer` are the values that this device sends in its `BlobSection`. */
   wants: v.optional(v.array(count), () => []),
   triedOffer: v.optional(count, 0),
   /** The senders of this device's welcomes, and the signers of the checkpoints in them. */

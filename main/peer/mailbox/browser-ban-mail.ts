@@ -1,7 +1,7 @@
 /**
- * Tells browser peers by mail that an admin has banned browsers from the group, since no letter is encrypted for them any more. A notice is
- * a timestamp under a tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported
- * to the user.
+ * Tells browser peers by mail that an admin has banned browsers from the group, since no letter is encrypted for them any more. This ban
+ * mail is a timestamp under a tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only
+ * reported to the user.
  */
 import { EVENT_TIME_RESOLUTION_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
@@ -18,13 +18,13 @@ import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { RefusalPoster } from './refusal-poster.ts';
 
-/** The least time between two notices of one peer. A joining browser accepts a notice from up to this long before its request. */
+/** The least time between one peer's posts of ban mail. A joining browser accepts ban mail from up to this long before its request. */
 const NOTICE_INTERVAL_MS = 60_000;
 const NOTICE_BYTES = 32;
 
 /**
- * The notice's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the end of the second of the
- * event's timestamp is used.
+ * The ban mail's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the event's timestamp is used,
+ * rounded up to the last millisecond of its second.
  */
 function timeOf({ content, createdAt }: RelayEvent): number {
   const time = new ByteReader(content).u53();
@@ -48,8 +48,8 @@ export class BrowserBanMail {
   readonly #deps: BrowserBanMailDeps;
   #wasForbidden: boolean;
   #postedAt = -Infinity;
-  /** The time of the newest notice that {@link report} has not handled yet. */
-  #noticedAt: number | null = null;
+  /** The time of the newest ban mail that {@link report} has not handled yet. */
+  #unreportedBanAt: number | null = null;
 
   constructor(deps: BrowserBanMailDeps) {
     this.#deps = deps;
@@ -62,35 +62,35 @@ export class BrowserBanMail {
     return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
   }
 
-  /** Returns false if the event is not a ban notice. */
+  /** Returns false if the event is not ban mail. */
   receive(event: RelayEvent): boolean {
     const { author, tag } = event;
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, topology } = this.#deps;
-    // A member accepts a notice only from another member. A joining peer accepts any author, because it knows no member's keys.
+    // A member accepts ban mail only from another member. A joining peer accepts any author, because it knows no member's keys.
     if (group.knownGroup === null || topology.others.some(({ nostr }) => nostr === author))
-      this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(event));
+      this.#unreportedBanAt = Math.max(this.#unreportedBanAt ?? 0, timeOf(event));
     return true;
   }
 
   /**
-   * Reports the newest notice as an error, unless it is outdated. Call it after the mail is applied: a later letter shows that the ban
+   * Reports the newest ban mail as an error, unless it is outdated. Call it after the mail is applied: a later letter shows that the ban
    * is over.
    */
   report(): void {
     const { group, lifecycle, mailStore } = this.#deps;
-    const noticedAt = this.#noticedAt;
+    const banAt = this.#unreportedBanAt;
     const { joining, members } = mailStore.data;
-    if (noticedAt === null) return;
-    this.#noticedAt = null;
+    if (banAt === null) return;
+    this.#unreportedBanAt = null;
     const outdatedAt =
       group.knownGroup === null
         ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
-    if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
+    if (banAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
 
-  /** Posts a notice if a ban has just shut members out. */
+  /** Posts ban mail if browsers have just been forbidden, some members use one, and this peer is the poster. */
   trackBrowserBan(): void {
     const { group, topology } = this.#deps;
     const { areBrowsersForbidden } = group.learners;

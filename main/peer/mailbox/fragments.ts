@@ -36,11 +36,15 @@ export function fragmentsOf(
 ): readonly Uint8Array[] {
   const bytes = encodeLetter(letter);
   const signed = concatBytes(identity.sign(concatBytes(CONTEXT, bytes)), bytes);
-  const [id, each] = [secureRandomBytes(ID_BYTES), capacity - HEADER_BYTES];
-  const count = Math.ceil(signed.length / each);
+  const [id, bytesPerFragment] = [secureRandomBytes(ID_BYTES), capacity - HEADER_BYTES];
+  const count = Math.ceil(signed.length / bytesPerFragment);
   assert(count <= FRAGMENTS_MAX, 'a letter has at most FRAGMENTS_MAX fragments');
   return Array.from({ length: count }, (_, index) =>
-    concatBytes(id, Uint8Array.of(index, count), signed.subarray(index * each, (index + 1) * each)),
+    concatBytes(
+      id,
+      Uint8Array.of(index, count),
+      signed.subarray(index * bytesPerFragment, (index + 1) * bytesPerFragment),
+    ),
   );
 }
 
@@ -102,10 +106,15 @@ export class LetterAssembler {
   #hold(key: string, author: string, fragments: Map<number, Fragment>): void {
     this.#incomplete.set(key, fragments);
     const all = [...this.#incomplete];
-    const own = all.filter(([one]) => one.startsWith(author));
-    const held = (letters: typeof all): number =>
+    const authorLetters = all.filter(([one]) => one.startsWith(author));
+    const fragmentCount = (letters: typeof all): number =>
       letters.reduce((sum, [, { size }]) => sum + size, 0);
-    const [oldest] = held(own) > HELD_EACH_MAX ? own : held(all) > HELD_MAX ? all : [];
+    const [oldest] =
+      fragmentCount(authorLetters) > HELD_EACH_MAX
+        ? authorLetters
+        : fragmentCount(all) > HELD_MAX
+          ? all
+          : [];
     if (oldest !== undefined) this.#incomplete.delete(oldest[0]);
   }
 }

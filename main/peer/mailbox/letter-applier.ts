@@ -79,12 +79,12 @@ export class LetterApplier {
         this.#isOfGroup(letter) && this.#isWithinRate(letter) && this.#isIntact(letter),
     );
     accessEnforcer.applyExclusions(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
-    const kept = valid
+    const acceptedLetters = valid
       .filter(({ letter }) => !group.roster.excluded.has(letter.sender.key))
       .map((mail) => ({ ...mail, letter: withSignedCheckpoints(mail.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
-    const letters = kept.map(({ letter }) => letter);
-    const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
+    const letters = acceptedLetters.map(({ letter }) => letter);
+    const newIds = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const letter of letters) this.#applyLetter(letter);
     this.adopt();
     this.#applyCheckpoints(letters);
@@ -92,9 +92,9 @@ export class LetterApplier {
     // Pass the letters to the state machine before the next await. Otherwise it would not know that relays already hold these
     // records, and would post them again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.mailGroup);
-    for (const mail of kept) this.#trackLetter(mail);
+    for (const mail of acceptedLetters) this.#trackLetter(mail);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detachedMessages.flush()]);
-    await this.#requestRefillIfNeeded(letters, fresh);
+    await this.#requestRefillIfNeeded(letters, newIds);
   }
 
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
@@ -177,18 +177,18 @@ export class LetterApplier {
     const trusted = (segment === null ? [] : checkpoints).filter(
       ({ by }) => runner.replica?.trustsCheckpointBy(by) === true,
     );
-    const final = Math.max(this.#deps.runner.commitIndex, ...trusted.map(({ seq }) => seq));
-    const isNewest = mailStore.machine.onLetter(letter, events, final, now());
-    if (segment !== null) this.#advanceSeen(segment, final);
+    const finalSeq = Math.max(this.#deps.runner.commitIndex, ...trusted.map(({ seq }) => seq));
+    const isNewest = mailStore.machine.onLetter(letter, events, finalSeq, now());
+    if (segment !== null) this.#advanceCoveredTo(segment, finalSeq);
     onLetter(letter, isNewest, postedAt);
   }
 
   /** If this peer's gap is too large for mail to fill, advances `coveredTo` to the segment's last final entry, skipping the gap. */
-  #advanceSeen({ entries, prev }: LogSegment, final: Seq): void {
+  #advanceCoveredTo({ entries, prev }: LogSegment, finalSeq: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;
     const isFollowing = data.coveredTo > commit && prev.seq <= data.coveredTo;
-    const end = Math.min(prev.seq + entries.length, final);
+    const end = Math.min(prev.seq + entries.length, finalSeq);
     if (
       isFollowing ||
       Math.min(prev.seq, end) - Math.max(commit, data.coveredTo) > REFILL_ENTRIES_MAX
@@ -226,7 +226,7 @@ export class LetterApplier {
       for (const checkpoint of trusted) {
         const segment = this.#entries.segmentTo(checkpoint, commit);
         if (segment !== null)
-          this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, segment });
+          this.#feedReplica({ kind: 'checkpoint', ...checkpoint, promised: null, segment });
         if (this.#deps.runner.commitIndex > commit) break;
       }
       if (this.#deps.runner.commitIndex === commit) return;
@@ -239,9 +239,9 @@ export class LetterApplier {
    */
   #mayExtendLog(by: PeerKey): boolean {
     const { group, runner } = this.#deps;
-    const mayBegin = by === group.knownGroup?.roots.founder || this.#welcomeSigners.has(by);
+    const mayStartLog = by === group.knownGroup?.roots.founder || this.#welcomeSigners.has(by);
     return (
-      (this.#deps.runner.commitIndex > 0 || mayBegin) &&
+      (this.#deps.runner.commitIndex > 0 || mayStartLog) &&
       runner.replica?.trustsCheckpointBy(by) === true
     );
   }
@@ -254,31 +254,38 @@ export class LetterApplier {
       const promised = letter.sender.key === self ? letter.receipt.promised : null;
       for (const { by, hash, seq } of letter.checkpoints) {
         if (seq < (highest.get(by)?.seq ?? 0)) continue;
-        const own = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
-        highest.set(by, { kind: 'checkpoint', by, seq, hash, promised: own, segment: null });
+        const ownPromised = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
+        highest.set(by, {
+          kind: 'checkpoint',
+          by,
+          seq,
+          hash,
+          promised: ownPromised,
+          segment: null,
+        });
       }
     }
-    for (const mail of highest.values()) this.#step(mail);
+    for (const mail of highest.values()) this.#feedReplica(mail);
   }
 
-  /** Entries that no checkpoint has made final count as pending. */
+  /** Gives the letters' records to the replica. Entries that no checkpoint has made final count as pending. */
   #applyRecords(letters: readonly Letter[]): void {
     const { detachedMessages, group } = this.#deps;
     const commit = this.#deps.runner.commitIndex;
-    const isOpen = (record: Message | Entry): boolean =>
+    const isValidAndUncommitted = (record: Message | Entry): boolean =>
       (!('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
     const [partial, whole] = [true, false].map((isPartial) =>
       letters
         .filter(({ welcome }) => (welcome?.hasHistory === false) === isPartial)
         .flatMap(recordsIn)
-        .filter(isOpen),
+        .filter(isValidAndUncommitted),
     ) as [Message[], Message[]];
-    // The membership records of a welcome must keep their order, whether or not they have predecessors.
+    // Store the records of a welcome without the history as detached: they must keep their order, even where a predecessor is missing.
     if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
-    if (whole.length > 0) this.#step({ kind: 'messages', messages: this.#ordered(whole) });
+    if (whole.length > 0) this.#feedReplica({ kind: 'messages', messages: this.#ordered(whole) });
   }
 
-  #step(mail: Mail): void {
+  #feedReplica(mail: Mail): void {
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
     this.#deps.runner.runTurn();
   }
@@ -289,11 +296,13 @@ export class LetterApplier {
    */
   async #requestRefillIfNeeded(
     letters: readonly Letter[],
-    fresh: ReadonlySet<MessageId>,
+    newIds: ReadonlySet<MessageId>,
   ): Promise<void> {
     const { mailStore, runner, store } = this.#deps;
-    const open = [...fresh].filter((id) => runner.pendingMessage(id) === undefined);
-    const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
+    const notPendingIds = [...newIds].filter((id) => runner.pendingMessage(id) === undefined);
+    const isDetached =
+      notPendingIds.length > 0 &&
+      (await store.findIds(notPendingIds)).length < notPendingIds.length;
     const { data } = mailStore;
     const coveredTo = Math.max(runner.commitIndex, data.coveredTo);
     const isBehind = letters.some(
@@ -303,7 +312,7 @@ export class LetterApplier {
         data.members[sender.key]?.letterAt === sentAt,
     );
     if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.requireReceipt('refill');
-    else if (fresh.size > 0) mailStore.requireReceipt('due');
+    else if (newIds.size > 0) mailStore.requireReceipt('due');
     mailStore.scheduleSave();
   }
 }

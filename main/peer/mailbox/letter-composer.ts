@@ -31,7 +31,7 @@ import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 
-/** Repeats of unacknowledged records fill an envelope up to this size. */
+/** Unacknowledged records are repeated in a letter's spare room, up to this envelope size. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;
 /** The most bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
@@ -133,7 +133,7 @@ export class LetterComposer {
   /** Asks the state machine what to post, and reads the entries that it requests. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
+    plannerInput: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
   ): Promise<PlannerDecision> {
     const { detachedMessages, topology, mailStore, store } = this.#deps;
     const ackRanges = (
@@ -156,7 +156,7 @@ export class LetterComposer {
     const { hasQuorum, isPoster, mailGroup } = topology;
     mailStore.machine.onGroup({ ...mailGroup, commit });
     const planning = mailStore.machine.plan({
-      ...given,
+      ...plannerInput,
       now: now(),
       pending,
       committed,
@@ -195,11 +195,11 @@ export class LetterComposer {
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
     const [segment, last] = [await this.segmentOf(entries), entries.at(-1)];
     if (segment === null || last === undefined) return letter;
-    const own = this.checkpointsAt(letter.groupId, last).filter(
+    const newCheckpoints = this.checkpointsAt(letter.groupId, last).filter(
       ({ by, seq }) =>
         !letter.checkpoints.some((carried) => carried.by === by && carried.seq === seq),
     );
-    return { ...letter, segment, checkpoints: [...letter.checkpoints, ...own] };
+    return { ...letter, segment, checkpoints: [...letter.checkpoints, ...newCheckpoints] };
   }
 }
 

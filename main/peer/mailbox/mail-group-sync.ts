@@ -30,7 +30,7 @@ export class MailGroupSync {
     this.#deps = deps;
   }
 
-  /** Once after each start, catches up with the user's records that were accepted or became final after the state was last saved. */
+  /** Once after each start, catches up with the user's records that became durable or final after the state was last saved. */
   async recoverOwnRecords(isCancelled: () => boolean): Promise<void> {
     const { group, history, runner } = this.#deps;
     const { replica } = runner;

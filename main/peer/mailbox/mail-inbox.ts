@@ -24,7 +24,7 @@ export interface MailInboxDeps extends Pick<ServiceParts, 'directories' | 'group
   readonly applier: LetterApplier;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
-  /** Handles an event other than a letter, such as a join request or a notice. Returns false if it is neither. */
+  /** Handles an event other than a letter, such as a join request or refusal mail. Returns false if it is neither. */
   readonly receiveOther: (event: RelayEvent) => boolean;
   /** Whether this peer wrote its letter with this `sentAt` after its last startup. */
   readonly hasWritten: (sentAt: number) => boolean;
@@ -80,13 +80,13 @@ export class MailInbox {
     // A welcome must have a tag, and any other letter must have none.
     if ((welcome === null) !== (event.tag === null)) return;
     if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
-    const isSought = welcome === null || hasOwnTag;
-    if (!isSought && !recipients.includes(shortKeyOf(group.self))) {
+    const isLetterOrOwnWelcome = welcome === null || hasOwnTag;
+    if (!isLetterOrOwnWelcome && !recipients.includes(shortKeyOf(group.self))) {
       if (applier.isFromMember(received)) this.#welcomes.add(event, received);
       return;
     }
     // Treat a welcome that arrives after this device has joined as an ordinary letter: its sender did not know of the join.
-    const letter = isSought ? received.letter : { ...received.letter, welcome: null };
+    const letter = isLetterOrOwnWelcome ? received.letter : { ...received.letter, welcome: null };
     this.#deps.onLetter();
     if (this.#letters.push({ ...received, letter }) === BATCH_LETTERS_MAX) this.#deps.onFull();
   }
@@ -95,25 +95,25 @@ export class MailInbox {
   #onUnreadable({ author, createdAt }: RelayEvent): void {
     const { directories, group, mailStore, topology } = this.#deps;
     const sender = topology.others.find(({ nostr }) => nostr === author);
-    const own = directories.mail.deviceOf(group.self);
-    if (sender !== undefined && own !== null && createdAt > own.publishedAt)
+    const selfDevice = directories.mail.deviceOf(group.self);
+    if (sender !== undefined && selfDevice !== null && createdAt > selfDevice.publishedAt)
       mailStore.trackUnreadableEnvelope(createdAt);
   }
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
   async applyBatch(): Promise<void> {
     const { group, join, applier, runner, topology } = this.#deps;
-    const sought = group.id;
+    const groupId = group.id;
     const batch = this.#letters;
     if (
       batch.length === 0 ||
-      sought === null ||
+      groupId === null ||
       (group.knownGroup !== null && runner.replica === null)
     )
       return;
     this.#letters = [];
     const welcomes = batch.flatMap((received) => {
-      const learned = groupOfWelcome(received.letter, sought);
+      const learned = groupOfWelcome(received.letter, groupId);
       return learned === null ? [] : [{ received, learned }];
     });
     if (group.knownGroup === null && welcomes[0] !== undefined) await join(welcomes[0].learned);

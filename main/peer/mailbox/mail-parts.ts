@@ -74,7 +74,7 @@ export interface MailContext {
 }
 
 interface MailPartsOwner {
-  /** There may be something to do. */
+  /** Schedules a refresh of the running mailbox. */
   readonly wake: () => void;
   /** The inbox is full, and must not wait for the next refresh. */
   readonly onInboxFull: () => void;
@@ -150,8 +150,10 @@ export function assembleMail(
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
     // Report a relay as `syncing` until its mail is applied, because that mail may make a planned post unnecessary.
     availabilityOf: (relay) => {
-      const view = feed.availabilityOf(relay);
-      return view.state === 'synced' && inbox.hasUnapplied ? { ...view, state: 'syncing' } : view;
+      const availability = feed.availabilityOf(relay);
+      return availability.state === 'synced' && inbox.hasUnapplied
+        ? { ...availability, state: 'syncing' }
+        : availability;
     },
     onStored: () => signalling?.trackActivity(),
     onChange,

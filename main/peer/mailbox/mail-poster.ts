@@ -82,7 +82,7 @@ export class MailPoster {
     this.#deps = deps;
   }
 
-  /** Something may have become due. */
+  /** Schedules the next planning pass. Call it whenever a post may have become due. */
   wake(): void {
     this.#isWoken = true;
     if (this.#isMisdirected) this.#currentPost?.abort.abort();
@@ -169,9 +169,10 @@ export class MailPoster {
     const claimUrgency = await pushSender.claimUrgency();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const relays = mailStore.machine.relays.map(availabilityOf).map((view) => ({
-      ...view,
-      tokens: first?.relays.find(({ url }) => url === view.url)?.tokens ?? view.tokens,
+    const relays = mailStore.machine.relays.map(availabilityOf).map((availability) => ({
+      ...availability,
+      tokens:
+        first?.relays.find(({ url }) => url === availability.url)?.tokens ?? availability.tokens,
     }));
     const job = await composer.decide(snapshot, {
       claimUrgency,

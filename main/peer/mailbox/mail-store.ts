@@ -59,7 +59,7 @@ const STATE = v.object({
   members: v.record(key, MEMBER),
   postedAt: v.optional(count, wallNow),
   blobs: v.optional(BLOB_STATE, {}),
-  /** Older versions have no deposits, but the ids and seqs that were posted, with a time. */
+  /** Older versions have this in place of `deposits`: each posted record id or seq, with a time. */
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
@@ -87,7 +87,7 @@ const STATE = v.object({
   hasAnnouncedFork: v.boolean(),
 });
 
-/** The keys in the file, of the state itself, of a member and of a deposit. Released versions read them. */
+/** Maps field names of the state, a member and a deposit to their keys in the file, which released versions read. */
 const STORED_NAMES = {
   ackRanges: 'heads',
   coveredTo: 'seen',
@@ -101,7 +101,7 @@ const OUTLINE = v.looseObject({
   deposits: v.optional(v.array(v.looseObject({})), []),
 });
 
-function translated(
+function withRenamedKeys(
   { deposits, members, ...state }: { deposits: readonly object[]; members: Record<string, object> },
   rename: RenameKeys,
 ): object {
@@ -115,7 +115,7 @@ function translated(
 
 const FILE_CONTENT = v.pipe(
   OUTLINE,
-  v.transform((file): unknown => translated(file, fromFormat)),
+  v.transform((file): unknown => withRenamedKeys(file, fromFormat)),
   STATE,
 );
 
@@ -157,15 +157,15 @@ function fresh(
  */
 function migrated({ posted: times, ...stored }: Stored): MailData {
   const members = Object.entries(stored.members).map(
-    ([who, { hasConnected, hasJoined, ...known }]): [PeerKey, DeviceProgress] => [
-      who,
+    ([deviceKey, { hasConnected, hasJoined, ...progress }]): [PeerKey, DeviceProgress] => [
+      deviceKey,
       hasJoined === undefined
         ? {
-            ...known,
-            hasJoined: hasConnected === true || known.letterAt > 0,
-            heardAt: known.letterAt,
+            ...progress,
+            hasJoined: hasConnected === true || progress.letterAt > 0,
+            heardAt: progress.letterAt,
           }
-        : { ...known, hasJoined },
+        : { ...progress, hasJoined },
     ],
   );
   const items = times.map(([item]) => item);
@@ -176,7 +176,7 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
     sentAt: 0,
     from: null,
     isWelcome: false,
-    to: members.map(([who]) => shortKeyOf(who)),
+    to: members.map(([deviceKey]) => shortKeyOf(deviceKey)),
     ids: items.filter((item) => typeof item === 'string'),
     seqRanges: items.filter((item) => typeof item === 'number').map((seq) => [seq, seq]),
   };
@@ -313,8 +313,8 @@ export class MailStore {
   }
 
   /**
-   * Rereads the relays from the welcome on, for a peer whose log is empty, such as a browser that keeps it in memory. Without
-   * the log, only the cursors still name the relays.
+   * Rereads the relays from the welcome on, for a peer whose log is empty, such as a browser that keeps it in memory. The relays' URLs are
+   * taken from the cursors, because the log's record of them is gone.
    */
   rewind(now: number): void {
     const relays = Object.keys(this.#data.cursors);
@@ -338,7 +338,7 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const [path, text] = [this.#path, JSON.stringify(translated(this.#data, toFormat))];
+    const [path, text] = [this.#path, JSON.stringify(withRenamedKeys(this.#data, toFormat))];
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))

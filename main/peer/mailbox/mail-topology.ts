@@ -79,10 +79,10 @@ export class MailTopology {
     const { group, status } = this.#deps;
     const { commit } = status.current();
     const { absent, devices, relays } = this;
-    return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#overlap };
+    return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#relayOverlap };
   }
 
-  get #overlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
+  get #relayOverlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
     const { directories, group, history } = this.#deps;
     const { roster } = group;
     const pending = () => history.snapshot()?.uncommitted ?? [];
@@ -116,8 +116,11 @@ export class MailTopology {
   get isPoster(): boolean {
     const { key: self, id, leader, peers } = this.#deps.status.current();
     const devices = new Set(this.devices.map(({ member }) => member.key));
-    const able = peers.filter(({ connected, key }) => connected && devices.has(key));
+    const connectedWithKeys = peers.filter(({ connected, key }) => connected && devices.has(key));
     if (leader === id) return true;
-    return !able.some((peer) => peer.id === leader) && able.every(({ key }) => self < key);
+    return (
+      !connectedWithKeys.some((peer) => peer.id === leader) &&
+      connectedWithKeys.every(({ key }) => self < key)
+    );
   }
 }

@@ -24,7 +24,7 @@ export class RunningMailbox {
   readonly #parts: MailParts;
   readonly #alarm = new Alarm(() => void this.#refresh());
   #joiner: MailJoiner | null = null;
-  /** Until when the current backlog is collected; null while none is. */
+  /** The monotonic deadline for the relays to serve their stored mail, before it is applied anyway; null while no backlog is awaited. */
   #collectUntil: number | null = monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   #refreshing: Promise<void> = Promise.resolve();
   /** The user's read marks of pending messages as last seen, in JSON, to detect a change. */

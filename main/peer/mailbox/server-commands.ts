@@ -39,7 +39,7 @@ export class ServerCommands {
       return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))
       return badCommand('a relay’s address is like wss://relay.example.org, in lower case');
-    // The consent to the file servers ends with the mailbox.
+    // Switching the mailbox off also clears the file servers, because the group agreed to them only as part of the mailbox.
     if (unique.length === 0 && this.#topology.fileServers.length > 0)
       void outbox.sendWithoutEvent(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }));

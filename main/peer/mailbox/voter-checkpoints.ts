@@ -24,9 +24,11 @@ export class VoterCheckpoints {
 
   onVoterSet(entry: Entry, isMailboxOn: boolean): void {
     const { group, outbox } = this.#deps;
-    const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
-    for (const { key } of fresh) this.#voters.add(key);
-    if (fresh.length > 0 && entry.author === group.self && isMailboxOn)
+    const newVoters = votersIn(entry).filter(
+      ({ key }) => key !== group.self && !this.#voters.has(key),
+    );
+    for (const { key } of newVoters) this.#voters.add(key);
+    if (newVoters.length > 0 && entry.author === group.self && isMailboxOn)
       void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 }

@@ -12,7 +12,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 const LENGTHS = Uint8Array.of(0, 0, 16, 0, 65);
 const LAST_RECORD = Uint8Array.of(2);
 
-/** Only the test with the RFC's vector passes the random values. */
+/** Encrypts a payload for a subscription. Only the test with the RFC's vector passes `ephemeralKey` and `salt`. */
 export function encryptPush(
   { auth, p256dh }: Pick<PushTarget, 'auth' | 'p256dh'>,
   payload: Uint8Array,

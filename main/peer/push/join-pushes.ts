@@ -1,6 +1,6 @@
 /**
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
- * them into the invite's preview, and the joining peer sends them. It also notifies the other guests for its greetings.
+ * them into the invite's preview, and the joining peer sends them. The joining peer also notifies the other guests of its greetings.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
@@ -38,7 +38,9 @@ export function createJoinPushes({
   status,
   subscribers,
 }: JoinPushesDeps): JoinPushes {
-  function willing(device: PeerKey): { device: PeerKey; subscription: Subscription } | [] {
+  function recipientIfSubscribed(
+    device: PeerKey,
+  ): { device: PeerKey; subscription: Subscription } | [] {
     const subscription = subscribers.signedBy(device);
     if (subscription?.waiting === undefined || isMutedForNow(subscription, wallNow())) return [];
     return { device, subscription };
@@ -49,7 +51,7 @@ export function createJoinPushes({
    * since any member can admit. Activity is rounded to days, because each change of the list costs a post.
    */
   function addressees(): readonly Addressee[] {
-    // A direct chat's acceptance has its own push.
+    // A direct chat needs no join push: its acceptance is notified by a separate push (`notifyDirect`).
     if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
@@ -59,8 +61,10 @@ export function createJoinPushes({
     );
     const names = windowNamesOf(status.current().members);
     const phones = [
-      ...[group.self, ...group.devicesOf(group.self)].flatMap(willing),
-      ...others.flatMap(willing).filter(({ subscription }) => subscription.level === 'all'),
+      ...[group.self, ...group.devicesOf(group.self)].flatMap(recipientIfSubscribed),
+      ...others
+        .flatMap(recipientIfSubscribed)
+        .filter(({ subscription }) => subscription.level === 'all'),
     ].map(({ device, subscription }) => ({ subscription, name: names.get(device) ?? '' }));
     return phones
       .filter((phone) => phone === phones.find(({ name }) => name === phone.name))
@@ -78,11 +82,11 @@ export function createJoinPushes({
       ),
     send: async (pushes) => (await client?.sendJoinPushes(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
     async notifyGuests(guests, greeting) {
-      const wanting = guests.filter(
+      const guestsToNotify = guests.filter(
         (guest) => guest.level === 'all' && !isMutedForNow(guest, wallNow()),
       );
       await client?.send(
-        wanting.map((guest) => pushRequestFor(guest, greetingPush(guest, greeting))),
+        guestsToNotify.map((guest) => pushRequestFor(guest, greetingPush(guest, greeting))),
       );
     },
   };

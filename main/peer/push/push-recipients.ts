@@ -99,7 +99,7 @@ export class PushRecipients {
           records.isCovered(
             id,
             knownTo,
-            ackRanges.find((head) => head.author === author),
+            ackRanges.find((range) => range.author === author),
           )),
     };
   }

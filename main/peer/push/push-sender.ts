@@ -41,7 +41,7 @@ import {
 const POLL_MS = 1_000;
 /** The maximum age of a record that triggers a push. An older one arrives by catch-up, so another peer has already pushed it. */
 const RECORD_AGE_MS_MAX = 10 * 60_000;
-/** Time for the join request of a direct chat to be posted, and for a first answer to follow the acceptance. */
+/** Delays a push about a direct chat, so that its join request is posted first, and a first message can follow the acceptance. */
 const DIRECT_PUSH_DELAY_MS = 3_000;
 
 export interface PushSenderDeps extends Pick<

@@ -49,14 +49,14 @@ export class PushRecordPublisher {
       this.#deps;
     const [wanted, published] = [this.#encodedSubscription, directories.push.all.get(group.self)];
     if (this.#isWriting || !group.roster.isAuthorised(group.self)) return;
-    const older = new Set(
+    const olderAppKeys = new Set(
       membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),
     );
     const computers = mailbox.topology.others
       .filter(
         ({ member: { key } }) =>
           !memberDescriber.isLearner(key) &&
-          (transport === null || (older.has(key) && !mailbox.readsSubscriptions(key))),
+          (transport === null || (olderAppKeys.has(key) && !mailbox.readsSubscriptions(key))),
       )
       .slice(0, RECIPIENTS_MAX);
     if (wanted === null || computers.length === 0) {
@@ -75,11 +75,11 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isAccepted = await this.#deps.outbox.sendWithoutEvent(
+    const isDurable = await this.#deps.outbox.sendWithoutEvent(
       PUSH,
       encodeSealedSubscription(sealed),
     );
     this.#isWriting = false;
-    if (isAccepted) this.reconcile();
+    if (isDurable) this.reconcile();
   }
 }

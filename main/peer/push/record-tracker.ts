@@ -75,13 +75,13 @@ export class PushRecordTracker {
   }
 
   /**
-   * Whether a device holds the record `id`. The device has the log up to `coveredTo`, and `head` is its receipt's range for the record's
+   * Whether a device holds the record `id`. The device has the log up to `coveredTo`; `ackRange` is its receipt's range for the record's
    * author.
    */
-  isCovered(id: MessageId, coveredTo: Seq, head: AckRange | undefined): boolean {
+  isCovered(id: MessageId, coveredTo: Seq, ackRange: AckRange | undefined): boolean {
     if ((this.#tracked.get(id)?.seq ?? Infinity) <= coveredTo) return true;
-    let at: MessageId | null | undefined = head?.last;
-    for (let steps = 0; at && at !== id && at !== head?.first && steps < RECORDS_MAX; steps++)
+    let at: MessageId | null | undefined = ackRange?.last;
+    for (let steps = 0; at && at !== id && at !== ackRange?.first && steps < RECORDS_MAX; steps++)
       at = this.#tracked.get(at)?.after;
     return at === id;
   }

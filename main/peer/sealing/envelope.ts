@@ -25,7 +25,7 @@ const NONCE_BYTES = 24;
 const TAG_BYTES = 16;
 const BOX_BYTES = KEY_BYTES + TAG_BYTES;
 const FIXED_BYTES = 1 + KEY_BYTES + NONCE_BYTES + 1 + TAG_BYTES + 4;
-/** Envelopes are padded to a power of two from here on, to hide the length of a text. */
+/** Envelopes are padded to a power of two, by default of at least this size, to hide the length of a text. */
 const SMALLEST_BYTES = 2 * 1024;
 /** The most keys to cache. It exceeds any group's devices, so only a flood of strangers' keys clears the cache. */
 const SHARED_KEYS_MAX = 1_024;
@@ -59,28 +59,28 @@ export interface OpenedEnvelope {
 
 /** Seals and opens with one device's X25519 key. */
 export class Sealer {
-  readonly #own: Pick<MailIdentity, 'box' | 'boxSecret'>;
-  readonly #shared = new Map<string, Uint8Array | null>();
+  readonly #ownKeys: Pick<MailIdentity, 'box' | 'boxSecret'>;
+  readonly #sharedKeyCache = new Map<string, Uint8Array | null>();
 
   constructor(own: Pick<MailIdentity, 'box' | 'boxSecret'>) {
-    this.#own = own;
+    this.#ownKeys = own;
   }
 
   /** `crypto_box_beforenm`. Null for a key of low order, whose shared secret any eavesdropper knows. */
   #sharedKey(box: string): Uint8Array | null {
-    const cached = this.#shared.get(box);
+    const cached = this.#sharedKeyCache.get(box);
     if (cached !== undefined) return cached;
     let key: Uint8Array | null = null;
     try {
-      const secret = x25519.getSharedSecret(this.#own.boxSecret, bytesOfHex(box));
+      const secret = x25519.getSharedSecret(this.#ownKeys.boxSecret, bytesOfHex(box));
       const words = new Uint32Array(KEY_BYTES / 4);
       hsalsa(SIGMA, uint32sOf(secret), new Uint32Array(4), words);
       key = new Uint8Array(words.buffer);
     } catch {
       // The library refuses an all-zero shared secret.
     }
-    if (this.#shared.size >= SHARED_KEYS_MAX) this.#shared.clear();
-    this.#shared.set(box, key);
+    if (this.#sharedKeyCache.size >= SHARED_KEYS_MAX) this.#sharedKeyCache.clear();
+    this.#sharedKeyCache.set(box, key);
     return key;
   }
 
@@ -103,7 +103,7 @@ export class Sealer {
     const [key, nonce] = [secureRandomBytes(KEY_BYTES), secureRandomBytes(NONCE_BYTES)];
     const w = new ByteWriter();
     w.u8(VERSION);
-    w.key(this.#own.box);
+    w.key(this.#ownKeys.box);
     w.bytes(nonce);
     w.u8(shared.length);
     for (const { isCc, secret } of shared)

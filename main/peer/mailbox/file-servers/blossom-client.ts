@@ -55,7 +55,7 @@ export class BlossomClient {
     const running = new Map<string, Promise<void>>();
     const answers: (Uint8Array | Failure)[] = [];
     let chunksReceived = 0;
-    const ask = async (server: string): Promise<void> => {
+    const downloadFrom = async (server: string): Promise<void> => {
       const start = monotonicNow();
       if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
       const answer = await this.#getVerified(server, hash, () => chunksReceived++);
@@ -65,7 +65,7 @@ export class BlossomClient {
     };
     while (answers.length < servers.length) {
       const next = chunksReceived === 0 || running.size === 0 ? untried.shift() : undefined;
-      if (next !== undefined) running.set(next, ask(next));
+      if (next !== undefined) running.set(next, downloadFrom(next));
       chunksReceived = 0;
       await waitAtMost(Promise.race(running.values()), HEDGE_MS);
       const part = answers.find((answer) => typeof answer !== 'string');
@@ -91,9 +91,9 @@ export class BlossomClient {
   }
 
   async readBack(server: string, hash: string, part: Uint8Array): Promise<ServerProbe['result']> {
-    const served = await this.#get(server, hash);
-    if (served === null) return 'unreachable';
-    return crypto.timingSafeEqual(served, part) ? 'keeps' : 'dropping';
+    const responseBody = await this.#get(server, hash);
+    if (responseBody === null) return 'unreachable';
+    return crypto.timingSafeEqual(responseBody, part) ? 'keeps' : 'dropping';
   }
 
   /** Resolves with whether the server's response is definitive, so that no retry is needed. The server may keep the part all the same. */
@@ -112,9 +112,9 @@ export class BlossomClient {
     hash: string,
     onData: () => void,
   ): Promise<Uint8Array | Failure> {
-    const served = await this.#get(server, hash, onData);
-    if (served === null) return 'unreachable';
-    return (await hashOfPart(served)) === hash ? served : 'dropping';
+    const responseBody = await this.#get(server, hash, onData);
+    if (responseBody === null) return 'unreachable';
+    return (await hashOfPart(responseBody)) === hash ? responseBody : 'dropping';
   }
 
   /** The unverified body; null if the server does not answer. */

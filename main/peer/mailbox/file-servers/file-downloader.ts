@@ -14,7 +14,7 @@ import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
 import { fileKeyOf, openPart } from './sealed-blob.ts';
 
-/** One file may be in many messages, each with its own blob. */
+/** One file may be in many messages, each with its own blob. A download tries the blobs of at most this many. */
 const MESSAGES_MAX = 4;
 /** A file without a blob pointer is assumed to be uploading until this age, or until the user requests it. Then it is reported missing. */
 const UPLOAD_GRACE_MS = 10 * 60_000;
@@ -94,7 +94,7 @@ export class FileDownloader {
       .map(({ message }) => shortIdOf(message));
   }
 
-  /** The messages to download a file from. The oldest is always among them, so that a member can't crowd it out. */
+  /** The messages to download a file from. The oldest is always among them, so that a member can't displace it with newer ones. */
   #messagesOf(digest: string): readonly SentFile[] {
     const { index } = this.#deps.files;
     const sizes = index.files.get(digest)?.sizesToFetch ?? [];

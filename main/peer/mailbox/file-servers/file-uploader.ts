@@ -67,7 +67,7 @@ export class FileUploader {
   isDelivered(file: SentFile): boolean {
     const { isSelfPerson, topology } = this.#deps;
     return topology.others.some(
-      ({ member: { key } }) => !isSelfPerson(key) && this.#has(key, file),
+      ({ member: { key } }) => !isSelfPerson(key) && this.#deviceHasFile(key, file),
     );
   }
 
@@ -77,7 +77,7 @@ export class FileUploader {
     if (file.author !== self) return null;
     if (!isRecent(file)) return this.#isPointerPublished(file) ? { kind: 'gone' } : null;
     const keys = topology.others.map(({ member }) => member.key);
-    const receivedBy = keys.filter((key) => this.#has(key, file));
+    const receivedBy = keys.filter((key) => this.#deviceHasFile(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
     const copies = this.#copiesOf(file);
     const lacksCopies = copies < uploader.copiesNeeded;
@@ -141,11 +141,13 @@ export class FileUploader {
     if (this.#discarded.has(message) || this.jobs.isRunning(message)) return;
     this.#discarded.add(message);
     const upload = mailStore.data.blobs.files[message];
-    const own = directory.pointersTo(message, self).find(({ record }) => record.author === self);
+    const ownPointer = directory
+      .pointersTo(message, self)
+      .find(({ record }) => record.author === self);
     delete mailStore.data.blobs.files[message];
     if (upload !== undefined && upload.sentTo.length > 0) uploader.discard(upload);
-    else if (own !== undefined)
-      uploader.discard({ parts: [...own.parts], sentTo: [...topology.fileServers] });
+    else if (ownPointer !== undefined)
+      uploader.discard({ parts: [...ownPointer.parts], sentTo: [...topology.fileServers] });
   }
 
   #heldAmong(isChosen: (file: SentFile) => boolean): readonly SentFile[] {
@@ -168,10 +170,10 @@ export class FileUploader {
   }
 
   #isMissingOnAny(file: SentFile, devices: readonly PeerKey[]): boolean {
-    return devices.some((key) => !this.#has(key, file));
+    return devices.some((key) => !this.#deviceHasFile(key, file));
   }
 
-  #has(device: PeerKey, { author, digest, message }: SentFile): boolean {
+  #deviceHasFile(device: PeerKey, { author, digest, message }: SentFile): boolean {
     const { deviceState, files } = this.#deps;
     return (
       deviceState(device).has.includes(shortIdOf(message)) ||
@@ -201,8 +203,8 @@ export class FileUploader {
     const { directory, self, uploader, wakeWithin } = this.#deps;
     const upload = this.#uploadOf(file);
     if (upload !== undefined) {
-      // After the author's first hour, a missing second copy waits for the next check: each try at a refusing server costs a part's
-      // traffic.
+      // Only the author retries a missing second copy at once, and only in the file's first hour. Otherwise that waits for the next check,
+      // because each attempt at a refusing server wastes the upload of a part.
       const isNew = file.author === self && ageOf(file.sentAt) < HOUR_MS;
       const lacksCopies = this.#copiesOf(file) < (isNew ? uploader.copiesNeeded : 1);
       return lacksCopies || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
@@ -269,10 +271,10 @@ export class FileUploader {
    * bytes.
    */
   async #seal(file: SentFile, index: number): Promise<Uint8Array | null> {
-    const { blobs, index: known } = this.#deps.files;
+    const { blobs, index: fileIndex } = this.#deps.files;
     const manifest = await blobs.manifestOf(file.digest);
     const chunk = await blobs.readChunk(file.digest, index);
-    if (manifest === null || chunk === null || !known.sent.has(file.message)) return null;
+    if (manifest === null || chunk === null || !fileIndex.sent.has(file.message)) return null;
     const position = { index, isLast: index === fileChunkCount(file.size) - 1 };
     return sealPart(fileKeyOf(file), position, index === 0 ? concatBytes(manifest, chunk) : chunk);
   }

@@ -1,6 +1,6 @@
 /**
- * Loads an offered history in two passes over the spool. The first downloads it and verifies its hash chain. The second gives the
- * replica those entries that a trusted checkpoint covers, a part at a time.
+ * Loads the history that a history pointer names, in two passes. The first downloads it to disk (the spool) and verifies its hash chain.
+ * The second gives the replica those entries that a trusted checkpoint covers, a part at a time.
  */
 import { type HistoryPointer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
 import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
@@ -35,7 +35,7 @@ export interface HistoryDownloaderDeps extends BlobContext, Pick<ServiceParts, '
   readonly spool: PartSpool;
 }
 
-/** `useless`: the offer is invalid, or brings nothing new. */
+/** `useless`: the history pointer is invalid, or brings nothing new. */
 type Failure = DownloadFailure | 'useless';
 
 /** The result of verifying that a history is one hash chain. */
@@ -87,7 +87,7 @@ export class HistoryDownloader {
     );
     const [next] = blobs.offers;
     if (next === undefined && spool.mayHaveParts) this.jobs.tryStart(JOB, '', () => spool.clear());
-    // Don't load an offer during a catch-up over a connection, which fetches the same entries.
+    // Don't load a history during a catch-up over a connection, which fetches the same entries.
     if (next === undefined || !runner.isCaughtUp) return;
     const keys = blobs.offers.map(({ offer }) => offer.key);
     const inputs = servers + keys.sort().join();
@@ -110,14 +110,14 @@ export class HistoryDownloader {
       mailStore.closeGap(runner.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((other) => other !== received);
-    // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
-    const isKept =
+    // A server that did not answer may come back before another member sends a new history pointer, so this one is kept.
+    const keepsPointer =
       verified === 'in-doubt' && !data.blobs.offers.some((other) => other.from === from);
-    if (isKept) data.blobs.offers.push(received);
-    if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();
+    if (keepsPointer) data.blobs.offers.push(received);
+    if (!keepsPointer || data.blobs.triedOffer !== offerIdOf(offer)) announce();
     data.blobs.triedOffer = offerIdOf(offer);
     mailStore.scheduleSave();
-    return !isKept && spool.clear();
+    return !keepsPointer && spool.clear();
   }
 
   /** Reads a part from the spool, or else from a server. */
@@ -176,15 +176,15 @@ export class HistoryDownloader {
   }
 
   /**
-   * Whether a checkpoint by `signer`, in an offer from `sender`, can be trusted. An empty log knows no voters, so then one of the two
-   * must be the founder, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
+   * Whether a checkpoint by `signer`, in a history pointer from `sender`, can be trusted. An empty log lists no voters, so then one of the
+   * two must be the founder, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
    */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
     const { group, mailStore, runner } = this.#deps;
-    const anchors = [group.knownGroup?.roots.founder, ...mailStore.data.blobs.welcomedBy];
-    const mayBegin = anchors.includes(signer) || anchors.includes(sender);
+    const trustAnchors = [group.knownGroup?.roots.founder, ...mailStore.data.blobs.welcomedBy];
+    const mayStartLog = trustAnchors.includes(signer) || trustAnchors.includes(sender);
     return (
-      (runner.commitIndex > 0 || mayBegin) && runner.replica?.trustsCheckpointBy(signer) === true
+      (runner.commitIndex > 0 || mayStartLog) && runner.replica?.trustsCheckpointBy(signer) === true
     );
   }
 

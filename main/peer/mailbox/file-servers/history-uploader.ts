@@ -1,6 +1,6 @@
 /**
- * Encrypts the log entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob still contains messages
- * that are deleted later, so its key is random, and the blob is deleted as soon as those devices have it.
+ * Encrypts the log entries that absent devices lack into a blob, uploads it, and posts a history pointer to it in a letter. The blob still
+ * contains messages that are deleted later, so its key is random, and the blob is deleted as soon as those devices have it.
  */
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import {
@@ -58,7 +58,7 @@ export class HistoryUploader {
     this.jobs = new JobPool(deps);
   }
 
-  /** The offer for the next letter, once a server has all of its blob. */
+  /** The history pointer for the next letter, once a server has all of its blob. */
   get offer(): HistoryPointer | null {
     const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
     if (offer === null) return null;
@@ -72,11 +72,11 @@ export class HistoryUploader {
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.coveredTo > receipt.commit || (isFarBehind && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
-    // Close the offer once the device has tried it, or still hasn't a day later: it has then probably missed the offer's letter.
+    // Forget the history pointer once the device has tried it, or still hasn't a day later: it has then probably missed that letter.
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
   }
 
-  /** Tracks any member's history offer, so that the members don't all upload the same history. */
+  /** Tracks any member's history pointer, so that the members don't all upload the same history. */
   onOffer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
@@ -84,7 +84,7 @@ export class HistoryUploader {
       this.#deps.deviceState(key).openOffer = { id: offerIdOf(offer), sentAt };
   }
 
-  /** Called once a letter of this device is on a relay. A partial welcome makes a history due. */
+  /** Called once a letter of this device is on a relay. After a welcome without the history, a history upload is due at once. */
   onPosted(letter: Letter): void {
     const unannounced = this.#unannounced;
     this.onOffer(letter);
@@ -184,7 +184,7 @@ export class HistoryUploader {
   #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
       this.#commitOf(key) < seq && this.#deps.deviceState(key).isAble !== false;
-    // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
+    // Until a letter has announced the history, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(shortKeyOf)).some(lacks);
   }

@@ -27,7 +27,7 @@ import { HistoryDownloader, type HistoryDownloaderDeps } from './history-downloa
 import { HistoryUploader, type HistoryUploaderDeps } from './history-uploader.ts';
 import { PartSpool } from './part-spool.ts';
 
-/** Changes within this time share one step. */
+/** Changes within this time are batched into one call of `#step`. */
 const BATCH_MS = 50;
 /** If a photo is on no file server after this long, a reduced picture is sent for it, since the sender's browser tab may close soon. */
 const FIRST_COPY_MS = 3_000;
@@ -62,7 +62,7 @@ export class FileServerTransfers implements FileMailer {
   } | null = null;
   readonly #attaching: Promise<void>;
   /** Each file's last reported `FileServerState` as JSON, by digest. */
-  #reportedMail = new Map<string, string>();
+  #reportedFileStates = new Map<string, string>();
   #reportedStatus = '';
   /** The files that this device had at the last step; null before the first. */
   #previousFiles: ReadonlySet<MessageId> | null = null;
@@ -129,7 +129,7 @@ export class FileServerTransfers implements FileMailer {
     };
   }
 
-  /** Whether a letter should go out for its blob section alone. */
+  /** Whether the blob section has news that needs a letter, even if nothing else is due. */
   get isSectionDue(): boolean {
     const hasAny =
       this.#announceCounts.made > this.#announceCounts.posted ||
@@ -157,9 +157,10 @@ export class FileServerTransfers implements FileMailer {
     this.#announceCounts.composed = isForAll
       ? this.#announceCounts.made
       : this.#announceCounts.posted;
-    // Send the FILE_SERVERS record with a history offer, because a welcome from an older app does not name the servers.
-    const choice = blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
-    return { ...letter, blobs, messages: letter.messages.concat(choice) };
+    // Send the FILE_SERVERS record with a history pointer, because a welcome from an older app does not name the servers.
+    const serverChoiceRecord =
+      blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
+    return { ...letter, blobs, messages: letter.messages.concat(serverChoiceRecord) };
   }
 
   onPosted(letter: Letter): void {
@@ -190,7 +191,7 @@ export class FileServerTransfers implements FileMailer {
     this.#wakeWithin(0);
   }
 
-  /** A file counts as received even if its reader has removed the local copy since. */
+  /** Adds to the files that a device has received. A file stays listed even if the device has removed its copy since. */
   #trackHeld(key: PeerKey, ids: readonly number[]): void {
     const device = this.#context.deviceState(key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
@@ -239,7 +240,7 @@ export class FileServerTransfers implements FileMailer {
     this.#alarm.clear();
     this.#context.client.close();
     void this.#deps.files.setMailer(null);
-    for (const digest of this.#reportedMail.keys()) this.#files?.local.mailChanged(digest);
+    for (const digest of this.#reportedFileStates.keys()) this.#files?.local.mailChanged(digest);
   }
 
   /** Call it after {@link close} when this device stops using the mailbox. A spooled history would keep deleted texts. */
@@ -292,18 +293,18 @@ export class FileServerTransfers implements FileMailer {
     if (this.#files === null) return;
     const { local, fileUploader } = this.#files;
     const { self } = this.#context;
-    const own = recent.filter(({ author }) => author === self);
+    const ownFiles = recent.filter(({ author }) => author === self);
     const hasArrived = ({ author, message }: SentFile): boolean =>
       author !== self && this.#previousFiles?.has(message) === false;
     if (recent.some(hasArrived)) this.#deps.mailStore.requireReceipt('due');
     this.#previousFiles = new Set(recent.map(({ message }) => message));
-    for (const file of own)
+    for (const file of ownFiles)
       if (fileUploader.isDelivered(file)) local.holders.markDelivered(file.digest);
-    const before = this.#reportedMail;
-    this.#reportedMail = new Map();
-    for (const digest of [...own.map((file) => file.digest), ...local.exchange.wanted]) {
+    const before = this.#reportedFileStates;
+    this.#reportedFileStates = new Map();
+    for (const digest of [...ownFiles.map((file) => file.digest), ...local.exchange.wanted]) {
       const mail = this.transferStateOf(digest);
-      this.#reportedMail.set(digest, JSON.stringify(mail));
+      this.#reportedFileStates.set(digest, JSON.stringify(mail));
       if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);
     }
   }

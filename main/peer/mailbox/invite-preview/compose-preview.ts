@@ -66,7 +66,7 @@ async function pinsOf(
 function firstAdmissionOf({ group }: ComposePreviewDeps): FirstAdmission {
   const self = group.personOf(group.self);
   const others = [...group.roster.admittedDevices.values()].filter(({ person }) => person !== self);
-  // The founder has no voucher, so any other member gets 0, and has no intro.
+  // The founder has no admission record, which counts as 0. So on any other member's device both values are 0, and there is no intro.
   return {
     seq: Math.min(...others.map(({ seq, record }) => (record === null ? 0 : (seq ?? Infinity)))),
     sentAt: Math.min(...others.map(({ record }) => record?.sentAt ?? 0)),

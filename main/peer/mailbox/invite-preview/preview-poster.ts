@@ -134,7 +134,7 @@ export class InvitePreviewPoster {
     content: { preview: InvitePreview; digest: string } | null,
   ): Promise<void> {
     const { joinPushes, identity, relays, topology, mailStore } = this.#deps;
-    // Later than its predecessor, even if the clock was set back.
+    // Readers keep the newest preview, so `writtenAt` must exceed the previous one's even if the clock was set back.
     const previousAt = mailStore.invitePreviews[invite.key]?.writtenAt ?? 0;
     const writtenAt = Math.max(wallNow(), previousAt + 1);
     const preview = content?.preview ?? { description: '', pins: [] };

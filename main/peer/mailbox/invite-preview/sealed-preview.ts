@@ -25,34 +25,34 @@ function signedBytes({ invite }: BearerInvite, encoded: Uint8Array): Uint8Array 
   return concatBytes(encodeUtf8('lockstep teaser\0'), bytesOfHex(invite.key), encoded);
 }
 
-export function invitePreviewTagOf(ticket: BearerInvite): string {
-  return hexOf(derive(ticket, 'tag'));
+export function invitePreviewTagOf(bearerInvite: BearerInvite): string {
+  return hexOf(derive(bearerInvite, 'tag'));
 }
 
 export function sealInvitePreview(
   dated: DatedInvitePreview,
-  ticket: BearerInvite,
+  bearerInvite: BearerInvite,
   inviter: Identity,
 ): OutgoingEvent {
   const encoded = encodeInvitePreview(dated);
-  const signed = concatBytes(inviter.sign(signedBytes(ticket, encoded)), encoded);
+  const signed = concatBytes(inviter.sign(signedBytes(bearerInvite, encoded)), encoded);
   return {
-    signer: derive(ticket, 'signer'),
-    tag: invitePreviewTagOf(ticket),
-    content: sealWithKey(derive(ticket, 'key'), signed),
+    signer: derive(bearerInvite, 'signer'),
+    tag: invitePreviewTagOf(bearerInvite),
+    content: sealWithKey(derive(bearerInvite, 'key'), signed),
   };
 }
 
 /** Null unless the invite's maker has signed it for this invite. */
 export function openInvitePreview(
   sealed: Uint8Array,
-  ticket: BearerInvite,
+  bearerInvite: BearerInvite,
 ): DatedInvitePreview | null {
-  const opened = openWithKey(derive(ticket, 'key'), sealed);
+  const opened = openWithKey(derive(bearerInvite, 'key'), sealed);
   if (opened === null || opened.length < SIGNATURE_BYTES) return null;
   const signature = opened.subarray(0, SIGNATURE_BYTES);
   const encoded = opened.subarray(SIGNATURE_BYTES);
-  return verifySignature(ticket.invite.maker, signedBytes(ticket, encoded), signature)
+  return verifySignature(bearerInvite.invite.maker, signedBytes(bearerInvite, encoded), signature)
     ? decodeInvitePreview(encoded)
     : null;
 }

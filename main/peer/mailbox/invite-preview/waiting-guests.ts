@@ -120,9 +120,9 @@ export class WaitingGuests {
     if (request === null) return;
     const { admission, keys, pushedAt = 0, signed } = request;
     const { joiner } = admission;
-    const known = this.#guests.get(joiner);
-    if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
-    if (joiner === self || createdAt <= (known?.requestedAt ?? 0)) return;
+    const knownGuest = this.#guests.get(joiner);
+    if (knownGuest === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
+    if (joiner === self || createdAt <= (knownGuest?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, inviteLink.ticket.invite.key, author)) return;
     const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
@@ -139,7 +139,7 @@ export class WaitingGuests {
     });
   }
 
-  /** Shows a guest only after the relays have been asked for its welcome. */
+  /** Updates `#waiting`. A guest is listed only after the relays have been searched for its welcome, and had none. */
   #update(): void {
     const { onChange, relays } = this.#deps;
     if (this.#progress.synced.size === 0) return;

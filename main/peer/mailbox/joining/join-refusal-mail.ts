@@ -1,5 +1,5 @@
 /**
- * Tells joining peers by mail that their invite has ended. A notice is a list of the refused requests' 32-byte ids
+ * Tells joining peers by mail that their invite has ended. This refusal mail is a list of the refused requests' 32-byte ids
  * (`refusalIdOf`), padded with random bytes.
  */
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
@@ -13,15 +13,15 @@ import type { MailTopology } from '../mail-topology.ts';
 import type { RefusalPoster } from '../refusal-poster.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 
-/** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
+/** A burst of three posts, then one per ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
 const ID_BYTES = 32;
 const IDS_MAX = 128;
 
-/** Whether a notice refuses the request with this id. */
-export function listsRefusal(notice: Uint8Array, refusalId: Uint8Array): boolean {
-  for (let at = 0; at < notice.length; at += ID_BYTES)
-    if (bytesEqual(notice.subarray(at, at + ID_BYTES), refusalId)) return true;
+/** Whether refusal mail lists the request with this id. */
+export function listsRefusal(refusalMail: Uint8Array, refusalId: Uint8Array): boolean {
+  for (let at = 0; at < refusalMail.length; at += ID_BYTES)
+    if (bytesEqual(refusalMail.subarray(at, at + ID_BYTES), refusalId)) return true;
   return false;
 }
 
@@ -34,7 +34,7 @@ export interface JoinRefusalMailDeps {
 export class JoinRefusalMail {
   readonly #deps: JoinRefusalMailDeps;
   readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
-  /** The ids for the next notice, hex. */
+  /** The ids for the next refusal mail, hex. */
   readonly #refusalIds = new Set<string>();
 
   constructor(deps: JoinRefusalMailDeps) {

@@ -57,7 +57,7 @@ export interface JoinRequest {
   readonly subscription?: Subscription | undefined;
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];
-  /** When a push service took the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
+  /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
   readonly pushedAt?: number | undefined;
 }
 
@@ -83,17 +83,17 @@ export function welcomeTagOf(groupId: Uint8Array, box: string): string {
   return hexOf(derive(groupId, 'welcome tag', box));
 }
 
-/** The tag of the notices that list refused requests. */
+/** The tag of refusal mail, which lists refused requests. */
 export function refusalTagOf(groupId: Uint8Array): string {
   return hexOf(derive(groupId, 'refusal tag', ''));
 }
 
-/** The 32-byte identifier by which a refusal notice lists one peer's request with one invite. */
-export function refusalIdOf(groupId: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
-  return derive(groupId, 'refusal', invite + who);
+/** The 32-byte identifier by which refusal mail lists one peer's request with one invite. */
+export function refusalIdOf(groupId: Uint8Array, invite: InviteKey, joiner: PeerKey): Uint8Array {
+  return derive(groupId, 'refusal', invite + joiner);
 }
 
-/** The tag of the notices that browsers are forbidden. */
+/** The tag of ban mail, which says that browsers are forbidden. */
 export function banTagOf(groupId: Uint8Array): string {
   return hexOf(derive(groupId, 'ban tag', ''));
 }
@@ -108,9 +108,9 @@ export function sealJoinRequest(
   writeMailKeys(w, keys);
   w.u8(isLearner ? 1 : 0);
   const encoded = subscription && encodeSubscription(subscription, admission.joiner);
-  const fits = encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX;
-  w.u16(fits ? encoded.length : 0);
-  if (fits) w.bytes(encoded);
+  const subscriptionFits = encoded !== undefined && encoded.length <= SUBSCRIPTION_BYTES_MAX;
+  w.u16(subscriptionFits ? encoded.length : 0);
+  if (subscriptionFits) w.bytes(encoded);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
   const room = REQUEST_BYTES - w.length - 1 - TIME_BYTES;

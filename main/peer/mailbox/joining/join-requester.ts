@@ -14,7 +14,7 @@ import type { MailStore } from '../mail-store.ts';
 import { postStamped } from '../stamped-post.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 
-/** A seed gets this long to answer before the request is posted. */
+/** The request is posted no sooner than this after startup, so that a direct connection to a seed address can succeed first. */
 const SEED_TIMEOUT_MS = 2_000;
 /** A request is posted again after this long, because the request or its welcome may have expired. */
 export const REPOST_MS = 2 * DAY_MS;

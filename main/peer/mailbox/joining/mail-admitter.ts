@@ -184,19 +184,19 @@ export class MailAdmitter {
       const needsKeys = !isAdmitted || this.#lacksKeys(admission.joiner);
       if (!needsKeys || (await this.#publishKeys(request))) admitted.push(request);
     }
-    // The greetings follow all admissions, so that the conversation shows those as one line.
+    // The greetings follow all admissions, so that the UI can merge the consecutive admissions into one row.
     this.#deliverGreetings(admitted);
     this.#isAdmitting = false;
     return nextDueAt;
   }
 
   /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */
-  #lacksKeys(who: PeerKey): boolean {
+  #lacksKeys(device: PeerKey): boolean {
     const { directories, group, onlinePeers } = this.#deps;
     return (
-      !onlinePeers.hasConnectionTo(who) &&
-      !directories.mail.hasKeys(who) &&
-      group.roster.isAuthorised(who)
+      !onlinePeers.hasConnectionTo(device) &&
+      !directories.mail.hasKeys(device) &&
+      group.roster.isAuthorised(device)
     );
   }
 
@@ -209,7 +209,7 @@ export class MailAdmitter {
 
   /**
    * Passes the messages in the join requests (their greetings) to the replica like any mail, so duplicates have no effect (M2). They are
-   * merged by time, as the guests have seen them.
+   * merged by time, the order in which the waiting guests saw them.
    */
   #deliverGreetings(requests: readonly JoinRequest[]): void {
     const { group, runner } = this.#deps;

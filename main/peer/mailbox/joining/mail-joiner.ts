@@ -1,5 +1,5 @@
 /**
- * The joining peer's side of joining by mail: has its request posted, reads the invite preview, notices a refusal, and authenticates the
+ * The joining peer's side of joining by mail: has its request posted, reads the invite preview, detects a refusal, and authenticates the
  * welcome. It runs until the peer has stored the group's relays, so a peer that was stopped halfway through its welcome asks again.
  */
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
@@ -30,7 +30,7 @@ import { listsRefusal } from './join-refusal-mail.ts';
 const JOIN_PUSH_DELAY_MS = 5_000;
 /** After the invite preview, a slow relay gets this long to list the other guests. */
 const GUESTS_READ_MS = 1_500;
-/** A guest sends no join push if another has done so during its visit, or this long before: for a first visit, and a later one. */
+/** No join push is sent if another guest has sent one since this long before startup. `later`: an earlier run has posted a request. */
 const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
@@ -51,7 +51,7 @@ export interface MailJoinerDeps extends Pick<
 export class MailJoiner {
   readonly requester: JoinRequester;
   /**
-   * The tag of refusal notices. Any holder of the link can post under it, so a notice is only reported to the user, and does not end the
+   * The tag of refusal mail. Any holder of the link can post under it, so a refusal is only reported to the user, and does not end the
    * join.
    */
   readonly refusalTag: string | null;
@@ -71,7 +71,7 @@ export class MailJoiner {
   #isClosed = false;
   /** The newest posted greeting, until the other guests are known and can be notified of it. */
   #greetingToPush: Greeting | undefined;
-  #ringingGuests: Promise<unknown> = Promise.resolve();
+  #notifyingGuests: Promise<unknown> = Promise.resolve();
 
   constructor(deps: MailJoinerDeps) {
     const { relays, stage, mailStore } = deps;
@@ -82,8 +82,10 @@ export class MailJoiner {
     this.refusalTag = inviteLink && refusalTagOf(inviteLink.groupId);
     this.#previewReader = inviteLink && new InvitePreviewReader(relays, inviteLink, onChange);
     const self = deps.keys.identity.publicKey;
-    const isShared = inviteLink !== null && inviteLink.ticket.invite.uses !== 1;
-    this.#otherGuests = isShared ? new WaitingGuests({ inviteLink, onChange, relays, self }) : null;
+    const isMultiUseInvite = inviteLink !== null && inviteLink.ticket.invite.uses !== 1;
+    this.#otherGuests = isMultiUseInvite
+      ? new WaitingGuests({ inviteLink, onChange, relays, self })
+      : null;
     this.#relaysRead = this.#whenRelaysRead();
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
@@ -122,7 +124,7 @@ export class MailJoiner {
   /** Posts a due join request and sends the join push without the usual delays, since this peer may be about to stop. */
   async flush(): Promise<void> {
     await this.requester.postIfDue();
-    await Promise.all([this.#sendJoinPush(), this.#ringingGuests]);
+    await Promise.all([this.#sendJoinPush(), this.#notifyingGuests]);
   }
 
   /** Retries a failed post of the join request. Call it when a relay has been connected and read, since the failure's cause may be gone. */
@@ -132,7 +134,7 @@ export class MailJoiner {
     else void this.requester.postIfDue();
   }
 
-  /** Returns false if the event is not a refusal notice. */
+  /** Returns false if the event is not refusal mail. */
   receive({ content, tag }: RelayEvent): boolean {
     if (this.#inviteLink === null || tag !== this.refusalTag) return false;
     const { groupId, ticket } = this.#inviteLink;
@@ -195,8 +197,8 @@ export class MailJoiner {
       author: network.member.name,
       text: greeting.text,
     };
-    this.#ringingGuests = Promise.all([
-      this.#ringingGuests,
+    this.#notifyingGuests = Promise.all([
+      this.#notifyingGuests,
       joinPushes.notifyGuests(guests, message),
     ]);
   }
@@ -224,7 +226,7 @@ export class MailJoiner {
     if (sent.length > 0)
       mailStore.updateJoin({ notified: sent.map(({ name }) => name), pushedAt: wallNow() });
     onChange();
-    // The request tells the next guests that they need not send the join pushes.
+    // Repost the request: its `pushedAt` tells later guests that they need not send the join pushes.
     if (sent.length > 0) await this.requester.post();
   }
 }

@@ -88,7 +88,7 @@ export class RecordIndex {
     if (recordTypeOf(record.body) === LIST) this.#lists.push(record);
     else if (payload.kind === 'group-info') this.#info.push({ change: payload.change, record });
     else if (payload.kind === 'departure' || payload.kind === 'removal')
-      this.#leavers.push(...this.#stepsIn(record));
+      this.#leavers.push(...this.#changesMadeBy(record));
     else if ('message' in payload) {
       const records = this.#byTarget.get(payload.message) ?? [];
       records.push(record);
@@ -125,8 +125,8 @@ export class RecordIndex {
   openLists(): readonly Message[] {
     const open: Message[] = [];
     for (const list of this.#lists.toReversed()) {
-      const steps = this.#stepsOf(list, ({ body }) => recordTypeOf(body) !== LIST_PICK);
-      if (this.#contentOf(list, steps)?.list?.isClosed === false) open.push(list);
+      const changes = this.#changesOf(list, ({ body }) => recordTypeOf(body) !== LIST_PICK);
+      if (this.#contentOf(list, changes)?.list?.isClosed === false) open.push(list);
       if (open.length === LISTS_MAX) break;
     }
     return open;
@@ -154,55 +154,55 @@ export class RecordIndex {
 
   /** Null if the message is deleted or hidden. */
   currentContentOf(message: Message): Content | null {
-    return this.#contentOf(message, this.#allStepsOf(message));
+    return this.#contentOf(message, this.#allChangesOf(message));
   }
 
-  #allStepsOf(message: Message, hasValidSignature?: SignatureCheck): readonly RecordedChange[] {
+  #allChangesOf(message: Message, hasValidSignature?: SignatureCheck): readonly RecordedChange[] {
     return [
-      ...this.#stepsOf(message, (record) => !this.#isDeleted(record), hasValidSignature),
+      ...this.#changesOf(message, (record) => !this.#isDeleted(record), hasValidSignature),
       ...this.#leavers,
     ].sort((a, b) => byLogOrder(a.record, b.record));
   }
 
   #recordsOf(message: Message, hasValidSignature?: SignatureCheck): readonly Message[] {
     const owner = this.#deps.group.personOf(message.author);
-    const steps = this.#allStepsOf(message, hasValidSignature);
-    const content = this.#contentOf(message, steps);
+    const changes = this.#allChangesOf(message, hasValidSignature);
+    const content = this.#contentOf(message, changes);
     if (content === null) return [];
     const needed = [
-      steps.findLast(({ author, kind }) => kind === 'edit' && author === owner),
-      steps.findLast((step) => step.kind === 'move' && mayMove(step, owner)),
-      ...(content.list === undefined ? [] : stepsNeededFor(content.list, owner, steps)),
+      changes.findLast(({ author, kind }) => kind === 'edit' && author === owner),
+      changes.findLast((change) => change.kind === 'move' && mayMove(change, owner)),
+      ...(content.list === undefined ? [] : changesNeededFor(content.list, owner, changes)),
     ];
-    return [message, ...needed.flatMap((step) => step?.record ?? [])];
+    return [message, ...needed.flatMap((change) => change?.record ?? [])];
   }
 
-  #contentOf({ author, body }: Message, steps: readonly RecordedChange[]): Content | null {
+  #contentOf({ author, body }: Message, changes: readonly RecordedChange[]): Content | null {
     const payload = payloadOf(body);
     if (payload.kind !== 'text') return null;
-    const content = contentAfterChanges(payload, this.#deps.group.personOf(author), steps);
+    const content = contentAfterChanges(payload, this.#deps.group.personOf(author), changes);
     return content.kind === 'text' ? content : null;
   }
 
   #isDeleted(record: Message): boolean {
     const owner = this.#deps.group.personOf(record.author);
-    return this.#stepsOf(record, () => true).some(
+    return this.#changesOf(record, () => true).some(
       ({ author, kind }) => kind === 'deletion' && author === owner,
     );
   }
 
-  #stepsOf(
+  #changesOf(
     { id }: Message,
     isWanted: (record: Message) => boolean,
     hasValidSignature?: SignatureCheck,
   ): readonly RecordedChange[] {
     return (this.#byTarget.get(id) ?? [])
       .filter(isWanted)
-      .flatMap((record) => this.#stepsIn(record, hasValidSignature));
+      .flatMap((record) => this.#changesMadeBy(record, hasValidSignature));
   }
 
-  /** Folds one record as the view does. */
-  #stepsIn(
+  /** The changes that one record makes, computed with the same fold as the view uses. */
+  #changesMadeBy(
     record: Message,
     hasValidSignature: SignatureCheck = this.#deps.history.hasValidSignature,
   ): readonly RecordedChange[] {
@@ -225,30 +225,34 @@ export class RecordIndex {
   }
 }
 
-/** The steps that suffice for a list's result: its added options, the picks that still stand, and its closing. */
-function stepsNeededFor(
+/** The changes needed to reproduce a list's current state: its added options, the picks that still stand, and its closing. */
+function changesNeededFor(
   result: List,
   owner: PersonKey,
-  steps: readonly RecordedChange[],
+  changes: readonly RecordedChange[],
 ): readonly RecordedChange[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
   const blank: List = { ...result, options, isClosed: false };
   const structural: RecordedChange[] = [];
   const picks = new Map<PersonKey, readonly Extract<RecordedChange, { kind: 'pick' }>[]>();
-  for (const step of steps) {
-    const { author } = step;
-    if (step.kind === 'member-left') picks.delete(author);
-    else if (step.kind === 'option' && author === owner) structural.push(step);
-    else if (step.kind === 'closing' && listAfter(blank, owner, [step]).isClosed) {
-      structural.push(step);
+  for (const change of changes) {
+    const { author } = change;
+    if (change.kind === 'member-left') picks.delete(author);
+    else if (change.kind === 'option' && author === owner) structural.push(change);
+    else if (change.kind === 'closing' && listAfter(blank, owner, [change]).isClosed) {
+      structural.push(change);
       break;
-    } else if (step.kind === 'pick') {
+    } else if (change.kind === 'pick') {
       // Of repeated picks the first is kept, since it holds the person's place in line.
-      const own = [...(picks.get(author) ?? []), step];
-      const taken = listAfter(blank, owner, own).options.filter(({ by }) => by.length > 0);
+      const authorPicks = [...(picks.get(author) ?? []), change];
+      const pickedOptions = listAfter(blank, owner, authorPicks).options.filter(
+        ({ by }) => by.length > 0,
+      );
       picks.set(
         author,
-        taken.flatMap(({ number }) => own.find(({ option }) => option === number) ?? []),
+        pickedOptions.flatMap(
+          ({ number }) => authorPicks.find(({ option }) => option === number) ?? [],
+        ),
       );
     }
   }

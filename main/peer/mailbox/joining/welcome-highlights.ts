@@ -21,17 +21,17 @@ export async function highlightRecords(
   const { description, infoRestricted, pins = [] } = deps.status.current();
   const index = new RecordIndex(deps, scope);
   await index.load();
-  const kept = new Map<MessageId, Message>();
-  let free = room;
-  const keep = (records: readonly Message[]): void => {
-    const added = records.filter(({ id }) => !kept.has(id));
+  const selected = new Map<MessageId, Message>();
+  let freeBytes = room;
+  const selectIfPossible = (records: readonly Message[]): void => {
+    const added = records.filter(({ id }) => !selected.has(id));
     const bytes = totalSizeOf(added);
-    if (bytes > free || !added.every(({ author }) => scope.isIntroduced(author))) return;
-    free -= bytes;
-    for (const record of added) kept.set(record.id, record);
+    if (bytes > freeBytes || !added.every(({ author }) => scope.isIntroduced(author))) return;
+    freeBytes -= bytes;
+    for (const record of added) selected.set(record.id, record);
   };
   if (description !== undefined)
-    keep(
+    selectIfPossible(
       index.lastInfo(
         (change) => change.verb === 'describe' && change.text === description.text,
         description,
@@ -39,16 +39,16 @@ export async function highlightRecords(
     );
   // Include the restriction record. Otherwise the new member's UI would offer changes that the group ignores.
   if (infoRestricted === true)
-    keep(index.lastInfo((change) => change.verb === 'restrict' && change.isOn));
+    selectIfPossible(index.lastInfo((change) => change.verb === 'restrict' && change.isOn));
   for (const pin of pins) {
     const message = await index.find(pin.message);
-    const records = message === undefined ? [] : await index.stateOf(message, free);
+    const records = message === undefined ? [] : await index.stateOf(message, freeBytes);
     if (records.length === 0) continue;
-    keep([
+    selectIfPossible([
       ...records,
       ...index.lastInfo((change) => change.verb === 'pin' && change.message === pin.message, pin),
     ]);
   }
-  for (const list of index.openLists()) keep(await index.stateOf(list, free));
-  return [...kept.values()];
+  for (const list of index.openLists()) selectIfPossible(await index.stateOf(list, freeBytes));
+  return [...selected.values()];
 }

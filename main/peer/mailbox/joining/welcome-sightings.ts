@@ -12,7 +12,7 @@ import type { MailTopology } from '../mail-topology.ts';
 import { now } from '../now.ts';
 import { welcomeTagOf } from './join-request.ts';
 
-/** The most waiting sightings; the oldest are dropped first. */
+/** The limit on welcomes that were seen but not reported yet; the oldest are dropped first. */
 const WAITING_MAX = 256;
 
 export interface WelcomeSightingsDeps {

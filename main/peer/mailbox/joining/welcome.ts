@@ -20,7 +20,7 @@ const WELCOME_BYTES_MAX = 64 * 1024;
 /** The bytes reserved for the newest messages in a welcome without the history. In a large group, highlights may take up to half. */
 const NEWEST_BYTES = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
-/** Enough for about twenty members. */
+/** The size limit of the bootstrap records: enough for about twenty members. */
 const DIRECTORY_BYTES_MAX = 16 * 1024;
 /** The maximum number of members whose addresses a welcome lists. */
 const ADDRESSES_MAX = 8;
@@ -39,7 +39,7 @@ export async function composeWelcome(
   { blank, commit, pending: attached }: ReplicaSnapshot,
 ): Promise<Letter | null> {
   const { composer, detachedMessages, group, status, store } = deps;
-  // Include the detached context records. Otherwise the new member could use relays that this peer knows to be replaced.
+  // Include detached records such as the relay choice. Otherwise the new member could use relays that this peer knows to be replaced.
   const context = detachedMessages
     .all()
     .filter((record) => compactionKeyOf(record, 'welcome') !== null);
@@ -125,7 +125,7 @@ interface Scope {
 
 /**
  * The records that define the roster, the names, the topics and the mailbox's directory, in log order. If they exceed `room`, the newest
- * members are left out first. Removals, and the admission chains of this peer and of `who`, get their room before those.
+ * members are left out first. Removals, and the admission chains of this peer and of `who`, have priority.
  */
 async function membershipRecords(
   { directories, group, history }: Pick<WelcomeDeps, 'directories' | 'group' | 'history'>,
@@ -144,20 +144,20 @@ async function membershipRecords(
   for await (const entries of history.all('control-records', commit)) entries.forEach(keepLatest);
   pending.forEach(keepLatest);
   const chains = [who, group.self].flatMap((key) => roster.admissionChainOf(key) ?? []);
-  const needed = new Set([
+  const neededDevices = new Set([
     who,
     group.self,
     ...chains.flatMap((admission) => [admission.joiner, admission.invite.maker]),
   ]);
-  const isNeeded = (record: Message): boolean => needed.has(subjectOf(record) ?? who);
+  const isNeeded = (record: Message): boolean => neededDevices.has(subjectOf(record) ?? who);
   const all = [...latest.values()];
-  let used = 0;
-  const fits = (record: Message): boolean => (used += sizeOf(record)) <= room;
-  const kept = new Set([
-    ...all.filter(isNeeded).filter(fits),
-    ...all.filter((record) => !isNeeded(record)).filter(fits),
+  let usedBytes = 0;
+  const tryFit = (record: Message): boolean => (usedBytes += sizeOf(record)) <= room;
+  const selected = new Set([
+    ...all.filter(isNeeded).filter(tryFit),
+    ...all.filter((record) => !isNeeded(record)).filter(tryFit),
   ]);
-  return all.filter((record) => kept.has(record));
+  return all.filter((record) => selected.has(record));
 }
 
 /** Selects the newest records that fit into `room` bytes together with `chosen`. Reduced pictures have the lowest priority. */
@@ -182,12 +182,12 @@ async function newestRecords(
     ...pending,
   ].filter((record) => !isCovered(record));
   const newest = new Set<Message>();
-  let used = totalSizeOf(chosen);
+  let usedBytes = totalSizeOf(chosen);
   for (const isPicture of [false, true]) {
     for (const record of records.toReversed()) {
       if ((recordTypeOf(record.body) === REDUCED_PICTURE) !== isPicture) continue;
-      if (used + sizeOf(record) > room) break;
-      used += sizeOf(record);
+      if (usedBytes + sizeOf(record) > room) break;
+      usedBytes += sizeOf(record);
       newest.add(record);
     }
   }

@@ -1,6 +1,6 @@
 /**
  * Fetches all stored events of some filters. Relays answer with the newest ones, up to a limit that they don't state, and that
- * holds for each filter or for the whole REQ. So a filter with few events, or none, is complete only if the whole page is short.
+ * may apply per filter or per REQ. So a filter with few events, or none, is complete only if the whole page is short.
  */
 import type { NostrEvent, NostrFilter } from './event.ts';
 import type { BacklogFilter } from './filters.ts';

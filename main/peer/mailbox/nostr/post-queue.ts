@@ -131,7 +131,7 @@ export class PostQueue {
     const { event, signer } = built;
     const tried = new Set(targets);
     /** The addresses that hold a copy, or are being given one. */
-    const taken = new Set(targets.map(({ url }) => addressOf(url)));
+    const usedAddresses = new Set(targets.map(({ url }) => addressOf(url)));
     let copies = 0;
     const writeCopy = async (relay: RelayConnection): Promise<string[]> => {
       const previous = this.#writes.get(relay) ?? Promise.resolve(true);
@@ -141,15 +141,16 @@ export class PostQueue {
         (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event.id)));
       if (isPlaced && ++copies === 1) request.onFirstCopy?.();
       if (isPlaced) return [relay.url];
-      taken.delete(addressOf(relay.url));
+      usedAddresses.delete(addressOf(relay.url));
       const [substitute] = this.#readyRelays(
         relays.filter(
-          (other) => !tried.has(other) && !taken.has(addressOf(other.url)) && accepts(other, kind),
+          (other) =>
+            !tried.has(other) && !usedAddresses.has(addressOf(other.url)) && accepts(other, kind),
         ),
       );
       if (substitute === undefined) return [];
       tried.add(substitute);
-      taken.add(addressOf(substitute.url));
+      usedAddresses.add(addressOf(substitute.url));
       this.#takeToken(substitute);
       return writeCopy(substitute);
     };

@@ -94,7 +94,7 @@ export class RelayReader {
     const versions = [...this.#subscribers.keys()].map(
       (subscriber) => [subscriber, subscriber.version] as const,
     );
-    // Live first, so that no event falls between the backlog and the subscription.
+    // Open the live subscriptions before fetching the backlogs, so that no event is missed between the two.
     await Promise.all(KEY_FIELDS.map((field) => this.#subscribeLive(state, field)));
     if (state.session.end !== null) return;
     for (const [subscriber, version] of versions)
@@ -102,14 +102,14 @@ export class RelayReader {
     this.#fetchBacklogs(state);
   }
 
-  /** Leaves no gap: keys keep their order and new keys go last, so a key only moves to an earlier subscription, which is replaced first. */
+  /** No key is ever unsubscribed during the update: new keys go last, so a key only moves to an earlier subscription, replaced first. */
   async #subscribeLive({ live, session }: SessionState, field: KeyField): Promise<void> {
     const wanted = new Set(
       [...this.#subscribers.keys()].flatMap(({ keys }) => [...keys[field].keys()]),
     );
     const open = live[field];
-    const kept = open.flatMap(({ keys }) => keys).filter((key) => wanted.has(key));
-    const requests = liveRequestsOf(field, [...new Set([...kept, ...wanted])]);
+    const keptKeys = open.flatMap(({ keys }) => keys).filter((key) => wanted.has(key));
+    const requests = liveRequestsOf(field, [...new Set([...keptKeys, ...wanted])]);
     for (const [index, filters] of requests.entries()) {
       const [keys, previous] = [filters.flatMap((filter) => filter[field] ?? []), open[index]];
       if (previous?.keys.join() === keys.join()) continue;
@@ -176,10 +176,12 @@ export class RelayReader {
   }
 
   #receive(session: RelaySession, event: NostrEvent): void {
-    const wanting = [...this.#subscribers.keys()].filter((subscriber) => subscriber.wants(event));
-    const isNew = wanting.some((subscriber) => !subscriber.hasSeen(event.id));
+    const matchingSubscribers = [...this.#subscribers.keys()].filter((subscriber) =>
+      subscriber.wants(event),
+    );
+    const isNew = matchingSubscribers.some((subscriber) => !subscriber.hasSeen(event.id));
     const decoded = isNew && session.verify(event) ? relayEventOf(event) : null;
-    for (const subscriber of wanting) {
+    for (const subscriber of matchingSubscribers) {
       if (!this.#subscribers.has(subscriber)) continue;
       if (decoded !== null) subscriber.deliver(decoded);
       if (event.kind === STORED_KIND) subscriber.trackServed(this.#connection.url, event.id);

@@ -9,7 +9,7 @@ import { parseReply, type Reply } from './reply.ts';
 
 /** strfry's limit. The mailbox's largest event has 45 kB. */
 const MESSAGE_BYTES_MAX = 128 * 1024;
-/** Two pages of full envelopes. */
+/** The limit on received but unparsed text: room for two query pages of full envelopes. */
 const INBOX_CHARS_MAX = 48 * 1024 * 1024;
 /** Limits the work per event loop iteration, since each reply may need a signature check. */
 const REPLIES_PER_TURN = 4;

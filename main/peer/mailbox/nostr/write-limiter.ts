@@ -57,7 +57,7 @@ export class WriteLimiter {
     return this.#backoff.isOn;
   }
 
-  /** Whole tokens. After a fault, a single event tests the relay. */
+  /** The whole tokens available. When the backoff after a fault ends there is at most one, so that a single event tests the relay. */
   get tokens(): number {
     if (this.isBackingOff) return 0;
     const { bucket } = this.#current;

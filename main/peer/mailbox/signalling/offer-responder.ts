@@ -18,7 +18,7 @@ import type { MailIdentity } from '../../sealing/mail-identity.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 
-/** An offer whose time differs more from this computer's is stale. */
+/** An offer is stale if its time differs from this computer's clock by more than this. */
 const OFFER_AGE_MS_MAX = 60_000;
 /** The stagger between computers: the nth waits n times this long before it answers. */
 const STAGGER_MS = 3_000;
@@ -140,8 +140,11 @@ export class OfferResponder {
     const post = (): void =>
       void relays.post({ relays: directory.relays(), priority: () => 'answer', signal, build });
     const { of, place } = directory.turn();
-    const turn = (place + of - (offer.attempt % of)) % of;
-    const timers = [setTimeout(post, turn * STAGGER_MS), setTimeout(drop, ANSWER_TIMEOUT_MS)];
+    const staggerIndex = (place + of - (offer.attempt % of)) % of;
+    const timers = [
+      setTimeout(post, staggerIndex * STAGGER_MS),
+      setTimeout(drop, ANSWER_TIMEOUT_MS),
+    ];
     this.#waiting.set(offer, drop);
   }
 }
