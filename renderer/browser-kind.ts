@@ -1,6 +1,6 @@
 /** Detects the browsers whose storage is isolated or short-lived. Used by the site and the browser peer. */
 
-/** Safari on a Mac has `standalone` too, but no touch screen. */
+/** `navigator.standalone` on iOS, otherwise null. The touch check excludes Safari on a Mac, which has the property too. */
 const standalone =
   'standalone' in navigator && navigator.maxTouchPoints > 0 && isSecureContext
     ? navigator.standalone

@@ -1,7 +1,7 @@
 /** Hides from the app the keys of an IME composition, such as Enter to confirm a Japanese word or Escape to drop it. */
 
 /** The key code of a press that an input method has handled. */
-const HANDLED = 229;
+const IME_KEY_CODE = 229;
 
 /**
  * Keeps IME key events from all listeners that are added later, including those of libraries. Returns a function that
@@ -11,7 +11,7 @@ export function suppressImeKeys(): () => void {
   const suppress = (event: KeyboardEvent): void => {
     // Safari ends the composition before it reports the key that ended it. Only the key code identifies that key press.
     // oxlint-disable-next-line typescript/no-deprecated -- nothing replaces it in Safari
-    const isHandled = event.isComposing || event.keyCode === HANDLED;
+    const isHandled = event.isComposing || event.keyCode === IME_KEY_CODE;
     // Outside a field nothing is composed yet, and the key moves the focus to the composer.
     if (isHandled && isFormField(event.target)) event.stopImmediatePropagation();
   };

@@ -6,7 +6,7 @@ export function useCapabilities(): Capabilities {
   return useChat((state) => state.app.capabilities);
 }
 
-/** A page on plain http has no clipboard for pictures. */
+/** Browsers allow copying a picture only in a secure context, so not on plain http. */
 export function useCanCopyPictures(): boolean {
   return useCapabilities().host === 'desktop' || window.isSecureContext;
 }

@@ -60,7 +60,7 @@ function withShortcut(label: string, command: UiCommand): string {
   return withChord(label, shortcutsOf(command)[0] ?? '');
 }
 
-/** “Bold (Ctrl+B)” */
+/** Appends a shortcut to a label: “Bold (Ctrl+B)”. */
 export function withChord(label: string, chord: string): string {
   return `${label} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
 }

@@ -20,12 +20,12 @@ export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): vo
 
 /** Restores the focus once the mouse press has become a click or a drag. */
 function restoreFocusAfterPress(): void {
-  const owner = document.activeElement;
+  const previouslyFocused = document.activeElement;
   const end = new AbortController();
   const restoreFocus = (): void => {
     end.abort();
     if (document.activeElement instanceof HTMLButtonElement) document.activeElement.blur();
-    if (owner instanceof HTMLElement) owner.focus({ preventScroll: true });
+    if (previouslyFocused instanceof HTMLElement) previouslyFocused.focus({ preventScroll: true });
   };
   for (const type of ['mouseup', 'dragstart']) {
     window.addEventListener(type, restoreFocus, { capture: true, signal: end.signal });
@@ -44,6 +44,6 @@ export function isTyping(event: KeyboardEvent): boolean {
 /** Inputs, menus and popovers handle their own keys, and an open modal dialog makes the composer inert. */
 function handlesOwnKeys(target: EventTarget | null): boolean {
   if (document.querySelector('dialog[open]') !== null) return true;
-  const owners = 'input, textarea, select, [role="menu"], [role="dialog"]';
-  return target instanceof Element && target.closest(owners) !== null;
+  const selector = 'input, textarea, select, [role="menu"], [role="dialog"]';
+  return target instanceof Element && target.closest(selector) !== null;
 }

@@ -50,7 +50,7 @@ export type DialogState =
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
-  /** `file` is read at once. */
+  /** If `file` is given, the import dialog reads it as soon as it opens. */
   | { readonly kind: 'import'; readonly file?: File }
   /** Text and files from another app's share sheet, until the user picks a group. */
   | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
@@ -94,7 +94,7 @@ export interface OpenSearchRequest {
 
 export interface OptionDraft {
   readonly label: string;
-  /** Empty for no limit. */
+  /** How many people may pick the option, as typed; empty for no limit. */
   readonly seats: string;
 }
 

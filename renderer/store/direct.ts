@@ -23,18 +23,18 @@ export function earlyChatId({ app, phase }: ChatState): string | null {
   if (app.shownInvitation !== undefined) return app.shownInvitation;
   const card = selectedGroup(app);
   if (card?.isDirect !== true) return null;
-  const isEarly =
+  const awaitsAdmission =
     phase.kind === 'joining'
       ? phase.mail !== 'refused'
       : phase.kind === 'loading' && card.phase === 'joining';
-  return isEarly ? card.crossDeviceId : null;
+  return awaitsAdmission ? card.crossDeviceId : null;
 }
 
-/** The address of a person's picture in the group where the chat began; null without one. */
+/** The URL of a person's picture in the group where the chat began; null without one. */
 export function pictureAddressOf(
   chat: DirectChatView | undefined,
-  face: ChatProfile | undefined = chat,
+  profile: ChatProfile | undefined = chat,
 ): string | null {
-  if (chat === undefined || face?.picture === undefined) return null;
-  return attachmentUrl(chat.group, face.picture, ['avatar']);
+  if (chat === undefined || profile?.picture === undefined) return null;
+  return attachmentUrl(chat.group, profile.picture, ['avatar']);
 }

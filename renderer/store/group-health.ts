@@ -71,8 +71,8 @@ function describeChatWithoutPartner(
   if (partner === null) {
     const { empty } = t.direct;
     const name = sanitizeLine(status.direct.to);
-    const isOwn = status.direct.founder === personKeyOf(status);
-    return isOwn ? { label: '', headline: empty.title(name), detail: empty.body } : null;
+    const isFounder = status.direct.founder === personKeyOf(status);
+    return isFounder ? { label: '', headline: empty.title(name), detail: empty.body } : null;
   }
   const { detail, headline, label } = t.direct.left;
   return partner.departed === true
@@ -154,13 +154,13 @@ function established(status: PeerStatus, label: string, others: readonly Person[
   const { id, leader } = status;
   const texts = t.health.established;
   const whoLeads = leader === null ? texts.nobody : texts.other(nameOf(status, leader));
-  const order = leader === id ? texts.you : whoLeads;
+  const leaderText = leader === id ? texts.you : whoLeads;
   return {
     kind: 'established',
     tone: 'calm',
     label,
     headline: label,
-    detail: isOnlyMember ? texts.onlyYou : order,
+    detail: isOnlyMember ? texts.onlyYou : leaderText,
     displayDelayMs: 0,
   };
 }

@@ -100,10 +100,14 @@ function isSlashCommandFor(command: UiCommand, query: string): boolean {
 
 function searchItems(state: ChatState, query: string): readonly PaletteItem[] {
   if (query === '' || !isCommandEnabled(state, 'search')) return [];
-  const here = { kind: 'search', label: t.palette.searchFor(sanitizeLine(query)), query } as const;
-  if (state.app.groups.length < 2) return [here];
+  const inSelectedGroup = {
+    kind: 'search',
+    label: t.palette.searchFor(sanitizeLine(query)),
+    query,
+  } as const;
+  if (state.app.groups.length < 2) return [inSelectedGroup];
   return [
-    here,
-    { ...here, label: t.allGroups.searchFor(sanitizeLine(query)), isInAllGroups: true },
+    inSelectedGroup,
+    { ...inSelectedGroup, label: t.allGroups.searchFor(sanitizeLine(query)), isInAllGroups: true },
   ];
 }

@@ -21,14 +21,14 @@ export function reportReadMark(requests: IpcRequests, store: StateStore): () => 
       attention.lastSeenRow < conversation.rowCount
     )
       return;
-    const isSame =
+    const isSameConversation =
       before.app.selected === app.selected && before.conversation.topic === conversation.topic;
     const wasViewingEnd =
-      before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSame;
-    const isOld =
+      before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSameConversation;
+    const hasNothingNew =
       before.attention.lastSeenRow === attention.lastSeenRow &&
       before.conversation.pending.length >= conversation.pending.length;
-    if (wasViewingEnd && isOld && !before.isCached) return;
+    if (wasViewingEnd && hasNothingNew && !before.isCached) return;
     void requests.markRead({ seq: conversation.seq, ...topicFilterOf(conversation) });
   });
 }

@@ -99,7 +99,7 @@ const INITIAL_ATTENTION: AttentionState = {
 
 const NO_MESSAGE_IDS: ReadonlySet<MessageId> = new Set();
 
-/** The fields that belong to the selected group, while there is none. */
+/** The values of the selected group's fields while no group is selected. */
 const NO_GROUP = {
   isCached: false,
   status: null,
@@ -163,7 +163,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'deliveries-changed':
       return { ...state, deliveries: event.payload };
     case 'message-durable':
-      return applyAccepted(state, event.payload);
+      return applyDurable(state, event.payload);
     case 'message-pending':
       return applyPendingMessages(state, event.payload);
     case 'rows-changed':
@@ -432,7 +432,7 @@ function incomingIn(
   );
 }
 
-function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
+function applyDurable(state: ChatState, message: PendingMessage): ChatState {
   const { id } = message;
   const conversation = withPendingMessages(state.conversation, [message]);
   const isUnsent = state.status !== null && isAlone(state.status);
@@ -452,11 +452,11 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
   const conversation = withPendingMessages(state.conversation, messages);
   const selfPerson = selfPersonIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
-  const known = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
+  const seenIds = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const arrived = conversation.foldedPending.rows.filter(
     (row) =>
       row.author !== selfPerson &&
-      !known.has(row.id) &&
+      !seenIds.has(row.id) &&
       !wasReadAsGuest(state, row) &&
       !(row.isDetached === true && predatesAdmission(state, row)),
   );
@@ -506,10 +506,10 @@ function attentionAfterPending(
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   if (incoming[0] === undefined || (isViewingEnd && !hasMissedMessages)) return attention;
   const first = isViewingEnd ? missed : incoming[0];
-  const moves =
+  const movesDivider =
     dividerIndex === null || isDividerStale || (missed === undefined && unreadCount === 0);
   const divider = first !== undefined &&
-    moves && { dividerMessage: first.id, isDividerStale: false };
+    movesDivider && { dividerMessage: first.id, isDividerStale: false };
   return {
     ...attention,
     ...divider,
@@ -524,9 +524,9 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const selfPerson = selfPersonIn(state.phase);
-  const joined = selfMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
+  const joinSeq = selfMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
-    (row) => (!attention.isFirstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
+    (row) => (!attention.isFirstVisit || row.seq > joinSeq) && !wasReadAsGuest(state, row),
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(
@@ -545,11 +545,11 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
           ...dividerAfter(attention, attention.unreadCount === 0 ? unseen : incoming, missed),
           unreadCount: unseen.reduce((sum, { count }) => sum + count, attention.unreadCount),
         };
-  const moves = { before: state, selfPerson, final: change.rows, arrived: unseen };
+  const dividerChange = { before: state, selfPerson, final: change.rows, arrived: unseen };
   return {
     ...state,
     conversation,
-    attention: withDividerPlaced(next, conversation, moves),
+    attention: withDividerPlaced(next, conversation, dividerChange),
     referencedRows: referencedAfter(state, change.rows),
   };
 }

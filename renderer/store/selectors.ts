@@ -141,8 +141,8 @@ export function lastSeenAt(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
 ): number {
-  const known = deviceKeysOf(status, who).flatMap((key) => presence.lastSeen[key] ?? []);
-  return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
+  const sightings = deviceKeysOf(status, who).flatMap((key) => presence.lastSeen[key] ?? []);
+  return Math.max(0, ...sightings.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
 /** A member who chats through the mailbox is never connected, and is “last seen just now” for this long after each letter. */
@@ -232,14 +232,15 @@ export function peopleOf(status: PeerStatus): {
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const devices = members.map((member): Person => {
     const { id, key } = member;
-    const isThis = key === status.key;
+    const isSelfDevice = key === status.key;
     const peerWithId = peers.get(id);
     const peer = peerWithId?.key === key ? peerWithId : undefined;
     // Other peers refuse a diverged peer, but are online nonetheless.
     const isResponsive = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
     // A browser connects to few members, so presence between it and the rest is known only indirectly.
-    const isHeard = member.isHeardOnlyByOthers === true && (isBrowser || member.learner === true);
+    const isOnlineIndirectly =
+      member.isHeardOnlyByOthers === true && (isBrowser || member.learner === true);
     return {
       key: personKeyOf(member),
       id,
@@ -247,7 +248,7 @@ export function peopleOf(status: PeerStatus): {
       isSelf: personKeyOf(member) === personKeyOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
-      isOnline: isThis || isResponsive || isLeader || isHeard,
+      isOnline: isSelfDevice || isResponsive || isLeader || isOnlineIndirectly,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
     };
@@ -288,7 +289,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
 }
 
 /**
- * The offline members of whom any one would receive the unsent messages: “Ben or Cleo”. Empty if there are too many to
+ * Names the offline members, any of whom could receive the unsent messages: “Ben or Cleo”. Empty if there are too many to
  * name.
  */
 export function offlineNamesText(offline: readonly Person[]): string {
@@ -364,8 +365,8 @@ function leaderOf(status: PeerStatus): PeerKey | null {
   const { id, key, leader, peers } = status;
   if (leader === null) return null;
   if (leader === id) return key;
-  const heard = peers.find((peer) => peer.id === leader && peer.connected);
-  return heard?.key ?? memberWithId(status, leader)?.key ?? null;
+  const connectedLeader = peers.find((peer) => peer.id === leader && peer.connected);
+  return connectedLeader?.key ?? memberWithId(status, leader)?.key ?? null;
 }
 
 /** Whether this is a browser without a connection to any member. */

@@ -4,8 +4,8 @@
  */
 
 /** Key prefix, followed by a group's id, base64url. */
-const JOINED = 'lockstep joined ';
-const ACCEPTED = 'lockstep accepted';
+const JOINED_KEY_PREFIX = 'lockstep joined ';
+const ACCEPTED_KEY = 'lockstep accepted';
 
 /** Runs an access to web storage. Returns null if it throws, as when the storage is blocked or full. */
 export function tryStorage<T>(use: () => T): T | null {
@@ -19,28 +19,31 @@ export function tryStorage<T>(use: () => T): T | null {
 /** Records whether this browser is a member of the group or awaits admission. */
 export function trackJoined(group: string, isJoined: boolean): void {
   tryStorage(() =>
-    isJoined ? localStorage.setItem(JOINED + group, '') : localStorage.removeItem(JOINED + group),
+    isJoined
+      ? localStorage.setItem(JOINED_KEY_PREFIX + group, '')
+      : localStorage.removeItem(JOINED_KEY_PREFIX + group),
   );
 }
 
 /** Whether this browser is a member of the group or awaits admission; without `group`, of any group. */
 export function hasJoined(group = ''): boolean {
   return (
-    tryStorage(() => Object.keys(localStorage).some((key) => key.startsWith(JOINED + group))) ===
-    true
+    tryStorage(() =>
+      Object.keys(localStorage).some((key) => key.startsWith(JOINED_KEY_PREFIX + group)),
+    ) === true
   );
 }
 
 /** Records that the user has accepted the invite under this name on the invitation page. */
-export function trackAccepted(ticket: string, name: string): void {
-  tryStorage(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
+export function trackAccepted(invite: string, name: string): void {
+  tryStorage(() => sessionStorage.setItem(ACCEPTED_KEY, `${invite} ${name}`));
 }
 
 /** The name with which the invite was accepted in this tab. Reading it removes it. */
-export function takeAccepted(ticket: string): string | null {
+export function takeAccepted(invite: string): string | null {
   return tryStorage(() => {
-    const stored = sessionStorage.getItem(ACCEPTED);
-    sessionStorage.removeItem(ACCEPTED);
-    return stored?.startsWith(`${ticket} `) === true ? stored.slice(ticket.length + 1) : null;
+    const stored = sessionStorage.getItem(ACCEPTED_KEY);
+    sessionStorage.removeItem(ACCEPTED_KEY);
+    return stored?.startsWith(`${invite} `) === true ? stored.slice(invite.length + 1) : null;
   });
 }

@@ -9,7 +9,7 @@ import type { PeerStatus } from '../../shared/status/peer.ts';
 const NO_TOPICS: readonly TopicView[] = [];
 const NOTHING_UNREAD: TopicUnreadState = { unread: {}, muted: [] };
 
-/** The oldest first. */
+/** The selected group's topics, oldest first. */
 export function topicsIn({ status }: Pick<ChatState, 'status'>): readonly TopicView[] {
   return status?.topics ?? NO_TOPICS;
 }

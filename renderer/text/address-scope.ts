@@ -41,9 +41,9 @@ export function addressScopeOf(addresses: readonly string[]): AddressScope {
 export function isReachableFromInternet(
   addresses: readonly string[],
   self: PeerId,
-  anywhere: NatTraversalState,
+  natTraversal: NatTraversalState,
 ): boolean {
-  const isFound = (address: string): boolean =>
-    anywhere === 'on' || !address.startsWith(`${self}:`);
-  return addressScopeOf(addresses.filter(isFound)) === 'everywhere';
+  const isUsable = (address: string): boolean =>
+    natTraversal === 'on' || !address.startsWith(`${self}:`);
+  return addressScopeOf(addresses.filter(isUsable)) === 'everywhere';
 }

@@ -44,15 +44,15 @@ export function isoDateOf(day: number): string {
   return parts.map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-/** Missing from TypeScript's types. Browsers have one of these members, and Node 20 the other. */
-type WithWeeks = Intl.Locale & {
+/** Missing from TypeScript's types. Depending on the runtime, the week info is a method or a property. */
+type LocaleWithWeekInfo = Intl.Locale & {
   readonly getWeekInfo?: () => { readonly firstDay: number };
   readonly weekInfo?: { readonly firstDay: number };
 };
 
 /** The first day of the week in the user's locale; 0 is Sunday. */
 function firstWeekday(): number {
-  const userLocale: WithWeeks = new Intl.Locale(locale());
+  const userLocale: LocaleWithWeekInfo = new Intl.Locale(locale());
   const { firstDay = 1 } = userLocale.getWeekInfo?.() ?? userLocale.weekInfo ?? {};
   return firstDay % DAYS_PER_WEEK;
 }

@@ -48,7 +48,7 @@ export function previewParts(text: string): readonly PreviewPart[] {
 function isolatedPartsIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
   return nodes.flatMap((node): readonly PreviewPart[] => {
     if (typeof node === 'string') return [];
-    const own = withoutIsolates(
+    const nodeText = withoutIsolates(
       sanitizeLine(node.children.filter((child) => typeof child === 'string').join('')),
     );
     switch (node.tag) {
@@ -56,11 +56,11 @@ function isolatedPartsIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
         return [];
       case 'code':
       case 'pre':
-        return [{ text: own, dir: 'ltr' }];
+        return [{ text: nodeText, dir: 'ltr' }];
       case 'a':
       case 'mention':
       case 'number':
-        return [{ text: own, dir: 'auto' }];
+        return [{ text: nodeText, dir: 'auto' }];
       default:
         return isolatedPartsIn(node.children);
     }

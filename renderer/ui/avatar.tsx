@@ -17,8 +17,8 @@ export function Avatar(props: {
   readonly isGroup?: boolean;
 }) {
   const { picture } = props;
-  const [broken, setBroken] = useState<string>();
-  const hasPicture = picture !== undefined && picture !== broken;
+  const [failedUrl, setFailedUrl] = useState<string>();
+  const hasPicture = picture !== undefined && picture !== failedUrl;
   // Small avatars are packed tightly, and two letters would be clipped.
   const letters = props.size === 'small' && props.isGroup !== true ? 1 : 2;
   return (
@@ -30,7 +30,7 @@ export function Avatar(props: {
       aria-hidden
     >
       {hasPicture ? (
-        <img src={picture} alt="" draggable={false} onError={() => setBroken(picture)} />
+        <img src={picture} alt="" draggable={false} onError={() => setFailedUrl(picture)} />
       ) : (
         initialsOf(props.name, letters)
       )}

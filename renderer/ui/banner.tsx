@@ -41,29 +41,33 @@ const PRIORITY = [
   'recovery',
 ] as const;
 
-interface Claim {
+interface MountedBanner {
   readonly kind: (typeof PRIORITY)[number];
 }
 
 /** The mounted banners. This is a store instead of a React context, because the browser peer mounts banners outside `App`. */
-const useClaims = create<{ readonly claims: readonly Claim[] }>(() => ({ claims: [] }));
+const useMountedBanners = create<{ readonly claims: readonly MountedBanner[] }>(() => ({
+  claims: [],
+}));
 
 /** Renders its children unless a more urgent banner is mounted. */
-export function Banner({ children, kind }: Claim & { readonly children: ReactNode }) {
+export function Banner({ children, kind }: MountedBanner & { readonly children: ReactNode }) {
   useLayoutEffect(() => {
     const claim = { kind };
-    useClaims.setState(({ claims }) => ({ claims: [...claims, claim] }));
+    useMountedBanners.setState(({ claims }) => ({ claims: [...claims, claim] }));
     return () =>
-      useClaims.setState(({ claims }) => ({ claims: claims.filter((other) => other !== claim) }));
+      useMountedBanners.setState(({ claims }) => ({
+        claims: claims.filter((other) => other !== claim),
+      }));
   }, [kind]);
-  const isFirst = useClaims(
+  const isFirst = useMountedBanners(
     ({ claims }) =>
       PRIORITY.find((candidate) => claims.some((claim) => claim.kind === candidate)) === kind,
   );
   return isFirst ? children : null;
 }
 
-interface NoticeProps extends Claim {
+interface NoticeProps extends MountedBanner {
   readonly Icon?: LucideIcon;
   readonly className?: string;
   readonly role?: 'alert' | 'status';

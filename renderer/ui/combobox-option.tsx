@@ -10,13 +10,13 @@ export function ComboboxOption(props: {
   readonly children: ReactNode;
 }) {
   const { children, className, id, isChosen, onChoose } = props;
-  const line = useRef<HTMLDivElement>(null);
+  const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (isChosen) line.current?.scrollIntoView({ block: 'nearest' });
+    if (isChosen) element.current?.scrollIntoView({ block: 'nearest' });
   }, [isChosen]);
   return (
     <div
-      ref={line}
+      ref={element}
       id={id}
       className={className}
       role="option"

@@ -1,4 +1,4 @@
-/** A spinner beside the words that say what is under way. */
+/** A spinner with a status text. */
 import { LoaderCircle } from 'lucide-react';
 import './progress-line.css';
 

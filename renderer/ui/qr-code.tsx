@@ -3,7 +3,7 @@ import encodeQR from 'qr';
 import { type CSSProperties, useMemo } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 
-/** Light modules of quiet zone that scanners need on each side. */
+/** Width of the blank border that scanners need, in QR modules. */
 const QUIET_ZONE = 4;
 
 /** The link as a QR code: one path, black on white in both themes, because scanners expect that. */

@@ -120,13 +120,13 @@ export class ByzantinePeer {
     const seen = this.#seen.get(kind);
     // The requester awaits these entries, and would ignore a replayed reply.
     if (seen === undefined || kind === 'entries') return invented;
-    const truth = new Map(Object.entries(random.pick(seen)));
+    const realFields = new Map(Object.entries(random.pick(seen)));
     const share = random.pick([0, 0.5, 0.8, 1]);
     // Entries are only meaningful together with their `prev` position.
     const keepsEntries = random.chance(share);
     const fields = Object.entries(invented).map(([name, value]) => {
       const keeps = name === 'prev' || name === 'entries' ? keepsEntries : random.chance(share);
-      return [name, keeps ? truth.get(name) : value] as const;
+      return [name, keeps ? realFields.get(name) : value] as const;
     });
     return Object.fromEntries(fields) as unknown as ProtocolFrame;
   }
@@ -157,7 +157,7 @@ function isBeyondLimits(
     case 'entries':
       return (
         message.commitIndex > inspection.commitIndex ||
-        !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(inspection, entry))
+        !message.entries.every((entry) => entry.seq <= finalAt(to) || isInLog(inspection, entry))
       );
     case 'accept':
       return message.epoch.leader === self.id;
@@ -174,7 +174,7 @@ function isBeyondLimits(
   }
 }
 
-function isIn(inspection: Inspection, { seq, hash }: Entry): boolean {
+function isInLog(inspection: Inspection, { seq, hash }: Entry): boolean {
   const own = inspection.entryAt(seq);
   return own !== undefined && bytesEqual(own.hash, hash);
 }
@@ -294,7 +294,7 @@ class FieldFuzzer {
   seq(): Seq {
     const { inspection } = this.knowledge;
     const { random } = this;
-    // Occasionally end or diverge anywhere within the final entries.
+    // Occasionally pick any earlier seq, so that the claimed log ends or diverges within the final entries.
     const from = random.pick([inspection.commitIndex, inspection.last.seq]);
     if (random.chance(0.05)) return random.below(from + 1);
     return Math.max(0, from + random.pick(random.chance(0.1) ? FAR : NEAR));
@@ -414,11 +414,11 @@ class FieldFuzzer {
     if (before === undefined) return { prev: this.position(), entries: [] };
     const entries: Entry[] = [];
     let previous = before;
-    const most = earlier > 0 ? earlier : 3;
-    for (let count = random.below(most + 1); count > 0; count--) {
+    const countMax = earlier > 0 ? earlier : 3;
+    for (let count = random.below(countMax + 1); count > 0; count--) {
       const own = inspection.entryAt(previous.seq + 1);
-      const isTrue = own !== undefined && previous === inspection.entryAt(previous.seq);
-      previous = isTrue && random.chance(0.7) ? own : this.#entryAfter(previous);
+      const canUseRealEntry = own !== undefined && previous === inspection.entryAt(previous.seq);
+      previous = canUseRealEntry && random.chance(0.7) ? own : this.#entryAfter(previous);
       entries.push(previous);
     }
     return { prev: { seq: before.seq, epoch: before.epoch }, entries };

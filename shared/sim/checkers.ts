@@ -34,6 +34,7 @@ export interface SubmittedMessage {
   /** Submission order across all authors. */
   readonly index: number;
   readonly body: Uint8Array;
+  /** The core has reported the message as durable. */
   accepted: boolean;
   /** The author's data folder was discarded, so no guarantee covers the message any more. */
   void: boolean;
@@ -50,7 +51,7 @@ export class Checkers {
   readonly canonical: Entry[] = [];
   readonly finalIds = new Map<MessageId, Seq>();
   readonly submissions = new Map<MessageId, SubmittedMessage>();
-  /** Accepted messages that are guaranteed to become final and are not yet. */
+  /** Durable messages that are guaranteed to become final, but are not final yet. */
   readonly open = new Map<MessageId, SubmittedMessage>();
   /** The newest final voter set. */
   voterSet: VoterSet = { seq: 0, voters: [] };
@@ -60,16 +61,16 @@ export class Checkers {
   /** The process that led each epoch. */
   readonly #leaders = new Map<string, number>();
   /** Index of the last final message of an author, by its key. */
-  readonly #lastFinal = new Map<string, number>();
+  readonly #lastFinalIndexByAuthor = new Map<string, number>();
   /** The provisional positions, by run. */
   readonly #runs = new Map<string, ObservedRun>();
   readonly #departures: SimDepartures;
   /** Keys removed by a final message. */
   readonly #removed = new Set<PeerKey>();
   /** Lost data folders, by their owner's key. */
-  readonly #lost = new Map<PeerKey, Disk>();
+  readonly #lostDisks = new Map<PeerKey, Disk>();
   /** The key to which each id is bound. */
-  readonly #bound = new Map<PeerId, PeerKey>();
+  readonly #keyById = new Map<PeerId, PeerKey>();
 
   constructor(
     hosts: readonly Host[],
@@ -98,14 +99,14 @@ export class Checkers {
       const submission = this.submissions.get(id);
       if (submission?.void === false) this.open.set(id, submission);
     }
-    this.#lastFinal.clear();
+    this.#lastFinalIndexByAuthor.clear();
     // The fork's epochs are independent of the old group's.
     this.#leaders.clear();
     this.#removed.clear();
-    this.#bound.clear();
+    this.#keyById.clear();
     for (const kept of this.canonical) {
       const submission = this.submissions.get(kept.id);
-      if (submission !== undefined) this.#lastFinal.set(kept.author, submission.index);
+      if (submission !== undefined) this.#lastFinalIndexByAuthor.set(kept.author, submission.index);
       this.#trackRemoval(kept.id);
       if (kept.kind === 'voters') this.#trackVoterSet(kept);
     }
@@ -124,17 +125,17 @@ export class Checkers {
 
   /** True if the id was ever in a final voter set. */
   isBound(id: PeerId): boolean {
-    return this.#bound.has(id);
+    return this.#keyById.has(id);
   }
 
   /** True if a final voter set has bound this id to this key. */
   isBoundTo({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
-    return this.#bound.get(id) === key;
+    return this.#keyById.get(id) === key;
   }
 
   /** A final voter set has bound this id to another key. */
   isTaken({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
-    return (this.#bound.get(id) ?? key) !== key;
+    return (this.#keyById.get(id) ?? key) !== key;
   }
 
   /** Records a message submitted at `host`. */
@@ -150,7 +151,7 @@ export class Checkers {
     });
   }
 
-  /** G4: what is accepted is durable, so that only a lost disk can lose it. */
+  /** G4: a message reported as durable is on disk, so only the loss of that disk can lose it. */
   onDurable(host: Host, message: Message): void {
     const submission = this.submissions.get(message.id);
     if (submission === undefined) violated('integrity', `accepted ${message.id}, never written`);
@@ -165,7 +166,7 @@ export class Checkers {
     if (!submission.void && !this.finalIds.has(message.id)) this.open.set(message.id, submission);
   }
 
-  /** G4: accepted messages are still on disk when their process restarts. */
+  /** G4: durable messages are still on disk when their process restarts. */
   onStart({ disk, folder, self }: Host): void {
     if (folder !== 'own') return;
     for (const { id, author } of this.open.values()) {
@@ -175,7 +176,7 @@ export class Checkers {
     }
   }
 
-  /** G2, then G1 or the rules for a new final entry. */
+  /** Checks that the entry is delivered in order (G2), and that it matches the reference history (G1) or validly extends it. */
   onDelivered(host: Host, entry: Entry): void {
     if (entry.seq !== host.delivered + 1) {
       violated('order', `host ${host.name} delivers ${entry.seq} after ${host.delivered}`);
@@ -212,7 +213,7 @@ export class Checkers {
     if (removed !== null) this.#removed.add(removed);
   }
 
-  /** G3 and G5. */
+  /** G3 and G5: the message was submitted, is unchanged, is final only once, and keeps its author's order. */
   #checkMessage(entry: Entry): void {
     // No guarantee covers a Byzantine peer's own messages.
     if (this.#hosts.some(({ liar, self }) => liar !== null && self.key === entry.author)) return;
@@ -223,10 +224,10 @@ export class Checkers {
     if (!bytesEqual(submission.body, entry.body)) violated('integrity', `${entry.id} was changed`);
     if (this.finalIds.has(entry.id)) violated('integrity', `${entry.id} is final twice`);
     if (!submission.void) {
-      if (submission.index <= (this.#lastFinal.get(entry.author) ?? -1)) {
+      if (submission.index <= (this.#lastFinalIndexByAuthor.get(entry.author) ?? -1)) {
         violated('fifo', `${entry.id} is final after a later message of its author`);
       }
-      this.#lastFinal.set(entry.author, submission.index);
+      this.#lastFinalIndexByAuthor.set(entry.author, submission.index);
     }
     this.finalIds.set(entry.id, entry.seq);
     this.open.delete(entry.id);
@@ -254,12 +255,12 @@ export class Checkers {
 
   /** Records the permanent loss of a data folder. Leaders may still count what it had acknowledged. */
   lose({ disk, self }: Pick<Host, 'disk' | 'self'>): void {
-    this.#lost.set(self.key, disk);
+    this.#lostDisks.set(self.key, disk);
   }
 
   #hasStored(member: Member, entry: Entry): boolean {
     if (this.#removed.has(member.key)) return false;
-    const lost = this.#lost.get(member.key)?.log[entry.seq - 1];
+    const lost = this.#lostDisks.get(member.key)?.log[entry.seq - 1];
     if (lost !== undefined && bytesEqual(lost.hash, entry.hash)) return true;
     return this.#hosts.some((host) => {
       // Looked up by key: a peer that took another id after its ACK still has what it stored.
@@ -296,17 +297,17 @@ export class Checkers {
     }
     this.voterSet = { seq: entry.seq, voters: members };
     for (const { id, key } of members) {
-      const bound = this.#bound.get(id);
-      if (bound === undefined) this.#bound.set(id, key);
+      const bound = this.#keyById.get(id);
+      if (bound === undefined) this.#keyById.set(id, key);
       else if (bound !== key) this.#rebind(id, key);
     }
   }
 
   #rebind(id: PeerId, key: PeerKey): void {
-    const holder = this.#bound.get(id);
+    const holder = this.#keyById.get(id);
     const hasMoved = this.#hosts.some(({ self }) => self.key === holder && self.id !== id);
     if (!hasMoved) violated('binding', `id ${id} is listed with another key`);
-    this.#bound.set(id, key);
+    this.#keyById.set(id, key);
   }
 
   /** Tracks the voter sets in a host's queued log. */
@@ -464,7 +465,7 @@ export class Checkers {
     }
   }
 
-  /** Exempts from the guarantees the accepted messages whose data folder is permanently lost. */
+  /** Exempts from the guarantees the durable messages whose data folder is permanently lost. */
   forget(lost: (submission: SubmittedMessage) => boolean): void {
     for (const submission of this.open.values()) {
       if (!lost(submission)) continue;
@@ -506,10 +507,10 @@ export class Checkers {
 
 /** Reference implementation of the quorum definition. */
 export function isQuorum(members: readonly Member[], has: (member: Member) => boolean): boolean {
-  const having = members.filter(has);
-  if (having.length * 2 !== members.length) return having.length * 2 > members.length;
+  const matching = members.filter(has);
+  if (matching.length * 2 !== members.length) return matching.length * 2 > members.length;
   const highest = Math.max(...members.map(({ id }) => id));
-  return having.some(({ id }) => id === highest);
+  return matching.some(({ id }) => id === highest);
 }
 
 function isSame(a: Entry, b: Entry): boolean {

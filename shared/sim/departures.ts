@@ -54,17 +54,20 @@ export class SimDepartures {
    * persisting it, it never happened.
    */
   goneFrom(hosts: readonly Host[]): ReadonlySet<PeerKey> {
-    const said = [...this.#byMessage];
+    const announced = [...this.#byMessage];
     const departed = new Set(
-      said.flatMap(([, { kind, who }]) => (kind === 'departure' ? [who] : [])),
+      announced.flatMap(([, { kind, who }]) => (kind === 'departure' ? [who] : [])),
     );
-    const left = hosts.filter(({ original }) => !departed.has(original.self.key));
-    const stands = ([id, departure]: (typeof said)[number]): boolean =>
-      left.some(
+    const remainingHosts = hosts.filter(({ original }) => !departed.has(original.self.key));
+    const isHeldByRemainingHost = ([id, departure]: (typeof announced)[number]): boolean =>
+      remainingHosts.some(
         ({ original, departures, running }) =>
           original.disk.holds(id) || (running && departures.includes(departure)),
       );
-    return new Set([...departed, ...said.filter(stands).map(([, { who }]) => who)]);
+    return new Set([
+      ...departed,
+      ...announced.filter(isHeldByRemainingHost).map(([, { who }]) => who),
+    ]);
   }
 }
 

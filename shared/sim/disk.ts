@@ -211,8 +211,8 @@ export class Disk {
 
   /** The last two voter sets in the log. */
   voterSets(): readonly VoterSet[] {
-    const counting = this.voterSetSeqs.filter((seq) => seq >= this.voterSetsFrom);
-    return counting.slice(-2).map((seq) => ({
+    const applicableSeqs = this.voterSetSeqs.filter((seq) => seq >= this.voterSetsFrom);
+    return applicableSeqs.slice(-2).map((seq) => ({
       seq,
       voters: membersOf(this.log[seq - 1] as Entry),
     }));
@@ -234,7 +234,7 @@ export class Disk {
     return { kind: 'entries-read', request, entries: this.#readEntries(read) };
   }
 
-  /** A batch of the stored log. */
+  /** Reads a range of the stored log, within the byte limit. */
   #readEntries(read: Extract<Read, { kind: 'read-entries' }>): Entry[] {
     const entries: Entry[] = [];
     let bytes = 0;
@@ -296,7 +296,7 @@ export class DiskQueue {
     return this.#writes.length > this.#inFlight;
   }
 
-  /** One of those writes is urgent. */
+  /** The writes that are not in a transaction yet must start without delay. */
   get urgent(): boolean {
     return this.#urgent;
   }
@@ -320,15 +320,15 @@ export class DiskQueue {
     if (write.urgent) this.#urgent = true;
   }
 
-  /** Queues a read; it does not wait for writes that are not urgent. */
+  /** Queues a read, and makes the writes ahead of it urgent so that they do not delay it. */
   queueRead(read: Read): void {
     this.#reads.push({ read, behind: this.#lastQueued });
     if (this.waiting) this.#urgent = true;
   }
 
   /** Starts a transaction with up to `most` of the queued writes. */
-  begin(most = Infinity): void {
-    this.#inFlight = Math.min(most, this.#writes.length);
+  begin(writesMax = Infinity): void {
+    this.#inFlight = Math.min(writesMax, this.#writes.length);
     this.#urgent = false;
   }
 

@@ -40,11 +40,11 @@ export class EventQueue<T extends Timed> {
     if (item.slot < 0) {
       item.slot = this.#heap.length;
       this.#heap.push(item);
-      this.#up(item);
+      this.#siftUp(item);
       return;
     }
-    this.#up(item);
-    this.#down(item);
+    this.#siftUp(item);
+    this.#siftDown(item);
   }
 
   /** Removes `item` if it is scheduled. */
@@ -55,8 +55,8 @@ export class EventQueue<T extends Timed> {
     const last = this.#heap.pop() as T;
     if (last === item) return;
     this.#put(last, slot);
-    this.#up(last);
-    this.#down(last);
+    this.#siftUp(last);
+    this.#siftDown(last);
   }
 
   /** Removes and returns the next item. */
@@ -71,30 +71,31 @@ export class EventQueue<T extends Timed> {
     item.slot = slot;
   }
 
-  #up(item: T): void {
+  #siftUp(item: T): void {
     let { slot } = item;
     while (slot > 0) {
-      const above = (slot - 1) >> 1;
-      const other = this.#heap[above] as T;
+      const parentSlot = (slot - 1) >> 1;
+      const other = this.#heap[parentSlot] as T;
       if (!isBefore(item, other)) break;
       this.#put(other, slot);
-      slot = above;
+      slot = parentSlot;
     }
     this.#put(item, slot);
   }
 
-  #down(item: T): void {
+  #siftDown(item: T): void {
     const heap = this.#heap;
     let { slot } = item;
     for (;;) {
-      let below = 2 * slot + 1;
-      if (below >= heap.length) break;
-      const right = below + 1;
-      if (right < heap.length && isBefore(heap[right] as T, heap[below] as T)) below = right;
-      const other = heap[below] as T;
+      let childSlot = 2 * slot + 1;
+      if (childSlot >= heap.length) break;
+      const right = childSlot + 1;
+      if (right < heap.length && isBefore(heap[right] as T, heap[childSlot] as T))
+        childSlot = right;
+      const other = heap[childSlot] as T;
       if (!isBefore(other, item)) break;
       this.#put(other, slot);
-      slot = below;
+      slot = childSlot;
     }
     this.#put(item, slot);
   }

@@ -33,7 +33,7 @@ interface ArmedTrap {
 export class FaultInjector {
   readonly #sim: Simulation;
   /** Schedules a follow-up operation. */
-  readonly #follow: (operation: Operation) => void;
+  readonly #scheduleFollowUp: (operation: Operation) => void;
   #traps: ArmedTrap[] = [];
   /** The first peer to remove another; no other may. Mutual removals are resolved by the records, not by the core. */
   #admin: PeerKey | null = null;
@@ -41,7 +41,7 @@ export class FaultInjector {
 
   constructor(sim: Simulation, follow: (operation: Operation) => void) {
     this.#sim = sim;
-    this.#follow = follow;
+    this.#scheduleFollowUp = follow;
   }
 
   apply(act: SimAction): void {
@@ -149,7 +149,7 @@ export class FaultInjector {
     }
   }
 
-  /** False too for a peer that has left permanently. */
+  /** Whether the host is on its own data folder and has not left the group permanently. */
   #isOnOwnFolder({ folder, self }: Host): boolean {
     return folder === 'own' && !this.#departed.has(self.key);
   }
@@ -316,7 +316,7 @@ export class FaultInjector {
   /** Starts a clone of the data folder on a second host, while all running peers are connected to the original. */
   #copy(host: Host): void {
     const sim = this.#sim;
-    const seen = sim.hosts.every(
+    const isConnectedToAll = sim.hosts.every(
       (other) =>
         other === host ||
         other.id === host.id ||
@@ -324,7 +324,7 @@ export class FaultInjector {
           other.links.get(host.id)?.pair.up === true &&
           other.links.get(host.id)?.to.self.key === host.self.key),
     );
-    if (!seen || sim.hosts.length < 2 || isQuorumAlone(host, host.disk)) return;
+    if (!isConnectedToAll || sim.hosts.length < 2 || isQuorumAlone(host, host.disk)) return;
     const copy = sim.addHost(host.id, host.self);
     copy.disk = host.disk.clone();
     copy.folder = 'copied';
@@ -381,19 +381,19 @@ export class FaultInjector {
     switch (trap.act) {
       case 'kill-sender':
         sim.crash(from);
-        this.#follow({ at: until, act: { kind: 'start', host: sender } });
+        this.#scheduleFollowUp({ at: until, act: { kind: 'start', host: sender } });
         return false;
       case 'kill-receiver':
         sim.crash(to, { power: true, survivors: 0 });
-        this.#follow({ at: until, act: { kind: 'start', host: receiver } });
+        this.#scheduleFollowUp({ at: until, act: { kind: 'start', host: receiver } });
         return true;
       case 'pause-sender':
         sim.pause(from);
-        this.#follow({ at: until, act: { kind: 'resume', host: sender } });
+        this.#scheduleFollowUp({ at: until, act: { kind: 'resume', host: sender } });
         return true;
       case 'pause-receiver':
         sim.pause(to);
-        this.#follow({ at: until, act: { kind: 'resume', host: receiver } });
+        this.#scheduleFollowUp({ at: until, act: { kind: 'resume', host: receiver } });
         return true;
       case 'block':
         this.#blockFor(until, [sender], [receiver]);
@@ -405,13 +405,13 @@ export class FaultInjector {
         this.apply({ kind: 'break', a: sender, b: receiver });
         return true;
       case 'submit':
-        this.#follow({ at: sim.now, act: { kind: 'submit', host: sender, count: 1 } });
+        this.#scheduleFollowUp({ at: sim.now, act: { kind: 'submit', host: sender, count: 1 } });
         return true;
     }
   }
 
   #blockFor(until: number, from: readonly number[], to: readonly number[]): void {
     this.apply({ kind: 'block', from, to, now: false, breaks: false });
-    this.#follow({ at: until, act: { kind: 'unblock', from, to } });
+    this.#scheduleFollowUp({ at: until, act: { kind: 'unblock', from, to } });
   }
 }

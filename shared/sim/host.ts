@@ -38,7 +38,7 @@ export type HostState =
 /** Which data folder the host is running on. */
 export type FolderKind =
   | 'own'
-  /** An old copy of its own. */
+  /** An old copy of the host's own folder. */
   | 'old'
   /** An empty folder: a new key under the same id. */
   | 'empty'
@@ -46,7 +46,7 @@ export type FolderKind =
   | 'copied'
   /** No folder: the process has moved to another host, under another id. */
   | 'moved'
-  /** Its own, with a corrupted history; the host no longer participates. */
+  /** The host's own folder, with a corrupted history; the host no longer participates. */
   | 'spoilt';
 
 export interface HostTimers {

@@ -157,9 +157,9 @@ export abstract class SimCluster {
     if (!this.#isTraced) return;
     const { finalIds, open } = this.checkers;
     const last = this.#lastVerdict;
-    const isNews =
+    const hasChanged =
       last?.final !== finalIds.size || last.open !== open.size || last.broken !== broken;
-    if (!isNews) return;
+    if (!hasChanged) return;
     this.#lastVerdict = { final: finalIds.size, open: open.size, broken };
     this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#lastVerdict });
   }
@@ -450,9 +450,9 @@ export abstract class SimCluster {
     }
     for (const { to, frame: message } of ready.sends) {
       this.checkers.onSend(host, message);
-      const goes = this.hooks.onSend(host, to, message);
+      const shouldSend = this.hooks.onSend(host, to, message);
       if (host.replica !== replica) return;
-      if (goes) this.network.send(host, to, message);
+      if (shouldSend) this.network.send(host, to, message);
     }
     for (const read of ready.reads) queue.queueRead(read);
     this.kickDisk(host, queue);
@@ -520,8 +520,8 @@ export abstract class SimCluster {
     if (queue.busy || queue.reading) return;
     if (queue.beginReads()) {
       const readMs = this.network.misbehaves ? this.options.readMs : READ_MS;
-      const takes = host.random.unit() * readMs * host.slowFactor;
-      this.queue.schedule(host.timers.read, this.now + takes);
+      const durationMs = host.random.unit() * readMs * host.slowFactor;
+      this.queue.schedule(host.timers.read, this.now + durationMs);
       return;
     }
     const { disk } = host.timers;
@@ -533,8 +533,8 @@ export abstract class SimCluster {
   #beginTransaction(host: Host, queue: DiskQueue): void {
     queue.begin();
     const { diskMs } = this.options;
-    const takes = (diskMs[0] + host.random.unit() * diskMs[1]) * host.slowFactor;
-    this.queue.schedule(host.timers.disk, this.now + takes);
+    const durationMs = (diskMs[0] + host.random.unit() * diskMs[1]) * host.slowFactor;
+    this.queue.schedule(host.timers.disk, this.now + durationMs);
   }
 
   /** Commits the current transaction, or begins one for writes that are not urgent. */
@@ -663,8 +663,8 @@ function knownIds(disk: Disk): PeerId[] {
 /** A payload for display: its text, or the number of a generated message. */
 function readText(body: Uint8Array): string {
   const text = decodeUtf8(body) ?? '\0';
-  const isWritten = !/\p{Cc}/u.test(text);
-  return isWritten ? text : `m${(body[0] ?? 0) + 256 * (body[1] ?? 0)}`;
+  const isPrintable = !/\p{Cc}/u.test(text);
+  return isPrintable ? text : `m${(body[0] ?? 0) + 256 * (body[1] ?? 0)}`;
 }
 
 /** A host's identity; `variant` distinguishes keys under one id. */

@@ -21,7 +21,7 @@ export interface Minimized {
   readonly states: readonly string[];
 }
 
-/** The smallest failing run found in bounded time; `outcome` is that of the run to start from. */
+/** The smallest failing run found in bounded time; `outcome` is the result of the original run. */
 export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunOutcome): Minimized {
   const { failure } = outcome;
   if (failure === null) throw new RangeError('only a failing run can be minimised');
@@ -56,7 +56,8 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunO
     if (!attempt(options, outcome.operations)) return { ...best, healAt };
   }
   removeOperations();
-  for (const plain of SIMPLIFICATIONS) attempt({ ...best.options, ...plain }, best.operations);
+  for (const simplification of SIMPLIFICATIONS)
+    attempt({ ...best.options, ...simplification }, best.operations);
   removeOperations();
   return best;
 }

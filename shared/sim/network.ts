@@ -103,15 +103,15 @@ export class SimNetwork {
       dial: (pair: HostPair) => this.#dial(pair),
       arrive: (direction: NetworkDirection) => this.#arrive(direction),
     };
-    const own: HostPair[] = [];
+    const hostPairs: HostPair[] = [];
     for (const [other, pairs] of this.#pairsOf) {
       if (other.self.key === host.self.key) continue;
       const pair = new HostPair(other, host, fire);
       pairs.push(pair);
-      own.push(pair);
+      hostPairs.push(pair);
       this.#pairs.push(pair);
     }
-    this.#pairsOf.set(host, own);
+    this.#pairsOf.set(host, hostPairs);
   }
 
   /** The pair of two hosts; undefined for two machines of one identity. */
@@ -264,7 +264,7 @@ export class SimNetwork {
     this.#dialSoon(direction.pair);
   }
 
-  /** Unblocks every direction; with `reset`, on new connections. */
+  /** Unblocks every direction. With `reset` it also breaks all connections, so that they are redialled. */
   heal(reset: boolean): void {
     this.misbehaves = false;
     for (const pair of this.#pairs) {
@@ -343,8 +343,9 @@ export class SimNetwork {
     const survivors = lossy ? 0 : direction.from.random.below(inFlight.length + 1);
     // A peer that receives a refusal reason has received everything before it.
     this.#truncate(direction, ending.reason === null ? survivors : inFlight.length);
-    const knows = direction.isReportedOpen || inFlight.some(({ item }) => item.kind === 'link-up');
-    if (!to.running || !knows) {
+    const learnsOfConnection =
+      direction.isReportedOpen || inFlight.some(({ item }) => item.kind === 'link-up');
+    if (!to.running || !learnsOfConnection) {
       this.#clear(direction);
       this.#dialSoon(direction.pair);
       return;
@@ -372,7 +373,7 @@ export class SimNetwork {
     direction.inFlightBeforeBlock = Math.max(0, direction.inFlightBeforeBlock - count);
     const burst = inFlight.splice(0, count);
     this.#schedule(direction);
-    if (!direction.pair.up && this.#isOver(direction)) this.#dialSoon(direction.pair);
+    if (!direction.pair.up && this.#isDrained(direction)) this.#dialSoon(direction.pair);
     for (const { item, order } of burst) {
       this.#track(direction, item);
       if (isFrame(item)) this.#hooks.observer?.arrived(order);
@@ -384,9 +385,9 @@ export class SimNetwork {
   }
 
   /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
-  #isOver(direction: NetworkDirection): boolean {
+  #isDrained(direction: NetworkDirection): boolean {
     if (direction.inFlight.length === 0) return !direction.isReportedOpen;
-    return this.#options.verdictMs > 0 && isHeldBack(direction);
+    return this.#options.verdictMs > 0 && hasOnlyUnreportedClose(direction);
   }
 
   #track(direction: NetworkDirection, item: NetworkItem): void {
@@ -411,11 +412,11 @@ export class SimNetwork {
     this.#queue.schedule(pair.dial, Math.max(pair.refusedUntil, this.#hooks.now() + wait));
   }
 
-  /** Dials. After a failure, the event that could make it succeed triggers the redial. */
+  /** Tries to connect. A failed dial sets no retry timer: the event that removes the obstacle schedules the next dial. */
   #dial(pair: HostPair): void {
     const { a, b, ab, ba } = pair;
     if (pair.up || a.state !== 'up' || b.state !== 'up' || ab.blocked || ba.blocked) return;
-    if (!this.#isOver(ab) || !this.#isOver(ba)) return;
+    if (!this.#isDrained(ab) || !this.#isDrained(ba)) return;
     if (!isWanted(pair) || !this.#hooks.admit(pair)) return;
     this.connect(ab, [this.#delay(a), this.#delay(b)]);
   }
@@ -438,7 +439,7 @@ function isFrame(item: NetworkItem): item is ProtocolFrame {
 }
 
 /** True if only an unreported close is queued, which a new connection makes unnecessary. */
-function isHeldBack({ inFlight }: NetworkDirection): boolean {
+function hasOnlyUnreportedClose({ inFlight }: NetworkDirection): boolean {
   const item = inFlight[0]?.item;
   return inFlight.length === 1 && item?.kind === 'link-down' && item.reason === null;
 }
@@ -452,7 +453,7 @@ function isWanted({ a, b }: HostPair): boolean {
   return toB || (a.folder !== 'copied' && b.wants.has(a.id));
 }
 
-/** Round-trips a message through the codec. */
+/** Round-trips a frame through the codec. */
 function overTheWire(message: ProtocolFrame): ProtocolFrame {
   const decoded = decodeProtocolFrame(encodeProtocolFrame(message));
   if (!decoded.ok) violated('integrity', `${message.kind} does not decode: ${decoded.error}`);

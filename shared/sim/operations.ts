@@ -27,7 +27,7 @@ export type SimAction =
   | { readonly kind: 'submit'; readonly host: number; readonly count: number }
   /** A user submits this text. */
   | { readonly kind: 'say'; readonly host: number; readonly text: string }
-  /** Ends a process; `survivors` is the part of its queued writes that still reaches the disk. */
+  /** Ends a process; `survivors` is the number of its queued writes that still reach the disk. */
   | {
       readonly kind: 'crash';
       readonly host: number;

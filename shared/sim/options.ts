@@ -29,9 +29,9 @@ export interface FaultWeights {
   readonly join: number;
   readonly leave: number;
   readonly rename: number;
-  /** The machine ends and comes back with an old copy of its data folder. */
+  /** The machine crashes and restarts with an old copy of its data folder. */
   readonly restore: number;
-  /** The machine ends and comes back without its data, claiming the same id. */
+  /** The machine crashes and restarts without its data, claiming the same id. */
   readonly wipe: number;
   /** A copy of the data folder is started elsewhere while the original is up. */
   readonly copy: number;
@@ -62,7 +62,7 @@ export interface MailOptions {
   readonly gapMs: number;
   /** The longest time that an envelope takes, milliseconds. */
   readonly lateMs: number;
-  /** Probabilities for one envelope. */
+  /** Probabilities that an envelope is lost, duplicated or forged. */
   readonly lost: number;
   readonly doubled: number;
   readonly forged: number;
@@ -79,7 +79,7 @@ export interface LearnerOptions {
   readonly isFounder: boolean;
   /** Mean time between their events, milliseconds. */
   readonly gapMs: number;
-  /** Probabilities for one event. */
+  /** Probabilities per event that a learner is suspended, or loses its storage. */
   readonly freezes: number;
   readonly erases: number;
 }
@@ -105,7 +105,7 @@ export interface SimOptions {
   readonly spike: number;
   /** Transaction latency, milliseconds: the minimum, and the maximum random addition. */
   readonly diskMs: readonly [number, number];
-  /** How long a write that is not urgent waits for one that is, milliseconds. */
+  /** Maximum time that a non-urgent write waits to be batched with an urgent one, milliseconds. */
   readonly lazyMs: number;
   /** Maximum read latency before healing, milliseconds; a read blocks the queue behind it. */
   readonly readMs: number;
@@ -135,7 +135,7 @@ export interface SimOptions {
   readonly deadLink: boolean;
   /** After convergence one peer leaves, and the rest must still make progress. */
   readonly leaveAtEnd: boolean;
-  /** Then this many peers join and several leave at once; the rest must still make progress. */
+  /** At the end of the run this many peers join and several leave at once; the rest must still make progress. */
   readonly visitors: number;
   /** A machine that loses its data keeps its identity key; the product makes that impossible. */
   readonly amnesia: boolean;
@@ -213,9 +213,9 @@ export function withByzantinePeer(options: SimOptions): SimOptions {
   const random = new Random(options.seed ^ 0x3c6e_f372);
   const isVoter = random.chance(0.5);
   const ids = [...options.ids];
-  // The honest voters have to be a quorum without it.
-  const least = isVoter ? 4 : 2;
-  while (ids.length < least) ids.push((ids.at(-1) as PeerId) + 1);
+  // The honest voters have to be a quorum without the Byzantine peer.
+  const peersMin = isVoter ? 4 : 2;
+  while (ids.length < peersMin) ids.push((ids.at(-1) as PeerId) + 1);
   const id = random.pick(ids);
   // The protocol does not tolerate a voter being alone with an admitted Byzantine peer and trusting it.
   const aloneMs = isVoter ? options.config.aloneMs : NEVER_MS;
@@ -248,8 +248,8 @@ export function withMail(options: SimOptions): SimOptions {
   };
   if (mail.meets !== 'never') return { ...options, mail };
   // The others must keep a quorum without the first host, and that host must know one of them as a voter.
-  const gone = { join: 0, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 };
-  const weights = { ...options.weights, ...gone };
+  const disabledFaults = { join: 0, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 };
+  const weights = { ...options.weights, ...disabledFaults };
   return { ...options, mail, weights, leaveDead: false, deadLink: false };
 }
 

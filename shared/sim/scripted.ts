@@ -131,7 +131,7 @@ export class ScriptedCluster extends SimCluster {
     return replica === null ? 'down' : describeReplica(replica.inspect(), this.transcript.nameOf);
   }
 
-  /** Hosts whose process runs, ascending. */
+  /** The hosts whose process runs, sorted by id. */
   running(): Host[] {
     return this.hosts.filter((host) => host.running).sort((a, b) => a.id - b.id);
   }
@@ -330,7 +330,7 @@ export class ScriptedCluster extends SimCluster {
     this.now = end;
   }
 
-  /** A timer is never late. */
+  /** Schedules the next tick without the random lateness of the base class. */
   protected override scheduleTick(host: Host): void {
     if (host.state !== 'up') return;
     this.queue.schedule(host.timers.tick, Math.max(host.globalTime(host.wakeAt), this.now + 1));

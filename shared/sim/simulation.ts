@@ -96,7 +96,7 @@ export class Simulation extends SimCluster {
     this.drain(host);
   }
 
-  /** A learner records itself, unless it has done so under this id. */
+  /** A starting learner also submits the record that declares it a learner, unless it has done so under this id. */
   override start(host: Host, seeds: readonly PeerId[]): void {
     if (host.running) return;
     super.start(host, seeds);
@@ -116,8 +116,8 @@ export class Simulation extends SimCluster {
   }
 
   protected override configOf({ index }: Host): ProtocolConfig {
-    const isOld = this.options.mixed && index % 2 === 1;
-    return isOld ? { ...this.config, leadAfterMs: LEAD_AT_ONCE_MS } : this.config;
+    const hasNoLeadDelay = this.options.mixed && index % 2 === 1;
+    return hasNoLeadDelay ? { ...this.config, leadAfterMs: LEAD_AT_ONCE_MS } : this.config;
   }
 
   /**
@@ -226,16 +226,17 @@ export class Simulation extends SimCluster {
       this.refuse(other, 'REMOVED');
       return false;
     }
-    const twin = this.#connectionWithSameId(host, other);
-    const known = host.replica?.refusalOf(this.hello(other)) ?? null;
-    if (known === null && twin !== undefined) return this.#resolveClash(pair, twin, host);
-    if (known === null) {
+    const clashingConnection = this.#connectionWithSameId(host, other);
+    const refusal = host.replica?.refusalOf(this.hello(other)) ?? null;
+    if (refusal === null && clashingConnection !== undefined)
+      return this.#resolveClash(pair, clashingConnection, host);
+    if (refusal === null) {
       this.#checkRollbackUndetectable(host, other);
       return true;
     }
-    this.network.refuse(pair, host, known);
-    if (known === 'DIVERGED') this.reportDiverged(other, host.id);
-    else this.refuse(other, known);
+    this.network.refuse(pair, host, refusal);
+    if (refusal === 'DIVERGED') this.reportDiverged(other, host.id);
+    else this.refuse(other, refusal);
     return false;
   }
 

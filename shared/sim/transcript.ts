@@ -43,8 +43,8 @@ export class Transcript {
   }
 
   onFrame({ from, to, message }: Frame, fate: '' | 'held: ' | 'lost: ' = ''): void {
-    const loud = message.kind !== 'heartbeat' && message.kind !== 'addresses';
-    if (this.level === 'all' || (this.level === 'frames' && loud)) {
+    const isNotable = message.kind !== 'heartbeat' && message.kind !== 'addresses';
+    if (this.level === 'all' || (this.level === 'frames' && isNotable)) {
       this.show(`${from}>${to} ${fate}${describeFrame(message, this.nameOf)}`);
     }
   }
@@ -60,8 +60,8 @@ export class Transcript {
   }
 
   #onEvent(id: PeerId, event: CoreEvent): void {
-    const loud = event.kind !== 'durable' && event.kind !== 'provisional';
-    if (loud || this.level === 'all' || this.level === 'frames') {
+    const isNotable = event.kind !== 'durable' && event.kind !== 'provisional';
+    if (isNotable || this.level === 'all' || this.level === 'frames') {
       this.show(`${id} ${describeEvent(event, this.nameOf)}`);
     }
   }

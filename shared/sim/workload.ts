@@ -34,8 +34,8 @@ export function recorded(operations: readonly Operation[]): OperationSource {
       const liars = new Set(
         operations.flatMap(({ act }) => (act.kind === 'lie' ? [act.host] : [])),
       );
-      const isLiars = ({ act }: Operation): boolean => 'host' in act && liars.has(act.host);
-      rest = rest.slice(next).filter(isLiars);
+      const isByLiar = ({ act }: Operation): boolean => 'host' in act && liars.has(act.host);
+      rest = rest.slice(next).filter(isByLiar);
       next = 0;
     },
   };
@@ -64,7 +64,7 @@ const TRAP_ACTS: readonly TrapAction[] = [
 ];
 
 /** Share of refusals among a Byzantine peer's actions. Each costs it a connection for a while. */
-const REFUSALS = 0.04;
+const REFUSAL_CHANCE = 0.04;
 
 /** Mean delay before a locked-out Byzantine peer is restarted. */
 const LOCKED_OUT_MS = 2_000;
@@ -79,7 +79,7 @@ export class Workload implements OperationSource {
   readonly #byzantineRandom: Random;
   readonly #options: SimOptions;
   /** Operations that undo or continue earlier ones, by time. */
-  readonly #agenda: Operation[] = [];
+  readonly #followUps: Operation[] = [];
   readonly #faults: readonly Fault[];
   #drawAt: number;
   #lieAt: number;
@@ -101,7 +101,7 @@ export class Workload implements OperationSource {
   }
 
   nextAt(): number {
-    return Math.min(this.#drawAt, this.#lieAt, this.#agenda[0]?.at ?? Infinity);
+    return Math.min(this.#drawAt, this.#lieAt, this.#followUps[0]?.at ?? Infinity);
   }
 
   take(hosts: readonly Host[]): Operation {
@@ -111,9 +111,9 @@ export class Workload implements OperationSource {
       this.#lieAt = at + this.#lieGap();
       return { at, act: this.#lie(hosts, liar) };
     }
-    const followUp = this.#agenda[0];
+    const followUp = this.#followUps[0];
     if (followUp !== undefined && followUp.at <= this.#drawAt) {
-      this.#agenda.shift();
+      this.#followUps.shift();
       return followUp;
     }
     const at = this.#drawAt;
@@ -122,12 +122,12 @@ export class Workload implements OperationSource {
   }
 
   follow(operation: Operation): void {
-    const before = this.#agenda.findLastIndex(({ at }) => at <= operation.at);
-    this.#agenda.splice(before + 1, 0, operation);
+    const before = this.#followUps.findLastIndex(({ at }) => at <= operation.at);
+    this.#followUps.splice(before + 1, 0, operation);
   }
 
   heal(): void {
-    this.#agenda.length = 0;
+    this.#followUps.length = 0;
     this.#drawAt = Infinity;
     if (this.#options.liar?.goesOn !== true) this.#lieAt = Infinity;
   }
@@ -156,7 +156,7 @@ export class Workload implements OperationSource {
       Math.min(...others.flatMap((other) => (other.id === id ? [other.delivered] : [])));
     const knowledge = { self, inspection: replica.inspect(), ids, isVoter, finalAt };
     const linked = others.filter(({ id }) => links.has(id));
-    if (linked.length > 0 && random.chance(REFUSALS)) {
+    if (linked.length > 0 && random.chance(REFUSAL_CHANCE)) {
       const reason = liar.nextRefusal(random, knowledge);
       if (random.chance(0.5)) return this.#fork(host, linked, knowledge.inspection.commitIndex);
       return { kind: 'refuse', host: index, to: random.pick(linked).id, reason };
@@ -168,8 +168,8 @@ export class Workload implements OperationSource {
   /** Announces a fork. Only a peer without a quorum may follow it, and heartbeats reveal which peers those are. */
   #fork({ index }: Host, linked: readonly Host[], commitIndex: Seq): SimAction {
     const random = this.#byzantineRandom;
-    const lost = linked.filter(({ replica }) => replica?.status().established === false);
-    const to = random.pick(lost.length > 0 ? lost : linked).id;
+    const withoutQuorum = linked.filter(({ replica }) => replica?.status().established === false);
+    const to = random.pick(withoutQuorum.length > 0 ? withoutQuorum : linked).id;
     const from = Math.max(1, commitIndex + random.pick([-20, -1, 0, 1, 1, 2, 5]));
     return { kind: 'go-on', host: index, to, from };
   }
@@ -198,11 +198,11 @@ export class Workload implements OperationSource {
     this.follow({ at, act });
   }
 
-  #pick(hosts: readonly Host[], fits: (host: Host) => boolean): Host | undefined {
-    const able = hosts.filter(fits);
-    const leaders = able.filter((host) => host.led !== null);
+  #pick(hosts: readonly Host[], isEligible: (host: Host) => boolean): Host | undefined {
+    const eligible = hosts.filter(isEligible);
+    const leaders = eligible.filter((host) => host.led !== null);
     if (leaders.length > 0 && this.#random.chance(0.35)) return this.#random.pick(leaders);
-    return able.length > 0 ? this.#random.pick(able) : undefined;
+    return eligible.length > 0 ? this.#random.pick(eligible) : undefined;
   }
 
   #draw(at: number, hosts: readonly Host[]): SimAction {
@@ -263,19 +263,31 @@ export class Workload implements OperationSource {
    * them by new HELLOs, crash the host and restart it from the snapshot.
    */
   #restore(at: number, hosts: readonly Host[], up: Host): SimAction {
-    const kept = hosts.find(({ state, snapshot }) => state === 'up' && snapshot !== null);
-    if (!kept?.snapshot) return { kind: 'snapshot', host: up.index };
-    if (compareEpochs(kept.disk.promised, kept.snapshot.promised) <= 0) {
+    const hostWithSnapshot = hosts.find(
+      ({ state, snapshot }) => state === 'up' && snapshot !== null,
+    );
+    if (!hostWithSnapshot?.snapshot) return { kind: 'snapshot', host: up.index };
+    if (compareEpochs(hostWithSnapshot.disk.promised, hostWithSnapshot.snapshot.promised) <= 0) {
       const leader = hosts.find(({ led }) => led !== null) ?? up;
       this.#scheduleAt(at + this.#faultDuration(), { kind: 'start', host: leader.index });
       return this.#crash(leader, false);
     }
-    const [a, ...others] = hosts.filter(({ id }) => id !== kept.id).map(({ index }) => index);
-    for (const b of others) this.#scheduleAt(at, { kind: 'break', a: kept.index, b });
+    const [a, ...others] = hosts
+      .filter(({ id }) => id !== hostWithSnapshot.id)
+      .map(({ index }) => index);
+    for (const b of others) this.#scheduleAt(at, { kind: 'break', a: hostWithSnapshot.index, b });
     const downAt = at + 4 * (this.#options.redialMs + this.#options.delayMs[1]);
-    this.#scheduleAt(downAt, { kind: 'crash', host: kept.index, power: false, survivors: 1_000 });
-    this.#scheduleAt(downAt + this.#faultDuration(), { kind: 'restore', host: kept.index });
-    return { kind: 'break', a: kept.index, b: a ?? kept.index };
+    this.#scheduleAt(downAt, {
+      kind: 'crash',
+      host: hostWithSnapshot.index,
+      power: false,
+      survivors: 1_000,
+    });
+    this.#scheduleAt(downAt + this.#faultDuration(), {
+      kind: 'restore',
+      host: hostWithSnapshot.index,
+    });
+    return { kind: 'break', a: hostWithSnapshot.index, b: a ?? hostWithSnapshot.index };
   }
 
   #crash(host: Host, power: boolean): SimAction {

@@ -22,7 +22,7 @@ export interface AlbumTile {
   readonly columns: number;
   /** More pictures follow in the same line. */
   readonly isOpen: boolean;
-  /** Where in its album the picture is. */
+  /** The picture's position in the whole album. */
   readonly part: 'alone' | 'start' | 'middle' | 'end';
   /** On an album's last picture: the album's first message, if it has a caption. Otherwise null. */
   readonly captioned: TextRow | null;
@@ -51,17 +51,17 @@ export function tilesIn(
   conversation: ConversationState,
   { from, isApart, to }: Range,
 ): readonly AlbumTile[] {
-  const joins = (rowIndex: RowIndex): boolean => {
+  const continuesAlbum = (rowIndex: RowIndex): boolean => {
     const row = rowAt(conversation, rowIndex);
     return joinsAlbum(row, rowAt(conversation, rowIndex - 1)) && !isApart(row, rowIndex);
   };
   const last = totalRowCount(conversation);
   const tiles: AlbumTile[] = [];
   let begin = from;
-  while (begin > 1 && from - begin < SCAN_ROWS_MAX && joins(begin)) begin -= 1;
+  while (begin > 1 && from - begin < SCAN_ROWS_MAX && continuesAlbum(begin)) begin -= 1;
   while (begin <= to) {
     let end = begin;
-    while (end < last && end - begin < SCAN_ROWS_MAX && joins(end + 1)) end += 1;
+    while (end < last && end - begin < SCAN_ROWS_MAX && continuesAlbum(end + 1)) end += 1;
     for (let rowIndex = Math.max(begin, from); rowIndex <= Math.min(end, to); rowIndex += 1) {
       tiles.push(tileOf(rowIndex - begin, end - begin + 1, rowAt(conversation, begin)));
     }
@@ -73,9 +73,9 @@ export function tilesIn(
 /** Fills every line: if the count is not a multiple of three, the first lines have two pictures. */
 function tileOf(index: number, count: number, first: ShownRow): AlbumTile {
   if (count === 1) return SINGLE_TILE;
-  const inPairs = 2 * ((3 - (count % 3)) % 3);
-  const columns = index < inPairs ? 2 : 3;
-  const column = (index < inPairs ? index : index - inPairs) % columns;
+  const picturesInPairs = 2 * ((3 - (count % 3)) % 3);
+  const columns = index < picturesInPairs ? 2 : 3;
+  const column = (index < picturesInPairs ? index : index - picturesInPairs) % columns;
   const line = { column, columns, isOpen: column < columns - 1 };
   if (index < count - 1)
     return { ...line, part: index === 0 ? 'start' : 'middle', captioned: null };

@@ -28,7 +28,7 @@ export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly latestTimeByPage: ReadonlyMap<number, number>;
-  /** Pending and detached messages, in the order `order`. */
+  /** Pending and detached messages, sorted as `order` specifies. */
   readonly pending: readonly PendingMessage[];
   readonly order: PendingOrder;
   /** The first detached message, above which the history gap is shown; null if none is detached, or no earlier message is missing. */

@@ -14,7 +14,7 @@ import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 export type Delivery =
   /** No other person and no server has it. `percent` is the progress of its file's upload. A file that is too large for the servers `awaitsConnection`. */
   | { readonly kind: 'sending'; readonly percent?: number; readonly awaitsConnection?: true }
-  /** It waits in the mailbox, and so does its file. */
+  /** The message is stored in the mailbox, and so is its file if it has one. */
   | { readonly kind: 'sent' }
   /** Other people's devices hold the message, and its file if it has one. */
   | { readonly kind: 'delivered' }
@@ -38,15 +38,17 @@ const DELIVERED: Delivery = { kind: 'delivered' };
 export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | null {
   const { files, status } = inputs;
   if (status === null || status.diverged || !isSelfPerson(status, row.author)) return null;
-  const ofRecord = deliveryOfRecord(inputs, status, row);
-  if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
+  const recordDelivery = deliveryOfRecord(inputs, status, row);
+  if (recordDelivery === null || row.content.kind !== 'text') return recordDelivery;
   const { file, reducedPicture } = row.content;
   const state = file === undefined ? undefined : files.get(file.digest);
-  if (state === undefined || !canSendToGroup(status)) return ofRecord;
-  const ofFile = deliveryOfFile(status, state, reducedPicture !== undefined);
+  if (state === undefined || !canSendToGroup(status)) return recordDelivery;
+  const fileDelivery = deliveryOfFile(status, state, reducedPicture !== undefined);
   // Use the less advanced of the record's and the file's state. Exception: `read` is kept for a `sent` file, as reading needs no download.
-  if (ofFile.kind === 'delivered') return ofRecord;
-  return ofFile.kind === 'sent' && ofRecord.kind !== 'delivered' ? ofRecord : ofFile;
+  if (fileDelivery.kind === 'delivered') return recordDelivery;
+  return fileDelivery.kind === 'sent' && recordDelivery.kind !== 'delivered'
+    ? recordDelivery
+    : fileDelivery;
 }
 
 function deliveryOfRecord(
@@ -136,7 +138,7 @@ function deliveryByMail(
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
   }
-  // Only the writing device tracks delivery by mail. A final row does not name it, so assume this device only if the user has no other.
+  // Only the writing device tracks delivery by mail. A final row omits that device, so assume this one only if the user has no other.
   const device = ('device' in content ? content.device : undefined) ?? author;
   const isWrittenHere = seq === null ? device === status.key : isOnlyDevice(status);
   return isWrittenHere && (isMissingAtOthers || !isPosted) ? SENDING : null;
@@ -162,7 +164,7 @@ export function isShownAsText(delivery: Delivery): boolean {
     : delivery.kind !== 'sent' && delivery.kind !== 'delivered';
 }
 
-/** After the last byte there is no percentage: the server's copy is still being checked. */
+/** The delivery state during an upload. Once all bytes are sent it has no percentage, while the server's copy is checked. */
 export function uploadOf(fraction: number): Delivery {
   return fraction >= 1 ? SENDING : { kind: 'sending', percent: Math.floor(100 * fraction) };
 }

@@ -10,15 +10,15 @@ import type { PendingMessage } from '../../../shared/view/pending-message.ts';
  * the records with reduced pictures first, so one break after each picture in a device's chain is expected, and ignored.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
-  const held = new Set(pending.map(({ id }) => id));
-  const afterPicture = new Set<PeerKey>();
+  const pendingIds = new Set(pending.map(({ id }) => id));
+  const devicesAllowedOneBreak = new Set<PeerKey>();
   for (const message of pending) {
     const { after, isDetached, payload } = message;
     if (isDetached !== true) continue;
-    const isBroken = after !== null && !held.has(after ?? '');
-    if (isBroken && !afterPicture.delete(signerOf(message))) return true;
+    const isBroken = after !== null && !pendingIds.has(after ?? '');
+    if (isBroken && !devicesAllowedOneBreak.delete(signerOf(message))) return true;
     if (payload.kind === 'text' && payload.file?.media === 'picture')
-      afterPicture.add(signerOf(message));
+      devicesAllowedOneBreak.add(signerOf(message));
   }
   return false;
 }

@@ -39,9 +39,11 @@ export function holdersOf(
     presence.lastSeen[key]?.holds?.includes(id) === true ||
     mail?.deliveredTo.includes(key) === true;
   // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
-  const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
+  const authorDevices = others.filter((key) => personOf(key, status.members) === author);
   const writer =
-    isSelfPerson(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
+    isSelfPerson(status, author) || authorDevices.some(isKnownHolder)
+      ? undefined
+      : authorDevices[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
   const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
   const lacks = (key: PeerKey): boolean =>
@@ -95,10 +97,11 @@ export function readersOf(
 ): readonly PersonKey[] {
   const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
   // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.
-  const byId = marks.flatMap(([key, last]) =>
+  const readersByMessageId = marks.flatMap(([key, last]) =>
     id <= last ? personOf(key, status?.members ?? []) : [],
   );
   const hasRead = (who: PersonKey): boolean =>
-    byId.includes(who) || (seq !== null && readMarkOf({ presence, status }, who) >= seq);
+    readersByMessageId.includes(who) ||
+    (seq !== null && readMarkOf({ presence, status }, who) >= seq);
   return recipientsOf(status).filter((who) => who !== author && hasRead(who));
 }

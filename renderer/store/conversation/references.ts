@@ -27,8 +27,8 @@ const SCAN_ROWS_MAX = 1_000;
 const rowsByIdCache = new WeakMap<RowPage, ReadonlyMap<MessageId, Row>>();
 
 function rowsByIdIn(page: RowPage): ReadonlyMap<MessageId, Row> {
-  const known = rowsByIdCache.get(page);
-  if (known !== undefined) return known;
+  const cached = rowsByIdCache.get(page);
+  if (cached !== undefined) return cached;
   const index = new Map(page.flatMap((row) => (row === undefined ? [] : [[row.id, row] as const])));
   rowsByIdCache.set(page, index);
   return index;
@@ -152,7 +152,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
   };
 }
 
-/** The last signed text near the end that satisfies `isWanted`. */
+/** The last validly signed text message near the end that satisfies `isWanted`. */
 export function lastMessage(
   conversation: ConversationState,
   isWanted: (message: TextRow) => boolean,
@@ -171,11 +171,13 @@ export function versionsOf(
   { author, id }: MessageRow,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {
-  const texts = pending.flatMap(({ author: by, id: own, payload, writtenAt }): MessageVersion[] => {
-    const isEdit = payload.kind === 'edit' && payload.message === id && by === author;
-    return isEdit || (payload.kind === 'text' && own === id)
-      ? [{ text: payload.text, sentAt: writtenAt }]
-      : [];
-  });
+  const texts = pending.flatMap(
+    ({ author: by, id: pendingId, payload, writtenAt }): MessageVersion[] => {
+      const isEdit = payload.kind === 'edit' && payload.message === id && by === author;
+      return isEdit || (payload.kind === 'text' && pendingId === id)
+        ? [{ text: payload.text, sentAt: writtenAt }]
+        : [];
+    },
+  );
   return [...final, ...texts];
 }

@@ -32,7 +32,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
  * - `written-alone`: no other member has it.
- * - `in-flight`: it is in flight.
+ * - `in-flight`: no leader has given it a position yet.
  * - `awaiting-quorum`: the online members have it, or it travels by mail.
  * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
  * - `diverged`: it is final here, but this peer's history has diverged from the group's.
@@ -65,7 +65,7 @@ export interface MessageRow {
   readonly protocolEventsBefore: ProtocolSummary | null;
 }
 
-/** A text message, signed or not. */
+/** A text message, whether or not its signature is valid. */
 export type TextRow = MessageRow & {
   readonly content: Extract<MessageRowContent, { readonly kind: 'text' }>;
 };
@@ -132,7 +132,7 @@ export interface RowWithNeighbours {
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
   readonly trailingSummary: ProtocolSummary | null;
-  /** For the first pending row: such events lie between it and the row above. */
+  /** True for the first pending row if protocol events follow the last final row. */
   readonly isBelowTrailingProtocol: boolean;
 }
 
@@ -165,15 +165,15 @@ export function newestMessageIndex(conversation: ConversationState): RowIndex {
 
 /** Maximum number of rows to scan backwards for the user's newest message. */
 const OWN_SEARCH_MAX = 500;
-const newestOwn = new WeakMap<ConversationState, MessageId | null>();
+const newestOwnMessageCache = new WeakMap<ConversationState, MessageId | null>();
 
 /** The user's newest message, if it is among the loaded rows at the end. */
 export function newestOwnMessage(
   conversation: ConversationState,
   selfPerson: PersonKey,
 ): MessageId | null {
-  const known = newestOwn.get(conversation);
-  if (known !== undefined) return known;
+  const cached = newestOwnMessageCache.get(conversation);
+  if (cached !== undefined) return cached;
   const end = totalRowCount(conversation);
   let found: MessageId | null = null;
   for (
@@ -185,7 +185,7 @@ export function newestOwnMessage(
     if (row.kind === 'placeholder') break;
     if (row.kind === 'message' && row.author === selfPerson) found = row.id;
   }
-  newestOwn.set(conversation, found);
+  newestOwnMessageCache.set(conversation, found);
   return found;
 }
 
@@ -363,9 +363,9 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
   const members = people.map((who) => personEntryOf(status, who));
   if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
-  const isOne = by !== undefined && others.length === 0;
+  const hasOneInviter = by !== undefined && others.length === 0;
   // Omit the inviter if the ids were chosen by hand: most such peers join by address, with an invite that their app found automatically.
-  if (!isOne || status === null || hasTypedIds(status)) return t.rows.joined(names);
+  if (!hasOneInviter || status === null || hasTypedIds(status)) return t.rows.joined(names);
   return t.rows.invited(names, authorName(status, by));
 }
 

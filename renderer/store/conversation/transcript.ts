@@ -20,14 +20,14 @@ export function transcriptOf(
   const [first, ...others] = messages;
   if (first === undefined) return '';
   if (others.length === 0) return textOf(first, status);
-  const hasDays = others.some(({ writtenAt }) => dayOf(writtenAt) !== dayOf(first.writtenAt));
+  const spansDays = others.some(({ writtenAt }) => dayOf(writtenAt) !== dayOf(first.writtenAt));
   return messages
     .map((row, index) => {
       const { author, writtenAt } = row;
       const above = messages[index - 1];
-      const begins = above === undefined || dayOf(above.writtenAt) !== dayOf(writtenAt);
+      const startsDay = above === undefined || dayOf(above.writtenAt) !== dayOf(writtenAt);
       const line = `${authorName(status, author)}, ${formatTime(writtenAt)}, ${textOf(row, status)}`;
-      return hasDays && begins ? `${formatDay(writtenAt, today)}\n${line}` : line;
+      return spansDays && startsDay ? `${formatDay(writtenAt, today)}\n${line}` : line;
     })
     .join('\n');
 }

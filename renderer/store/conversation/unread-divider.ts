@@ -24,12 +24,13 @@ export function withDividerPlaced(
 ): AttentionState {
   const { dividerIndex, dividerMessage, isDividerStale } = attention;
   if (dividerMessage === null) return attention;
-  const hasStayed = change?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
-  const arrived = hasStayed ? change.arrived : [];
+  const hasSameAnchor =
+    change?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
+  const arrived = hasSameAnchor ? change.arrived : [];
   const below = new Set([
     dividerMessage,
     ...arrived.map(({ id }) => id),
-    ...(hasStayed ? othersFrom(dividerMessage, change) : []),
+    ...(hasSameAnchor ? othersFrom(dividerMessage, change) : []),
   ]);
   const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, rowIndex }) =>
     below.has(id) ? (rowIndex ?? []) : [],

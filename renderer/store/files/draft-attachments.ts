@@ -23,7 +23,7 @@ export interface DraftAttachment extends DraftScope {
   readonly fileMetadata: AttachmentMetadata | null;
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
-  /** Both are null until the user sends the file. */
+  /** `sending` and `uploadedBytes` are null until the user sends the file. */
   readonly sending: Sending | null;
   readonly uploadedBytes: number | null;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
@@ -239,7 +239,7 @@ export class DraftAttachments {
     this.#metadataById.set(id, fileMetadata);
     // A failure is reported when the file is sent.
     fileMetadata.then(
-      (known) => this.#update(id, { fileMetadata: known }),
+      (probed) => this.#update(id, { fileMetadata: probed }),
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };

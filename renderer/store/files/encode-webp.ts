@@ -1,4 +1,4 @@
-/** WebP, the only format of the pictures in records. WebKit's canvas can't encode it, so there libwebp is loaded on demand. */
+/** Encodes WebP, the only picture format in records. WebKit's canvas can't encode it, so on WebKit libwebp is loaded on demand. */
 
 /** `quality` is 0 to 1, and 1 is lossless. Null if the encoder can't be loaded, as when the page is offline. */
 export async function encodeWebp(

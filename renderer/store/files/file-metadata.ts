@@ -46,7 +46,7 @@ interface Prepared {
   readonly metadata: StripOutcome;
 }
 
-/** Cache, since converting takes seconds. */
+/** Cache of re-encoded pictures, since converting one takes seconds. */
 const converted = new WeakMap<File, Prepared>();
 
 /** Cache of each file's latest reduced picture, which takes about a second to make. */
@@ -106,8 +106,8 @@ export async function decodePictureFile(file: File): Promise<ImageBitmap | null>
  */
 export function reducedPictureOf(file: File, count: number): Promise<Uint8Array | null> {
   const bytesMax = reducedBytesMax(count);
-  const known = reduced.get(file);
-  if (known?.bytesMax === bytesMax) return known.picture;
+  const cached = reduced.get(file);
+  if (cached?.bytesMax === bytesMax) return cached.picture;
   const picture = reduce(file, count).catch(() => null);
   reduced.set(file, { bytesMax, picture });
   return picture;
@@ -119,8 +119,8 @@ async function reduce(file: File, count: number): Promise<Uint8Array | null> {
 }
 
 async function prepare(file: File): Promise<Prepared> {
-  const known = converted.get(file);
-  if (known !== undefined) return known;
+  const cached = converted.get(file);
+  if (cached !== undefined) return cached;
   const { metadata, parts } = await stripMetadata(sourceOf(file));
   if (metadata === 'none') return { body: file, name: file.name, metadata };
   const body = new Blob(
@@ -171,8 +171,8 @@ function isDecodable(size: Size | null | undefined): boolean {
 /** Matches the extension to the content type, since other programs rely on it. */
 function nameFor({ name }: File, { type }: Blob): string {
   const extension = type === 'image/jpeg' ? 'jpg' : type.replace('image/', '');
-  const fits = name.toLowerCase().replace(/jpeg$/, 'jpg').endsWith(`.${extension}`);
-  return fits ? name : `${name.replace(/\.[a-z]{3,4}$/i, '')}.${extension}`;
+  const hasExtension = name.toLowerCase().replace(/jpeg$/, 'jpg').endsWith(`.${extension}`);
+  return hasExtension ? name : `${name.replace(/\.[a-z]{3,4}$/i, '')}.${extension}`;
 }
 
 function sourceOf(blob: Blob): ByteSource {

@@ -87,11 +87,11 @@ export class FileSender {
     const batchSize = hasMailbox(state, group) ? files.length : 0;
     const shared = { ...topicArg, at: Date.now(), batchSize };
     const batch = files.map((file, index) => {
-      const own = {
+      const perFile = {
         ...(index === 0 ? caption : NO_CAPTION),
         wasProbed: file.fileMetadata !== null,
       };
-      return { ...file, sending: { ...shared, ...own } };
+      return { ...file, sending: { ...shared, ...perFile } };
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending, uploadedBytes: 0 });
     return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...topicArg }, false));
@@ -108,7 +108,7 @@ export class FileSender {
     }
   }
 
-  /** If the send fails, files and text are back in the draft. */
+  /** Sends a restored batch once its group is open. If that fails, the files and the text return to the draft. */
   async #resumeBatch(first: OutgoingFile, batch: readonly OutgoingFile[]): Promise<void> {
     const { requests, store } = this.#deps;
     const { group, sending, topic } = first;

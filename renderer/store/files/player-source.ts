@@ -1,7 +1,7 @@
 /** Loads a file into an audio or video element, and frees it again. */
 import { withLoadableUrl } from './loadable-url.ts';
 
-/** For each element of {@link setSource}, the function that frees its URL. */
+/** For each element passed to {@link setSource}, the function that frees its URL. */
 const sources = new WeakMap<HTMLMediaElement, () => void>();
 
 /** Loads an attachment or a blob, until {@link releasePlayer}. */

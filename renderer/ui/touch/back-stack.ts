@@ -1,7 +1,7 @@
 /**
  * Connects the browser's back gesture to the UI. Each open layer (conversation, panel, dialog, sheet) has one entry in
  * the session history, which stores only its depth. Going back closes the layers above the new depth; a layer that
- * closes by other means takes its entry with it.
+ * closes by other means has its history entry removed.
  */
 import { useEffect, useRef } from 'react';
 import { useIsTouch } from './touch-context.ts';
@@ -37,7 +37,7 @@ function setLayers(next: readonly Layer[]): void {
   queueMicrotask(syncHistory);
 }
 
-/** Gives each open layer its entry. */
+/** Pushes or pops history entries until there is one for each open layer. */
 export function syncHistory(): void {
   if (isRewinding) return;
   const depth = historyDepth();

@@ -18,7 +18,7 @@ export class SimBrowsers {
   readonly #sim: SimCluster;
   readonly #options: LearnerOptions;
   readonly #random: Random;
-  readonly #next = actor(() => this.#turn());
+  readonly #next = actor(() => this.#actAtRandom());
   #joined = 0;
 
   constructor(sim: SimCluster, options: LearnerOptions) {
@@ -38,11 +38,11 @@ export class SimBrowsers {
     for (const host of this.frozen) this.#thaw(host);
   }
 
-  #turn(): void {
+  #actAtRandom(): void {
     const [sim, random] = [this.#sim, this.#random];
     const { count, erases, freezes, gapMs } = this.#options;
     sim.queue.schedule(this.#next, sim.now + gapMs * 2 * random.unit() + 0.01);
-    // Known limit, so founders are spared: losing a founder before it has handed over its vote also loses the quorum.
+    // Spare founders because of a known limit: losing a founder before it has handed over its vote also loses the quorum.
     const learners = sim.hosts.filter(
       ({ folder, isLearner, running, self }) =>
         isLearner && running && folder === 'own' && !sim.checkers.isFounder(self.key),

@@ -73,7 +73,7 @@ export function checkpointFor(
   };
 }
 
-/** An order for a backlog that differs from the order of arrival, and keeps each author's. */
+/** Sorts a backlog by author, so that it differs from the arrival order but each author's messages stay in order. */
 export function byAuthor(messages: readonly Message[]): readonly Message[] {
   return messages.toSorted((a, b) => Number(a.author > b.author) - Number(a.author < b.author));
 }

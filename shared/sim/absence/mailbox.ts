@@ -55,7 +55,7 @@ export class SimMailbox {
   heal(gone: ReadonlySet<PeerKey>): void {
     this.#isHealed = true;
     this.#detached.clear();
-    // A removal that no remaining host has counts as never made, so it must not arrive later.
+    // A removal that no remaining host holds is treated as if it never happened, so drop the envelopes that carry it.
     const isVoid = ({ id }: Message): boolean => {
       const who = this.#sim.departures.removedBy(id);
       return who !== null && !gone.has(who);
@@ -80,9 +80,9 @@ export class SimMailbox {
   }
 
   onDetached(host: Host, messages: readonly Message[]): void {
-    const kept = this.#detached.get(host) ?? new Map<MessageId, Message>();
-    for (const message of messages) kept.set(message.id, message);
-    this.#detached.set(host, kept);
+    const detached = this.#detached.get(host) ?? new Map<MessageId, Message>();
+    for (const message of messages) detached.set(message.id, message);
+    this.#detached.set(host, detached);
     this.#sim.coverage.detached += messages.length;
   }
 
@@ -165,8 +165,8 @@ export class SimMailbox {
     sim.give(host, { kind: 'mail', mail: { kind: 'members', members } });
     const checkpoint = checkpointFor(host, envelope, random.chance(0.8));
     if (checkpoint !== null) sim.give(host, { kind: 'mail', mail: checkpoint });
-    const some = random.chance(0.3) ? all.filter(() => random.chance(0.7)) : all;
-    const messages = [...(this.#detached.get(host)?.values() ?? []), ...some];
+    const received = random.chance(0.3) ? all.filter(() => random.chance(0.7)) : all;
+    const messages = [...(this.#detached.get(host)?.values() ?? []), ...received];
     this.#detached.delete(host);
     if (random.chance(0.2)) messages.reverse();
     sim.give(host, { kind: 'mail', mail: { kind: 'messages', messages } });

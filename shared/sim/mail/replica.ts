@@ -39,7 +39,7 @@ export class SimReplica {
     }
   }
 
-  /** The entry must be the next one, and its record pending. */
+  /** Appends a final entry. It must have the next seq, and its record must be pending. */
   commit(entry: Entry): void {
     this.log.push(entry);
     this.pending = this.pending.filter(({ id }) => id !== entry.id);

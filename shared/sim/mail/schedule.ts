@@ -46,7 +46,7 @@ class Schedule {
   claims = 0;
   #isFaultFree = false;
   /** The devices that have posted a letter which a relay then lost. */
-  readonly #silenced = new Set<PeerKey>();
+  readonly #authorsOfLostLetters = new Set<PeerKey>();
 
   /** Removed devices never come online again, and their records need not be delivered. */
   readonly #removed = new Set<PeerKey>();
@@ -78,7 +78,8 @@ class Schedule {
   }
 
   #empty(relay: SimRelay): void {
-    for (const { author, letter } of relay.events) if (letter !== null) this.#silenced.add(author);
+    for (const { author, letter } of relay.events)
+      if (letter !== null) this.#authorsOfLostLetters.add(author);
     this.world.drop(relay, () => true);
   }
 
@@ -125,15 +126,15 @@ class Schedule {
     const links = relays
       .filter(() => !fails(downChance))
       .map((relay) => ({ relay, stalls: fails(0.04) }));
-    const wasIn = device.replica.devices.has(device.member.key);
+    const wasMember = device.replica.devices.has(device.member.key);
     const visit = new Visit(this.world, device, links);
     // A device that has joined accepts no welcome, so a welcome on a relay that failed during this visit is lost.
-    if (!wasIn && visit.isMember && !visit.hasReadAll) device.promised.clear();
+    if (!wasMember && visit.isMember && !visit.hasReadAll) device.promised.clear();
     visit.onPost = (event) => this.#checkWelcome(visit, event);
     return visit;
   }
 
-  #act(visit: Visit, present: readonly SimDevice[]): void {
+  #act(visit: Visit, onlineDevices: readonly SimDevice[]): void {
     const { random } = this.world;
     if (this.#isFaultFree || !visit.isMember || !random.chance(0.6)) return;
     const before = visit.deliveryStatus.unposted;
@@ -143,7 +144,7 @@ class Schedule {
       return;
     }
     const type = random.chance(0.2) ? REMOVAL : TEXT;
-    const gone = type === REMOVAL ? this.#remove(visit, present) : undefined;
+    const gone = type === REMOVAL ? this.#remove(visit, onlineDevices) : undefined;
     visit.write(type, gone);
     if (gone === undefined && visit.deliveryStatus.unposted <= before)
       throw new PropertyViolation('unposted: a new record is not counted');
@@ -153,11 +154,11 @@ class Schedule {
    * Picks and removes an offline newcomer that has neither admitted nor removed anyone. If there is none, the removal record has no
    * target and is just a control record.
    */
-  #remove(visit: Visit, present: readonly SimDevice[]): Member | undefined {
+  #remove(visit: Visit, onlineDevices: readonly SimDevice[]): Member | undefined {
     const { records, relays, subjects } = this.world;
     const gone = this.#members.find(
       (device) =>
-        !present.includes(device) &&
+        !onlineDevices.includes(device) &&
         visit.device.replica.devices.has(device.member.key) &&
         !records.some(({ author, id }) => author === device.member.key && subjects.has(id)),
     )?.member;
@@ -197,7 +198,7 @@ class Schedule {
     const { hasWrongClocks, time } = this.world;
     if (!letter?.welcome || hasWrongClocks || !visit.hasReadAll) return;
     const { devices } = visit.device.replica;
-    const isRival = (event: SimEvent): boolean =>
+    const isRecentWelcome = (event: SimEvent): boolean =>
       event.tag === tag && devices.has(event.author) && time - event.postedAt < HOUR_MS;
     // Only a relay that holds the newcomer's latest join request is known to be listed in its invite link.
     const read = visit.links.map(({ relay }) => relay.events);
@@ -207,7 +208,7 @@ class Schedule {
       .sort((a, b) => b.createdAt - a.createdAt);
     if (
       request !== undefined &&
-      read.some((events) => events.includes(request) && events.some(isRival))
+      read.some((events) => events.includes(request) && events.some(isRecentWelcome))
     )
       throw new PropertyViolation(`welcomes: device ${visit.device.member.id} posts a second one`);
   }
@@ -221,13 +222,13 @@ class Schedule {
       throw new PropertyViolation(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
     if (visit.device.replica.removed.size < this.#removed.size) return;
     // A device that lost a newcomer's first letter to a relay failure can't know that the newcomer accepts no more welcomes.
-    const isMistaken = (key: PeerKey): boolean =>
-      this.#silenced.has(key) &&
+    const missedFirstLetterOf = (key: PeerKey): boolean =>
+      this.#authorsOfLostLetters.has(key) &&
       visit.device.state.members[key]?.hasJoined !== true &&
       visit.device.replica.devices.get(key)?.publishedBy !== key;
     for (const { leftFor, message } of deliveries)
       for (const { member, promised } of devices)
-        if (leftFor.includes(member.key) && !isMistaken(member.key)) promised.add(message);
+        if (leftFor.includes(member.key) && !missedFirstLetterOf(member.key)) promised.add(message);
   }
 
   #checkClaims({ device: { member, promised, replica }, hasReadAll }: Visit): void {

@@ -45,11 +45,11 @@ export class Visit {
   readonly #world: MailWorld;
   readonly #tokens = new Map<SimRelay, TokenBucket>();
   /** The authors and tags that each relay in use has been asked for. */
-  readonly #keys = new Map<string, Set<string>>();
-  /** The relays that it has used in this visit. */
-  readonly #used = new Set<string>();
+  readonly #subscriptionsByRelay = new Map<string, Set<string>>();
+  /** The URLs of the relays that the device has used in this visit. */
+  readonly #usedRelays = new Set<string>();
   readonly #seen = new Set<string>();
-  readonly #numbered = new Map<Seq, Entry>();
+  readonly #entriesAwaitingCommit = new Map<Seq, Entry>();
   #inbox: SimEvent[] = [];
   /** Called before an event is stored. */
   onPost: (event: SimEvent) => void = () => undefined;
@@ -71,21 +71,21 @@ export class Visit {
   }
 
   get links(): readonly Link[] {
-    return this.#reachable.filter(({ relay }) => this.#keys.has(relay.url));
+    return this.#reachable.filter(({ relay }) => this.#subscriptionsByRelay.has(relay.url));
   }
 
   get hasReadAll(): boolean {
-    return [...this.#used].every((url) => this.machine.cursors.isSynced(url));
+    return [...this.#usedRelays].every((url) => this.machine.cursors.isSynced(url));
   }
 
   write(type: number, subject?: Member): void {
     const record = this.#world.write(this.device, type, subject);
     if (type === MAILBOX) this.#world.replaceRelays(record);
     this.machine.deliveries.accepted(record);
-    this.#number();
+    this.#commitAndReportGroup();
   }
 
-  #number(): void {
+  #commitAndReportGroup(): void {
     const { member, replica } = this.device;
     for (const message of this.#world.hasVoter && member.id === 1 ? replica.pending : [])
       this.#commit({
@@ -113,21 +113,23 @@ export class Visit {
   #relays(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {
     const { choices, devices, firstRelays } = this.#world;
     const { link, replica } = this.device;
-    const held = choices.filter(({ record }) => replica.has(record.id));
-    const replaced = held.map(({ madeAt, record: { author, id } }, index) => {
-      const own = replica.pending
+    const knownChoices = choices.filter(({ record }) => replica.has(record.id));
+    const replaced = knownChoices.map(({ madeAt, record: { author, id } }, index) => {
+      const authorPendingIds = replica.pending
         .filter((message) => message.author === author)
         .map((message) => message.id);
-      const ids = own.includes(id) ? own.slice(own.indexOf(id)) : [id];
+      const ids = authorPendingIds.includes(id)
+        ? authorPendingIds.slice(authorPendingIds.indexOf(id))
+        : [id];
       const seq = replica.log.find((entry) => entry.id === id)?.seq ?? null;
       const by = [{ author, sentAt: madeAt, seq, ids }];
-      return { relays: held[index - 1]?.relays ?? firstRelays, by };
+      return { relays: knownChoices[index - 1]?.relays ?? firstRelays, by };
     });
     const invited = devices.filter(
       ({ member: { key } }) => !replica.devices.has(key) && !replica.removed.has(key),
     );
     return {
-      relays: this.isMember ? (held.at(-1)?.relays ?? firstRelays) : link.relays,
+      relays: this.isMember ? (knownChoices.at(-1)?.relays ?? firstRelays) : link.relays,
       replaced,
       invitedAt: (key) => devices.find(({ member }) => member.key === key)?.link.madeAt ?? 0,
       oldestInviteAt: Math.min(...invited.map((device) => device.link.madeAt)),
@@ -142,7 +144,7 @@ export class Visit {
   /** Fetches and applies events, until they reveal no new author to subscribe to. */
   read(): void {
     do {
-      this.#number();
+      this.#commitAndReportGroup();
       this.#subscribe();
     } while (this.#apply());
     this.machine.cursors.save();
@@ -163,13 +165,14 @@ export class Visit {
     const tags = welcome === null ? invites : [welcome];
     const { cursors, relays } = this.machine;
     cursors.watch({ relays, authors, tags, invites, welcome });
-    for (const url of this.#keys.keys()) if (!relays.includes(url)) this.#keys.delete(url);
+    for (const url of this.#subscriptionsByRelay.keys())
+      if (!relays.includes(url)) this.#subscriptionsByRelay.delete(url);
     for (const url of relays) {
-      this.#used.add(url);
-      this.#keys.set(url, this.#keys.get(url) ?? new Set());
+      this.#usedRelays.add(url);
+      this.#subscriptionsByRelay.set(url, this.#subscriptionsByRelay.get(url) ?? new Set());
     }
     for (const { relay, stalls } of this.links) {
-      const keys = must(this.#keys.get(relay.url), 'in use');
+      const keys = must(this.#subscriptionsByRelay.get(relay.url), 'in use');
       const added = [...authors, ...tags].filter((key) => !keys.has(key));
       if (added.length === 0) continue;
       for (const key of added) keys.add(key);
@@ -181,7 +184,7 @@ export class Visit {
   }
 
   serve(relay: SimRelay, event: SimEvent): void {
-    const keys = this.#keys.get(relay.url);
+    const keys = this.#subscriptionsByRelay.get(relay.url);
     if (!keys?.has(event.author) && !keys?.has(event.tag ?? '')) return;
     if (!this.#seen.has(event.id)) this.#inbox.push(event);
     this.#seen.add(event.id);
@@ -211,9 +214,9 @@ export class Visit {
       .flatMap(({ letter }) => recordsIn(letter))
       .filter(({ id }) => !replica.has(id));
     for (const { letter } of letters) this.#store(letter);
-    this.#number();
+    this.#commitAndReportGroup();
     for (const { id, letter } of letters) this.machine.onLetter(letter, [id], Infinity, this.now);
-    const hasGap = replica.detached.length > 0 || this.#numbered.size > 0;
+    const hasGap = replica.detached.length > 0 || this.#entriesAwaitingCommit.size > 0;
     if (fresh.length > 0) this.machine.requireReceipt(hasGap ? 'refill' : 'due');
     for (const event of inbox) if (event.tag !== null && this.isMember) this.#handleTagged(event);
     return inbox.length > 0;
@@ -231,9 +234,9 @@ export class Visit {
       })),
     );
     for (const entry of letter.segment?.entries ?? [])
-      if (entry.seq > replica.log.length) this.#numbered.set(entry.seq, entry);
-    for (let next; (next = this.#numbered.get(replica.log.length + 1));) {
-      this.#numbered.delete(next.seq);
+      if (entry.seq > replica.log.length) this.#entriesAwaitingCommit.set(entry.seq, entry);
+    for (let next; (next = this.#entriesAwaitingCommit.get(replica.log.length + 1));) {
+      this.#entriesAwaitingCommit.delete(next.seq);
       this.#commit(next);
     }
   }
@@ -250,7 +253,7 @@ export class Visit {
       if (!replica.devices.has(subject.key) && !replica.removed.has(subject.key))
         this.write(MAILBOX_KEY, subject);
     } else if (subject.key === member.key) {
-      // Applied as a letter.
+      // This device's own welcome was already applied as a letter.
     } else if (event.sealedFor.includes(member.key)) {
       this.machine.onOthersWelcome(event.letter, [event.id], this.now);
     } else {
@@ -307,7 +310,9 @@ export class Visit {
       space: SPACE,
       detached: new Set(detached.map(({ id }) => id)),
       committed: new Set(log.map(({ id }) => id)),
-      relays: this.#world.relays.filter(({ url }) => this.#keys.has(url)).map(viewOf),
+      relays: this.#world.relays
+        .filter(({ url }) => this.#subscriptionsByRelay.has(url))
+        .map(viewOf),
       canWelcome: true,
       claimUrgency: 'none',
       hasBlobNews: false,
@@ -358,7 +363,7 @@ export class Visit {
       const tokens = must(this.#tokens.get(relay), 'a link');
       tokens.tryTake(1, world.time);
       if (relay.store(event, world.time)) storedAt.push(relay.url);
-      // The backoff after a refusal.
+      // Model the backoff after a refusal by emptying the token bucket.
       else tokens.drain(tokens.left(world.time));
     }
     if (storedAt.length > 0) this.machine.onStored(createdAt);

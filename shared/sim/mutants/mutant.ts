@@ -19,7 +19,7 @@ export interface SourceEdit {
 export interface Mutant {
   /** Kebab-case name of the defect. */
   readonly name: string;
-  /** The missing rule and its consequence. */
+  /** The rule that the mutant breaks. */
   readonly breaks: string;
   /**
    * The script under shared/protocol/testdata that demonstrates the rule. Null for a rule outside the core, whose

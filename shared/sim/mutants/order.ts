@@ -1,4 +1,4 @@
-/** Mutants that break author order, lose an accepted message, or order one twice. */
+/** Mutants that break author order, lose a durable message, or order one twice. */
 import type { Mutant } from './mutant.ts';
 
 export const orderMutants: readonly Mutant[] = [

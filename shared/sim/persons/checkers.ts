@@ -11,7 +11,7 @@ function check(isTrue: boolean, property: string): void {
   if (!isTrue) throw new Error(property);
 }
 
-/** Holds at all times, whatever is pending. `consents`: the makers for whom each key has countersigned. */
+/** Invariants that hold whatever is pending. `consents` maps each key to the devices whose invites it has countersigned. */
 export function checkRoster(
   { roster }: Observer,
   consents: ReadonlyMap<PeerKey, readonly PeerKey[]>,
@@ -23,9 +23,9 @@ export function checkRoster(
       roster.isPersonAuthorised(person) || !roster.isAuthorised(key),
       'removal: a device has stayed',
     );
-    const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
+    const hasConsented = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;
     const isFirstDevice = firstDeviceOf(person) === key;
-    check(isFirstDevice || isWilling, 'consent: a device was claimed');
+    check(isFirstDevice || hasConsented, 'consent: a device was claimed');
     for (const device of isFirstDevice ? roster.unretiredDevicesOf(person) : []) {
       check(
         !listed.has(device) && roster.personOf(device) === person,
@@ -37,7 +37,7 @@ export function checkRoster(
   for (const admin of roster.admins) check(roster.isAuthorised(admin), 'admins: one is no member');
 }
 
-/** Holds once the observer has the whole log, whatever is pending. */
+/** Invariants that hold once the observer has the whole log, whatever is pending. */
 export function checkFinalRoster(
   { roster }: Observer,
   model: Model,
@@ -49,7 +49,7 @@ export function checkFinalRoster(
   }
 }
 
-/** Holds once everything is final and projected. */
+/** Invariants that hold once everything is final and projected. */
 export function checkSettled(observer: Observer, model: Model, keys: readonly PeerKey[]): void {
   const { profile, roster, rows } = observer;
   checkFinalRoster(observer, model, keys);
@@ -68,23 +68,26 @@ export function checkSettled(observer: Observer, model: Model, keys: readonly Pe
 }
 
 function checkMessage(row: Row, model: Model): void {
-  const shown = model.messages.get(row.id);
-  if (shown === undefined) return;
-  check(row.author === shown.author, 'rows: another author');
-  check((row.kind === 'text' ? row.text : null) === shown.text, 'edits: another text');
+  const expected = model.messages.get(row.id);
+  if (expected === undefined) return;
+  check(row.author === expected.author, 'rows: another author');
+  check((row.kind === 'text' ? row.text : null) === expected.text, 'edits: another text');
   if (row.kind !== 'text') return;
   check(
-    (row.hasInvalidSignature === true) === shown.isFlagged,
+    (row.hasInvalidSignature === true) === expected.isFlagged,
     'retirement: a later text is not flagged',
   );
   const options = row.list?.options.map(({ by }) => by) ?? [];
   const areDistinct = (people: readonly PersonKey[]): boolean =>
     new Set(people.map((key) => model.personOf(firstDeviceOf(key)))).size === people.length;
   check(options.every(areDistinct), 'seats: a person has two');
-  check(!shown.isSingle || areDistinct(options.flat()), 'votes: one counts twice');
-  check(options.join(' ') === shown.options.map((by) => [...by]).join(' '), 'seats: other people');
+  check(!expected.isSingle || areDistinct(options.flat()), 'votes: one counts twice');
   check(
-    (row.reactions?.[0]?.by ?? []).join() === [...shown.reactors].join(),
+    options.join(' ') === expected.options.map((by) => [...by]).join(' '),
+    'seats: other people',
+  );
+  check(
+    (row.reactions?.[0]?.by ?? []).join() === [...expected.reactors].join(),
     'reactions: other people',
   );
 }

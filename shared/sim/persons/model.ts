@@ -133,8 +133,10 @@ export class Model {
 
   #admit({ forgery, invite, who }: Extract<Intent, { kind: 'admit' }>): void {
     const state = this.#inviteStates.get(invite) ?? { isRecorded: false, isEnded: false, used: 0 };
-    const outlives = invite.device === 'recovery' && state.isRecorded;
-    const isMakerEntitled = outlives ? this.#hasPerson(invite.maker) : this.isMember(invite.maker);
+    const survivesRetirement = invite.device === 'recovery' && state.isRecorded;
+    const isMakerEntitled = survivesRetirement
+      ? this.#hasPerson(invite.maker)
+      : this.isMember(invite.maker);
     const isOpen = !state.isEnded && (invite.uses === 0 || state.used < invite.uses);
     if (forgery !== null || this.devices.has(who) || !isMakerEntitled || !isOpen) return;
     this.#inviteStates.set(invite, { ...state, used: state.used + 1 });
@@ -146,8 +148,8 @@ export class Model {
   #retire(device: PeerKey): void {
     this.retired.add(device);
     for (const [invite, state] of this.#inviteStates) {
-      const outlives = invite.device === 'recovery' && state.isRecorded;
-      if (invite.maker === device && !outlives) state.isEnded = true;
+      const survivesRetirement = invite.device === 'recovery' && state.isRecorded;
+      if (invite.maker === device && !survivesRetirement) state.isEnded = true;
     }
   }
 }

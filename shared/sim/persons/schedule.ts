@@ -115,7 +115,7 @@ class Schedule {
     const author = random.pick(members.length > 0 && random.chance(0.7) ? members : this.#active);
     const id = IDS[this.#written] as MessageId;
     const intent = this.#intentOf(author, id, random.pick(KINDS));
-    // An invite may stay without a record.
+    // Some invites are used without ever being written as a record.
     if (intent === null || (intent.kind === 'invite' && random.chance(0.15))) return;
     this.#written += 1;
     const message = {
@@ -184,7 +184,7 @@ class Schedule {
     return { kind: 'admit', invite, who, forgery };
   }
 
-  /** The half with the quorum appends records. Mostly the oldest goes first, but any author's next one may. */
+  /** The side with the quorum appends records to the log: usually the oldest pending one, otherwise a random author's next one. */
   #commit(count: number): void {
     for (let done = 0; done < count; done++) {
       const reached = this.#pending.filter(({ message }) => !this.#cutOff.has(message.author));
