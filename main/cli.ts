@@ -66,10 +66,10 @@ async function main(argv: readonly string[]): Promise<number> {
     createLogger({ level: 'error' }).error('bug', { why: error.stack ?? error.message });
     process.exit(EXIT_SOFTWARE);
   });
-  let signals = 0;
+  let signalCount = 0;
   const stop = (number: number): void => {
-    signals += 1;
-    if (signals === 1) headless.quit();
+    signalCount += 1;
+    if (signalCount === 1) headless.quit();
     else exitNow(headless, number);
   };
   const terminal = atTerminal ? new TerminalInput(() => stop(SIGNALS.SIGINT)) : null;
@@ -166,7 +166,7 @@ async function makeSingleUseLink(peer: Peer, page: string | null): Promise<strin
   return link === null || page === null ? link : `${page}#${link}`;
 }
 
-/** A pipe, a socket and a Windows pipe each use a different error code. */
+/** Whether a write error means that the reader has closed stdout. A pipe, a socket and a Windows pipe each use a different code. */
 function isReaderGone(code: string | undefined): boolean {
   return code === 'EPIPE' || code === 'ECONNRESET' || code === 'EOF';
 }

@@ -289,10 +289,10 @@ function boot(
   if (!hidden) return;
   controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
-  void tray.showWhenAvailable().then((isThere) => (isThere ? undefined : toFront()));
+  void tray.showWhenAvailable().then((hasTray) => (hasTray ? undefined : toFront()));
 }
 
-/** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
+/** Lets the groups send events to the window, check whether it has the focus, and bring it to the front. */
 interface MainWindow {
   readonly isFocused: () => boolean;
   readonly emit: (event: RendererEvent) => void;
@@ -359,7 +359,7 @@ function openGroups(
   manager.subscribe(pages);
   const flushingPeers = user.devices.withReadMarkFlush(suspendable);
   const suspend = suspendOnSleep(powerMonitor, flushingPeers, () => delaySleep(logger), logger);
-  // Timers stand still during sleep, so a mute may have ended meanwhile.
+  // Timers don't run during sleep, so a group's mute may have expired without an update.
   powerMonitor.on('resume', () => manager.notifyChanged());
   powerMonitor.on('resume', () => mailServerProvider?.recheck());
   const updates = openUpdates(() => manager.notifyChanged());
@@ -430,12 +430,12 @@ function openWebRtc(): ReturnType<typeof createWebRtcAnswerer> {
 
 /** Starts checking for updates, if this build has a release URL. */
 function openUpdates(changed: () => void): Updates {
-  const installs = canInstall(process.resourcesPath);
+  const canSelfInstall = canInstall(process.resourcesPath);
   const loadUpdater = async () =>
-    (await import('./app/updates/updater.ts')).createUpdater(logger, installs);
+    (await import('./app/updates/updater.ts')).createUpdater(logger, canSelfInstall);
   const updates = new Updates({
     load: releases === null ? null : loadUpdater,
-    canInstall: installs,
+    canInstall: canSelfInstall,
     quit: () => app.quit(),
     restart: () => app.relaunch(),
     onAvailable: changed,
@@ -462,8 +462,9 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 /** Applies the settings that involve the operating system. `args` are the arguments for the start at login. */
 function applyToSystem(now: Settings, before: Settings, args: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
-  const isSame = now.spelling === before.spelling && now.language === before.language;
-  if (!isSame) configureSpellCheck(now.spelling, logger);
+  const isSpellCheckUnchanged =
+    now.spelling === before.spelling && now.language === before.language;
+  if (!isSpellCheckUnchanged) configureSpellCheck(now.spelling, logger);
   const isOn = startsAtLogin(now);
   if (isOn !== startsAtLogin(before)) startAtLogin(isOn, args, logger);
 }
@@ -500,7 +501,7 @@ function keepAwake(store: SettingsStore): SleepBlocker {
   return sleepBlocker;
 }
 
-/** A packaged app gets its icon from the system; a source checkout needs the file. A larger one would delay the window. */
+/** A packaged app gets its icon from the system; a source checkout needs the file. A larger icon would delay the window. */
 function developmentIcon(): string | null {
   const file = join(dirname(dist), 'build', 'icons', '256x256.png');
   return !app.isPackaged && existsSync(file) ? file : null;

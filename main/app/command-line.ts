@@ -1,6 +1,6 @@
 /**
  * Parses the desktop app's command line: the data folder, and whether to join, start or only open a group. Options
- * added by Chromium or a debugger are ignored. Each missing or invalid value yields a sentence for the start screen.
+ * added by Chromium or a debugger are ignored. Each missing or invalid value yields an error message for the start screen.
  * Pure.
  */
 import { parseArgs } from 'node:util';
@@ -25,7 +25,7 @@ export interface AppCommandLine {
   readonly mailbox: readonly string[];
   /** URLs of file servers that replace the default list. Malformed ones are treated as in `mailbox`. */
   readonly fileServers: readonly string[];
-  /** Stay out of every group's mailbox. */
+  /** Use no group's mailbox. */
   readonly noMailbox: boolean;
   /**
    * How long a new voter waits before it takes over the leadership; null for the default that the founder's id implies.
@@ -41,7 +41,7 @@ export interface AppCommandLine {
   readonly hidden: boolean;
   /** Tile the window, with the status panel open and the peer's role in the title. */
   readonly tile: Tile | null;
-  /** Open the lab beside the window. */
+  /** Also open the lab, a window that runs several local peers and visualises their protocol. */
   readonly lab: boolean;
   /** An invite link passed by the operating system. It prefills the form and never joins automatically. */
   readonly link: string | null;
@@ -139,8 +139,8 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
 }
 
 /** Whether the command line itself asks to join or to start, so that no form is needed. */
-export function startsOrJoins(line: AppCommandLine): boolean {
-  return line.startGroup || line.invite !== null || line.seeds.length > 0;
+export function startsOrJoins(commandLine: AppCommandLine): boolean {
+  return commandLine.startGroup || commandLine.invite !== null || commandLine.seeds.length > 0;
 }
 
 /** Whether the arguments contain an invite, which is a secret. */

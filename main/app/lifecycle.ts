@@ -59,21 +59,24 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
   });
   window.on('close', (event) => {
     event.preventDefault();
-    // A second close is ignored: the shutdown that the first has begun has a timeout.
+    // Ignore a second close event: the first one has started the shutdown, which has a timeout.
     if (isClosing) return;
     isClosing = true;
     void (async () => {
       const staysInTray = !isQuitRequested && (await options.tray.applySettings());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
       const isAlwaysOn = !isQuitRequested && options.settingsStore.settings().alwaysOn === true;
-      const ends =
+      const shouldQuit =
         !staysInTray && !isAlwaysOn && (await finishSendingOrConfirm(window, sessionEnd));
-      if (ends && !sessionEnd.aborted) await options.manager.flushMail();
-      const staysOpen = ends
+      if (shouldQuit && !sessionEnd.aborted) await options.manager.flushMail();
+      const staysOpen = shouldQuit
         ? await staysOpenForInvitees(window, options, sessionEnd)
         : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
-      else if (ends && (await confirmQuit(window, options.manager, sessionEnd, isQuitRequested))) {
+      else if (
+        shouldQuit &&
+        (await confirmQuit(window, options.manager, sessionEnd, isQuitRequested))
+      ) {
         await shutDownAndQuit(window, options);
         return;
       }
@@ -135,8 +138,8 @@ async function finishSendingOrConfirm(
 }
 
 /**
- * Asks for confirmation, except at shutdown or logout: if a join is unfinished and its request is in no mailbox, so that quitting
- * would stall it, and if there are unreplicated messages or files.
+ * Asks for confirmation, except at shutdown or logout: if a join request has not been posted to a mailbox, so that quitting
+ * would stall the join, and if there are unreplicated messages or files.
  */
 async function confirmQuit(
   window: BrowserWindow,
@@ -165,13 +168,14 @@ async function staysOpenForInvitees(
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isQuittingToInstall || manager.unreplicated.length > 0)
     return false;
-  const unasked = manager.groupsWithoutOtherAdmitter.filter(
+  const unwarnedGroups = manager.groupsWithoutOtherAdmitter.filter(
     ({ ref }) => settingsStore.group(ref)?.hasSeenQuitWarning !== true,
   );
-  if (unasked.length === 0) return false;
-  for (const { ref } of unasked) settingsStore.updateGroupLater(ref, { hasSeenQuitWarning: true });
+  if (unwarnedGroups.length === 0) return false;
+  for (const { ref } of unwarnedGroups)
+    settingsStore.updateGroupLater(ref, { hasSeenQuitWarning: true });
   const { close, detail, keep, message } = t.closing.door;
-  const names = unasked.map((session) => sanitizeLine(session.card().name));
+  const names = unwarnedGroups.map((session) => sanitizeLine(session.card().name));
   const question = { message, detail: detail(names), buttons: [keep, close] };
   return !(await confirm(window, sessionEnd, question));
 }
@@ -233,7 +237,7 @@ async function dispatchInRenderer(
   const page = window.webContents;
   if (page.isDestroyed() || page.isCrashed()) return true;
   let isSettled = false;
-  const answered = page
+  const settling = page
     .executeJavaScript(`{
       const detail = [];
       dispatchEvent(new CustomEvent('${event}', { detail }));
@@ -241,7 +245,7 @@ async function dispatchInRenderer(
     }`)
     .catch(() => undefined)
     .then(() => (isSettled = true));
-  await waitAtMost(answered, timeoutMs);
+  await waitAtMost(settling, timeoutMs);
   return isSettled;
 }
 

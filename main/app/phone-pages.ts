@@ -25,7 +25,7 @@ const RETRY_MS = 5_000;
 
 const storedSchema = v.object({
   port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
-  /** The groups whose page the user has asked for. */
+  /** The groups for which the user has asked to serve the web client. */
   groups: v.array(v.string()),
 });
 type Stored = v.InferOutput<typeof storedSchema>;
@@ -43,35 +43,35 @@ export class PhonePages implements GroupListener {
   readonly #deps: PhonePagesDeps;
   readonly #stored: JsonDocument<Stored>;
   /** The groups that browsers can reach now. */
-  readonly #served = new Set<GroupRef>();
+  readonly #servedGroups = new Set<GroupRef>();
   #starting: Promise<Result<number, PageHostFailure>> | null = null;
 
   constructor(deps: PhonePagesDeps) {
     this.#deps = deps;
     const { damage, folder } = deps.settingsStore;
-    const none: Stored = { port: FIRST_PORT, groups: [] };
+    const defaults: Stored = { port: FIRST_PORT, groups: [] };
     const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger };
-    this.#stored = new JsonDocument({ ...file, empty: none, failSafe: () => none, damage });
+    this.#stored = new JsonDocument({ ...file, empty: defaults, failSafe: () => defaults, damage });
   }
 
   /** `PeerOptions.pages` for the peer with this data folder. */
   attachFor(data: string): AttachEndpoint {
     const { host, settingsStore } = this.#deps;
     const isServed = (): boolean =>
-      [...this.#served].some((ref) => settingsStore.folderOf(ref) === data);
+      [...this.#servedGroups].some((ref) => settingsStore.folderOf(ref) === data);
     return (endpoint) =>
       host.attach({ ...endpoint, keys: async () => (isServed() ? endpoint.keys() : []) });
   }
 
   isServing(group: GroupRef): boolean {
-    return this.#served.has(group);
+    return this.#servedGroups.has(group);
   }
 
   /** Serves the page for this group, and resolves with its URL. */
   async serve(group: GroupRef): Promise<Result<string, PeerError>> {
     const port = await this.#start();
     if (!port.ok) return err(this.#errorOf(port.error));
-    this.#served.add(group);
+    this.#servedGroups.add(group);
     const { data } = this.#stored;
     Object.assign(data, { port: port.value, groups: [...new Set([...data.groups, group])] });
     this.#stored.save();
@@ -80,15 +80,15 @@ export class PhonePages implements GroupListener {
 
   /** Call when a group may have opened. Resumes serving the web client for the stored groups that have browser members. */
   onStateChanged(): void {
-    const due = this.#stored.data.groups.filter(
-      (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
+    const groupsToResume = this.#stored.data.groups.filter(
+      (group) => !this.#servedGroups.has(group) && this.#hasBrowserMembers(group),
     );
-    for (const group of due) this.#served.add(group);
-    if (due.length > 0) void this.#startWithRetry();
+    for (const group of groupsToResume) this.#servedGroups.add(group);
+    if (groupsToResume.length > 0) void this.#startWithRetry();
   }
 
   onRemoved(group: GroupRef): void {
-    this.#served.delete(group);
+    this.#servedGroups.delete(group);
   }
 
   async #startWithRetry(): Promise<void> {

@@ -31,9 +31,9 @@ export function relaySourceOf(
 }
 
 /** Like {@link relaySourceOf}, for `LOCKSTEP_FILE_SERVERS`. The default file servers are used only if the default relays are. */
-export function fileServerSourceOf(line: ServerOptions, env: Environment): ServerSource {
-  const relays = relaySourceOf(line, env);
-  const urls = urlsFrom(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
+export function fileServerSourceOf(options: ServerOptions, env: Environment): ServerSource {
+  const relays = relaySourceOf(options, env);
+  const urls = urlsFrom(options.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
   if (relays.kind === 'none' || (relays.kind === 'own' && urls.length === 0))
     return { kind: 'none' };
   return sourceOf(urls.map(normalizeFileServerUrl), isFileServerUrl);

@@ -18,13 +18,13 @@ import { joinRouteOf } from '../groups/opening-attempt/join-route.ts';
 import type { Prefill } from '../groups/opening-attempt/onboarding-defaults.ts';
 
 /** Form values from the command line. */
-export function prefillFrom(line: AppCommandLine): Prefill {
+export function prefillFrom(commandLine: AppCommandLine): Prefill {
   return {
-    ...(line.id === null ? {} : { id: line.id }),
-    ...(line.name === null ? {} : { name: line.name }),
-    ...(line.host === null ? {} : { host: line.host }),
-    ...(line.port === null ? {} : { port: line.port }),
-    ...(line.link === null ? {} : { invite: line.link }),
+    ...(commandLine.id === null ? {} : { id: commandLine.id }),
+    ...(commandLine.name === null ? {} : { name: commandLine.name }),
+    ...(commandLine.host === null ? {} : { host: commandLine.host }),
+    ...(commandLine.port === null ? {} : { port: commandLine.port }),
+    ...(commandLine.link === null ? {} : { invite: commandLine.link }),
   };
 }
 
@@ -41,30 +41,33 @@ export interface StartupActionOptions {
  */
 export async function runStartupAction(
   options: StartupActionOptions,
-  line: AppCommandLine,
+  commandLine: AppCommandLine,
 ): Promise<void> {
-  await showFirstScreen(options, line);
+  await showFirstScreen(options, commandLine);
   void options.manager.openAll();
 }
 
-async function showFirstScreen(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
+async function showFirstScreen(
+  options: StartupActionOptions,
+  commandLine: AppCommandLine,
+): Promise<void> {
   const { settingsStore, manager, controller } = options;
   const isFirstStart = settingsStore.takeFirstStart();
-  const [problem] = line.problems;
+  const [problem] = commandLine.problems;
   if (problem !== undefined) {
     controller.startScreen.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
-  if (line.link !== null) return controller.startScreen.showInvite(line.link);
-  const known = settingsStore.groups();
-  const requested = known.find(({ id }) => line.id === null || line.id === id);
-  const { id: _own, invite: _offered, ...overrides } = prefillFrom(line);
+  if (commandLine.link !== null) return controller.startScreen.showInvite(commandLine.link);
+  const storedGroups = settingsStore.groups();
+  const requested = storedGroups.find(({ id }) => commandLine.id === null || commandLine.id === id);
+  const { id: _id, invite: _invite, ...overrides } = prefillFrom(commandLine);
   if (requested !== undefined) {
     controller.select(requested.ref);
-    await manager.get(requested.ref)?.reopen({ ...overrides, seeds: line.seeds });
+    await manager.get(requested.ref)?.reopen({ ...overrides, seeds: commandLine.seeds });
     return;
   }
-  const outcome = startsOrJoins(line) ? await startOrJoin(controller, line) : null;
+  const outcome = startsOrJoins(commandLine) ? await startOrJoin(controller, commandLine) : null;
   const [joining] = settingsStore.joins();
   if (outcome?.ok === true) return;
   if (outcome !== null) controller.startScreen.showForm({}, outcome.error);
@@ -81,13 +84,16 @@ async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Pr
 /** Starts or joins a group as the command line says, without the form. */
 async function startOrJoin(
   controller: WindowController,
-  line: AppCommandLine,
+  commandLine: AppCommandLine,
 ): Promise<Result<null, FormError>> {
   const proposal = await controller.startScreen.refreshDefaults();
   // There is no form to ask for a name, so even a generic login name will do.
   const proposed = { ...proposal, name: proposal.name || accountName() };
-  if (line.startGroup)
-    return controller.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
-  const route = joinRouteOf({ seeds: line.seeds, invite: line.invite });
+  if (commandLine.startGroup)
+    return controller.startScreen.startGroup({
+      ...proposed,
+      groupName: commandLine.groupName ?? '',
+    });
+  const route = joinRouteOf({ seeds: commandLine.seeds, invite: commandLine.invite });
   return controller.startScreen.joinFromCommandLine(proposed, route);
 }

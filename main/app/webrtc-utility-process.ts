@@ -9,7 +9,7 @@ export const startWebRtcUtility: StartWebRtcProcess = (program, args, { onEvent,
   });
   child.on('message', onEvent).once('exit', onExit);
   return {
-    // `postMessage` runs pending microtasks before it sends, so a command from one of them would overtake this one.
+    // Deferred to keep the order: `postMessage` first runs pending microtasks, and a command that one of them posts would be sent first.
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- the receiver is a process
     post: (command) => void setImmediate(() => child.postMessage(command)),
     kill: () => void child.kill(),

@@ -65,11 +65,11 @@ async function sendCopy(
       if (isStrict) return warning;
       onWarning?.(warning);
     }
-    const sent = concatParts(original, parts);
-    for (let at = 0; at < sent.size; at += FILE_CHUNK_BYTES) {
-      if (!(await fileImport.add(await readRange(sent, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
+    const content = concatParts(original, parts);
+    for (let at = 0; at < content.size; at += FILE_CHUNK_BYTES) {
+      if (!(await fileImport.add(await readRange(content, at, FILE_CHUNK_BYTES)))) return TOO_LARGE;
     }
-    return probe(sent);
+    return probe(content);
   }).catch((error: unknown) => `${path} can’t be read: ${String(error)}`);
   if (typeof copied === 'string') {
     await fileImport.drop();
@@ -82,7 +82,7 @@ async function sendCopy(
   return peer.messages.sendFile(file, options);
 }
 
-/** A picture may exceed its limit by this much metadata. */
+/** Largest picture file that is read. It exceeds `PICTURE_BYTES_MAX` to leave room for metadata, which is stripped. */
 const PICTURE_READ_MAX = 16 * PICTURE_BYTES_MAX;
 
 /** Makes the file at this path the user's or the group's picture; null removes the picture. */

@@ -19,15 +19,15 @@ import type { ForkRequest } from '../peer/peer-options.ts';
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const END_OF_INPUT_STALL_MS = 10_000;
 /**
- * At shutdown, the output's reader may be idle for the rest of `SHUTDOWN_TIMEOUT_MS`, but at least for `FLUSH_MS_MIN`. Then the
- * process exits without writing the rest.
+ * At shutdown, the process waits for a stalled reader of stdout for the rest of `SHUTDOWN_TIMEOUT_MS`, but at least `FLUSH_MS_MIN`.
+ * Then it exits without writing the remaining output.
  */
 const SHUTDOWN_TIMEOUT_MS = 2_900;
 const FLUSH_MS_MIN = 200;
 /** How long the output's reader may stall on a streamed `history` event before the peer leaves anyway. */
 const HISTORY_STALL_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
-const UNSTORED_MAX = 8_192;
+const NOT_YET_DURABLE_MAX = 8_192;
 /** Entries per disk read when a slow reader catches up. */
 const ENTRIES_PER_READ = 500;
 
@@ -166,10 +166,10 @@ export class HeadlessPeer {
 
   /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
   async #flushOutput(code: number): Promise<number> {
-    // An interface may hold lines back until the end of a turn.
+    // The JSON interface may delay lines until the next tick (json/accepted-refs.ts).
     await new Promise((resolve) => process.nextTick(resolve));
-    const used = this.#quitStartedAt === null ? 0 : performance.now() - this.#quitStartedAt;
-    await this.#deps.output.flushed(Math.max(FLUSH_MS_MIN, SHUTDOWN_TIMEOUT_MS - used));
+    const elapsedMs = this.#quitStartedAt === null ? 0 : performance.now() - this.#quitStartedAt;
+    await this.#deps.output.flushed(Math.max(FLUSH_MS_MIN, SHUTDOWN_TIMEOUT_MS - elapsedMs));
     return code;
   }
 
@@ -258,7 +258,8 @@ export class HeadlessPeer {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const handlingDone = this.#interface?.idle?.() ?? null;
-        const hasRoom = !this.#deps.output.isOverfull && this.#notYetDurableCount < UNSTORED_MAX;
+        const hasRoom =
+          !this.#deps.output.isOverfull && this.#notYetDurableCount < NOT_YET_DURABLE_MAX;
         if (hasRoom && handlingDone === null) return;
         this.#inputPaused = true;
         input.pause();
@@ -273,7 +274,7 @@ export class HeadlessPeer {
   }
 
   #maybeResumeInput(): void {
-    if (!this.#inputPaused || this.#notYetDurableCount > UNSTORED_MAX / 2) return;
+    if (!this.#inputPaused || this.#notYetDurableCount > NOT_YET_DURABLE_MAX / 2) return;
     if (this.#deps.output.isOverfull) {
       void this.#resumeWhenOutputHasRoom();
       return;
@@ -306,8 +307,8 @@ export class HeadlessPeer {
       let timer: NodeJS.Timeout | undefined;
       const check = (): void => {
         clearTimeout(timer);
-        const stored = this.#notYetDurableCount === 0 && this.#ownPending.size === 0;
-        if (stored && this.#lastShownSeq >= this.#lastFinalSeq) resolve();
+        const areAllFinal = this.#notYetDurableCount === 0 && this.#ownPending.size === 0;
+        if (areAllFinal && this.#lastShownSeq >= this.#lastFinalSeq) resolve();
         else timer = setTimeout(resolve, END_OF_INPUT_STALL_MS);
       };
       this.#onProgress = check;

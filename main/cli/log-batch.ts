@@ -21,7 +21,7 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
   };
 }
 
-/** The names on the socket, which other versions of Lockstep use too. */
+/** Maps field names in the code to those on the control socket, which must stay compatible with other versions of Lockstep. */
 const PAYLOAD_NAMES = { hasInvalidSignature: 'isUnsigned', replyTo: 're' } as const;
 const ADMISSION_NAMES = { joiner: 'who' } as const;
 const LIST_NAMES = { style: 'look' } as const;
@@ -33,15 +33,15 @@ export function decodePendingMessages({ pending }: ControlLogBatch): readonly De
   const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({
     ...message,
-    payload: translated(said, fromFormat),
+    payload: renamePayloadKeys(said, fromFormat),
   }));
 }
 
 function toControlMessage({ payload, ...message }: DecodedMessage): ControlMessage {
-  return { ...message, said: translated(payload, toFormat) };
+  return { ...message, said: renamePayloadKeys(payload, toFormat) };
 }
 
-function translated(payload: Payload, rename: RenameKeys): Payload {
+function renamePayloadKeys(payload: Payload, rename: RenameKeys): Payload {
   if (payload.kind === 'admission') return rename(payload, ADMISSION_NAMES) as Payload;
   if (payload.kind !== 'text') return payload;
   const list = payload.list && { list: rename(payload.list, LIST_NAMES) };

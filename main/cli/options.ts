@@ -203,10 +203,10 @@ function parseOrThrow(
   const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
   const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], DELAY_RANGE) ?? 30_000;
   const leadAfterMs = integer('--lead-after-ms', values['lead-after-ms'], DELAY_RANGE);
-  const silence = minSuspicionDelayMs(configFor(heartbeatMs, evictAfterMs));
-  if (evictAfterMs <= silence) {
+  const suspicionDelayMs = minSuspicionDelayMs(configFor(heartbeatMs, evictAfterMs));
+  if (evictAfterMs <= suspicionDelayMs) {
     throw new BadOption(
-      `--evict-after-ms must be above ${silence} with --heartbeat-ms ${heartbeatMs}`,
+      `--evict-after-ms must be above ${suspicionDelayMs} with --heartbeat-ms ${heartbeatMs}`,
     );
   }
   return {
@@ -286,19 +286,19 @@ function valueOf<Value>(option: string, parsed: Result<Value, string>): Value {
   return parsed.value;
 }
 
-/** Reads the tokens, because `parseArgs` takes `--no-mailbox` for a value of `--mailbox`. */
+/** Reads the raw tokens, because `parseArgs` treats `--no-mailbox` as the negation of `--mailbox` and merges the two. */
 function mailboxServers(
   options: readonly { readonly rawName: string; readonly value: string | undefined }[],
 ): { readonly relays: readonly string[] | null; readonly fileServers: readonly string[] } {
   const staysOut = options.some(({ rawName }) => rawName === '--no-mailbox');
   const urlsOf = (option: ServerOption): readonly string[] => {
     const { max, noun } = SERVER_OPTIONS[option];
-    const named = options
+    const givenUrls = options
       .filter(({ rawName }) => rawName === option)
       .map(({ value = '' }) => value);
-    const urls = valueOf(option, parseServerUrls(option, named));
+    const urls = valueOf(option, parseServerUrls(option, givenUrls));
     if (urls.length > max) throw new BadOption(`${option}: at most ${max} ${noun}s`);
-    if (staysOut && named.length > 0)
+    if (staysOut && givenUrls.length > 0)
       throw new BadOption(`${option} and --no-mailbox exclude each other`);
     return urls;
   };

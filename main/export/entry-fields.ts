@@ -12,7 +12,7 @@ import { assertNever } from '../../shared/util/assert.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
-/** Reused, since a Buffer of its own costs more than the conversion to hex. */
+/** Reused, since allocating a Buffer per entry costs more than the conversion to hex. */
 const hashBuffer = Buffer.alloc(HASH_BYTES);
 
 /**

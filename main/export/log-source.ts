@@ -81,12 +81,12 @@ export async function sourceOfLog(
     view.abandon();
     throw error;
   }
-  const shown = directory.applyPending(pending(directory.admins));
+  const pendingMessages = directory.applyPending(pending(directory.admins));
   const { groupName, info, names, topics } = directory;
   const pictures = folder === undefined ? new Map() : directory.picturesIn(folder);
   const title = groupName === '' ? t.common.newGroup : groupName;
   const final = { ...log, title, info, pictures, names, topics, rowCount: view.rowCount };
-  return { source: withPending(final, shown), close: () => view.abandon() };
+  return { source: withPending(final, pendingMessages), close: () => view.abandon() };
 }
 
 /** The group's members, names, topics, pins and pictures, derived from the final entries. */
@@ -133,11 +133,11 @@ class DirectoryFromLog {
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
   applyPending(pending: readonly DecodedMessage[]): readonly PendingMessage[] {
     const topicAssignments: TopicAssignments = {};
-    return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
+    return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((decoded) => {
       // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
-      const device = signerOf(given);
-      const key = this.#roster.personOf(given.author);
-      const message = { ...given, author: key, device, writtenAt: given.sentAt };
+      const device = signerOf(decoded);
+      const key = this.#roster.personOf(decoded.author);
+      const message = { ...decoded, author: key, device, writtenAt: decoded.sentAt };
       const { payload } = message;
       const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
       const topic = topicOf(topicAssignments, message, assigned);

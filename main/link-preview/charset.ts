@@ -44,21 +44,24 @@ export function encodingOfMeta(attributes: Readonly<Record<string, string>>): st
 export function guessEncoding(bytes: Buffer, host: string): string {
   // Markup would outweigh the text, so only runs with non-ASCII bytes are sampled.
   const runs = bytes.toString('latin1').split(/[<>"]/).slice(0, -1);
-  const words = Buffer.from(runs.filter((run) => /[\x80-\xff]/.test(run)).join(' '), 'latin1');
-  if (isUtf8(words)) return 'utf-8';
-  const sample = words.subarray(0, SAMPLE_BYTES_MAX);
-  const beyondAscii = sample.filter((byte) => byte >= 0x80).length;
-  const isLatin = 2 * beyondAscii < sample.length;
-  if (beyondAscii < DETECTABLE_BYTES_MIN) {
-    const usual = BY_COUNTRY.get(host.slice(host.lastIndexOf('.') + 1));
-    if (usual !== undefined || isLatin) return usual ?? FALLBACK_ENCODING;
+  const nonAsciiText = Buffer.from(
+    runs.filter((run) => /[\x80-\xff]/.test(run)).join(' '),
+    'latin1',
+  );
+  if (isUtf8(nonAsciiText)) return 'utf-8';
+  const sample = nonAsciiText.subarray(0, SAMPLE_BYTES_MAX);
+  const nonAsciiCount = sample.filter((byte) => byte >= 0x80).length;
+  const isLatin = 2 * nonAsciiCount < sample.length;
+  if (nonAsciiCount < DETECTABLE_BYTES_MIN) {
+    const countryEncoding = BY_COUNTRY.get(host.slice(host.lastIndexOf('.') + 1));
+    if (countryEncoding !== undefined || isLatin) return countryEncoding ?? FALLBACK_ENCODING;
   }
-  const fits = (name: string | null): boolean =>
+  const isPlausible = (name: string | null): boolean =>
     name !== null && !name.startsWith('utf-') && (isLatin || !LATIN.test(name));
   return (
     analyse(sample)
       .map(({ name }) => canonicalEncoding(name))
-      .find(fits) ?? FALLBACK_ENCODING
+      .find(isPlausible) ?? FALLBACK_ENCODING
   );
 }
 

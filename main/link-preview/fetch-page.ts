@@ -108,9 +108,9 @@ async function connectWithFallback(
 ): Promise<Duplex> {
   const second = others.find((address) => isIP(address) !== isIP(first));
   if (second === undefined) return connect({ address: first, name }, signal);
-  const early = AbortSignal.any([signal, AbortSignal.timeout(NEXT_ADDRESS_MS)]);
+  const firstAttemptSignal = AbortSignal.any([signal, AbortSignal.timeout(NEXT_ADDRESS_MS)]);
   try {
-    return await connect({ address: first, name }, early);
+    return await connect({ address: first, name }, firstAttemptSignal);
   } catch {
     return connect({ address: second, name }, signal);
   }

@@ -64,9 +64,9 @@ export async function readHead({ address, body, type }: WebPage): Promise<PageHe
   if (reader !== null && declaredEncoding !== null) return reader.end();
   // Tags are ASCII in every encoding that a meta tag can declare. Parse the page again now that the encoding is known.
   const page = Buffer.concat(parts);
-  const again = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
-  again.write(page);
-  return again.end();
+  const secondPass = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
+  secondPass.write(page);
+  return secondPass.end();
 }
 
 /** Streaming parser that collects a page's title and meta tags. */

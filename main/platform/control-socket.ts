@@ -92,7 +92,7 @@ export function serveControlSocket(
       } else if (request !== undefined && handlers !== null) {
         if (request === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
         const answer = Promise.resolve(handlers[request as ControlRequest](Number(from)));
-        void answer.then((given) => socket.end(JSON.stringify(given)));
+        void answer.then((response) => socket.end(JSON.stringify(response)));
       } else if (received.includes('\n') || received.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
@@ -107,7 +107,7 @@ export function serveControlSocket(
 }
 
 /**
- * Responds `true` once the database is pinned. On the next line it releases the pin and responds whether the pin held.
+ * Responds `true` once the database is pinned. When the client sends another line, releases the pin and responds whether it held.
  * Closing the connection also releases it.
  */
 async function servePin(socket: Socket, folder: string): Promise<void> {
@@ -175,13 +175,13 @@ function withShortSocketPath<T>(folder: string, use: (path: string) => T): T {
   const path = join(resolve(folder), SOCKET_FILE);
   if (Buffer.byteLength(path) <= SOCKET_PATH_MAX) return use(path);
   // A private folder, so that no other user can replace the symlink.
-  const own = mkdtempSync(join(tmpdir(), 'lockstep-'));
+  const privateFolder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   try {
-    const link = join(own, 'data');
+    const link = join(privateFolder, 'data');
     symlinkSync(resolve(folder), link);
     return use(join(link, SOCKET_FILE));
   } finally {
-    rmSync(own, { recursive: true });
+    rmSync(privateFolder, { recursive: true });
   }
 }
 

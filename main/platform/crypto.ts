@@ -73,7 +73,7 @@ export const crypto: Crypto = {
       const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
       return verify(null, message, key, signature);
     } catch {
-      // Not every 32 bytes are a point on the curve; such a key has signed nothing.
+      // Some 32-byte values are not points on the curve; no signature is valid for such a key.
       return false;
     }
   },
@@ -83,7 +83,7 @@ export const crypto: Crypto = {
   randomUuid: () => randomUUID(),
   scrypt: (password, salt, { length, N, p, r }) =>
     new Promise((resolve, reject) => {
-      // Twice what RFC 7914 needs: Node refuses a limit without headroom.
+      // `maxmem` is twice the memory that RFC 7914 needs, because Node rejects a limit without headroom.
       scrypt(password, salt, length, { N, r, p, maxmem: 256 * N * r }, (error, bytes) => {
         if (error === null) resolve(new Uint8Array(bytes));
         else reject(error);

@@ -46,13 +46,18 @@ export function createLogger(options: LoggerOptions): Logger {
   };
   const threshold = LOG_LEVELS.indexOf(options.level);
   const isSuppressed = rateLimiter(writeEvent);
-  const at =
+  const methodFor =
     (level: LogLevel) =>
     (event: string, fields: LogFields = {}): void => {
       if (LOG_LEVELS.indexOf(level) >= threshold && !isSuppressed(event))
         writeEvent(level, event, fields);
     };
-  return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
+  return {
+    debug: methodFor('debug'),
+    info: methodFor('info'),
+    warn: methodFor('warn'),
+    error: methodFor('error'),
+  };
 }
 
 type WriteEvent = (level: LogLevel, event: string, fields: LogFields) => void;

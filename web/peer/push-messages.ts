@@ -35,7 +35,7 @@ export interface TapTarget {
   readonly message: MessageId | null;
 }
 
-/** The fragment of the page's address that selects a group, and a message in it. The service worker knows it too. */
+/** The fragment of the page's address that selects a group, and a message in it. service-worker.ts parses the same format. */
 export function groupFragment(group: GroupRef, message: MessageId | null = null): string {
   return message === null ? `#group=${group}` : `#group=${group}&message=${message}`;
 }

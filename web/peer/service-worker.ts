@@ -19,7 +19,7 @@ const FILES = new Set([...BUILD.first, ...BUILD.onDemand].map((file) => scope + 
 
 async function install(): Promise<void> {
   const page = await fetch(scope, { cache: 'no-cache' });
-  // The server is in the middle of a release. The browser tries again at the next start.
+  // A page of another build means that a release is being deployed. Fail the installation; the browser retries at the next start.
   if (!(await page.clone().text()).includes(BUILD.first[0])) throw new Error('Another build');
   const cache = await caches.open(CACHE);
   await cache.addAll(BUILD.first);

@@ -11,8 +11,8 @@ const ICON_SIZE = { width: 24, height: 32 };
 const [FILL, BORDER] = [250, 110];
 
 /**
- * Starts only while the mouse button is still down: copying a large file may have taken long, and a script cannot fake
- * a held button.
+ * Starts the drag only if the mouse button is still down. The user may have released it while a large file was copied, and a
+ * script in the renderer cannot fake a held button.
  */
 export function startDrag(page: WebContents, file: string): void {
   if (page.isDestroyed() || !takeMousePress(page)) return;

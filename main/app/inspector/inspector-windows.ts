@@ -145,8 +145,8 @@ export class InspectorWindows {
       webPreferences: pagePreferences(preload),
     });
     confineRenderer(window.webContents, INSPECTOR_URL, logger);
-    const facts = recordTrace(content, (fresh) => {
-      if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
+    const facts = recordTrace(content, (newEvents) => {
+      if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, newEvents);
     });
     const { ipc } = window.webContents;
     ipc.handle(INSPECTOR_CHANNELS.getView, (): InspectorView => {

@@ -31,7 +31,7 @@ export interface LiveRecording {
 /** Interval at which new events are sent to the window. */
 const FLUSH_MS = 100;
 
-/** More events than this within {@link FLUSH_MS} pause the recording. That is a few hundred messages. */
+/** The recording pauses if more events than this, the trace of a few hundred messages, arrive within {@link FLUSH_MS}. */
 const EVENTS_PER_FLUSH_MAX = 2_000;
 
 /** Length of that pause. */
@@ -47,19 +47,21 @@ export function recordTrace(
 ): LiveRecording {
   const all: TraceEvent[] = [];
   let unsent: TraceEvent[] = [];
-  let reported = 0;
+  let eventsSinceFlush = 0;
   let pauseTimer: NodeJS.Timeout | undefined;
   let ending: Promise<void> | null = null;
-  const collector = new TraceCollector(source.watched, (fact) => unsent.push(fact));
+  const collector = new TraceCollector(source.watched, (event) => unsent.push(event));
   const begin = (): void => {
     source.begin((events) => {
-      for (const event of events) reported += event.kind === 'logs' ? event.cells.length : 1;
+      for (const event of events)
+        eventsSinceFlush += event.kind === 'logs' ? event.cells.length : 1;
       collector.collect(events);
-      if (reported > EVENTS_PER_FLUSH_MAX && source.pause !== undefined) pause(source.pause);
+      if (eventsSinceFlush > EVENTS_PER_FLUSH_MAX && source.pause !== undefined)
+        pause(source.pause);
     });
   };
   const pause = (stop: () => void): void => {
-    reported = 0;
+    eventsSinceFlush = 0;
     stop();
     const at = monotonicNow();
     collector.collect([
@@ -75,14 +77,14 @@ export function recordTrace(
     return ending;
   };
   const timer = setInterval(() => {
-    reported = 0;
+    eventsSinceFlush = 0;
     collector.flushUntil(monotonicNow() - source.reorderDelayMs());
     if (unsent.length === 0) return;
     if (all.length + unsent.length > EVENTS_MAX) {
       unsent.push({ at: unsent.at(-1)?.at ?? 0, kind: 'notes', text: t.inspector.full });
       void end();
     }
-    for (const fact of unsent) all.push(fact);
+    for (const event of unsent) all.push(event);
     send(unsent);
     unsent = [];
   }, FLUSH_MS);

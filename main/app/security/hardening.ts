@@ -265,7 +265,7 @@ export async function openExternalLink(
   }
 }
 
-/** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
+/** Whether the user wants a link preview fetched. Consumes a recent click; without one, shows a confirmation dialog. */
 export async function isLinkPreviewWanted(address: string, page: WebContents): Promise<boolean> {
   const detail = truncateToLength(address, SHOWN_URL_LENGTH_MAX);
   return takeClick(page) || confirm({ ...t.links.asking, detail });

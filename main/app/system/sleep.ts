@@ -49,8 +49,8 @@ export function suspendOnSleep(
     awakeCheck = setInterval(() => {
       if (monitor.getSystemIdleTime() * 1_000 < AWAKE_CHECK_MS) resume();
     }, AWAKE_CHECK_MS);
-    const held = release;
-    void suspendable.suspend().then(held);
+    const releaseCurrentLock = release;
+    void suspendable.suspend().then(releaseCurrentLock);
   };
 
   monitor.on('suspend', suspend);

@@ -20,8 +20,8 @@ export function siteUrlOf(folder: string): string | null {
 }
 
 /**
- * Whether the app can replace itself. macOS allows that only for signed apps, and an unpacked archive is the user's to
- * manage.
+ * Whether the app can replace itself. macOS allows that only for signed apps, and a copy unpacked from an archive is
+ * updated by the user.
  */
 export function canInstall(
   resources: string,

@@ -7,7 +7,7 @@ import type { Updater } from './updates.ts';
 /** Replaces the staging user id that the library would generate and persist. */
 const EMPTY_STAGING_ID = { value: Promise.resolve('') };
 
-/** `fetches`: download a new version at once, because this build can install it. */
+/** `autoDownload`: download a new version at once, because this build can install it. */
 export function createUpdater(logger: Logger, autoDownload: boolean): Updater {
   const updater = updates.autoUpdater;
   Object.assign(updater, {

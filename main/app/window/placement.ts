@@ -27,8 +27,10 @@ export function restorableBounds(
   const width = Math.max(Math.min(bounds.width, total('width')), MIN_WINDOW_SIZE.width);
   const height = Math.max(Math.min(bounds.height, total('height')), MIN_WINDOW_SIZE.height);
   const visible = areas.some((area) => {
-    const shown = Math.min(x + width, area.x + area.width) - Math.max(x, area.x);
-    return shown >= GRIP_SIZE.width && y >= area.y && y + GRIP_SIZE.height <= area.y + area.height;
+    const visibleWidth = Math.min(x + width, area.x + area.width) - Math.max(x, area.x);
+    return (
+      visibleWidth >= GRIP_SIZE.width && y >= area.y && y + GRIP_SIZE.height <= area.y + area.height
+    );
   });
   return visible ? { x, y, width, height } : null;
 }

@@ -50,7 +50,7 @@ export async function backUp(argv: readonly string[]): Promise<SubcommandResult>
   }
 }
 
-/** Resolves with a warning for each stale folder. On failure it cleans up and throws an error that names the cause. */
+/** Resolves with a warning for each group whose data is stale. On failure it cleans up and throws an error that names the cause. */
 async function writeBackup(data: string, target: string): Promise<readonly string[]> {
   const names = existsSync(data) ? await readdir(data) : [];
   const isApp = names.includes(APP_FILES[0]);
@@ -158,7 +158,7 @@ async function copyTree(
   await fsyncPath(to);
 }
 
-/** A running peer may delete a file at any moment. */
+/** Skips a missing file, because a running peer may delete one at any moment. */
 async function copyIfExists(from: string, to: string): Promise<void> {
   const copied = await copyFile(from, to, constants.COPYFILE_FICLONE).catch(ignoreMissing);
   if (copied !== null) await fsyncPath(to);

@@ -116,8 +116,11 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   const { commitIndex: commit } = durable;
   const signatures = new RecordVerifier(groupOf(roots).origin);
   const detached = await readDetached(folder);
-  const logged = new Set(await store.findIds(detached.map(({ id }) => id)));
-  const messages = [...uncommittedOnDisk(durable), ...detached.filter(({ id }) => !logged.has(id))];
+  const idsInLog = new Set(await store.findIds(detached.map(({ id }) => id)));
+  const messages = [
+    ...uncommittedOnDisk(durable),
+    ...detached.filter(({ id }) => !idsInLog.has(id)),
+  ];
   return ok({
     group: groupOf(roots),
     commit,

@@ -1,7 +1,7 @@
 /**
- * Gives each `accepted` event the `ref` of its command. The peer emits that event, and often `final` too, in the turn in which it
- * settles the command's promise, and only the promise's handler learns which record was the command's. So from an `accepted` event on,
- * all output waits, in order, until the handlers of that turn have run.
+ * Adds a command's `ref` to the `accepted` event of its record. The peer emits its `durable` event, and often `final` too, before the
+ * handler of the command's promise has run, and only that handler learns the record's id. So an `accepted` event and all output after
+ * it are queued, in order, until the pending promise handlers have run.
  */
 import type { MessageId } from '../../../shared/model.ts';
 import type { BufferedStdout } from '../output.ts';
@@ -14,29 +14,29 @@ export class AcceptedRefs implements Output {
   readonly #output: Output;
   readonly #refs = new Map<MessageId, string>();
   /** Deferred writes; null while output is written directly. */
-  #waiting: (() => void)[] | null = null;
-  /** The commands whose outcome is not known yet. Without any, nothing has to wait. */
-  #unsettled = 0;
+  #deferredWrites: (() => void)[] | null = null;
+  /** Number of commands whose outcome is not known yet. While it is 0, an `accepted` event need not be delayed. */
+  #unsettledCount = 0;
 
   constructor(output: Output) {
     this.#output = output;
   }
 
-  /** Call when a command is stored. The command must report that without further I/O. */
+  /** Call once a command's record is durable, with no I/O in between: the `accepted` event is delayed only until the next tick. */
   set(message: MessageId, correlationId: CorrelationId): void {
     if (correlationId !== undefined) this.#refs.set(message, correlationId);
   }
 
   /** Awaits a running command whose handlers may call {@link set}. */
   async during(command: Promise<void>): Promise<void> {
-    this.#unsettled += 1;
+    this.#unsettledCount += 1;
     await command;
-    this.#unsettled -= 1;
+    this.#unsettledCount -= 1;
   }
 
   writeAccepted(message: MessageId): void {
-    if (this.#waiting === null && this.#unsettled > 0) {
-      this.#waiting = [];
+    if (this.#deferredWrites === null && this.#unsettledCount > 0) {
+      this.#deferredWrites = [];
       // A tick that is queued by a microtask runs after all microtasks, and before any further input.
       queueMicrotask(() => process.nextTick(() => this.#release()));
     }
@@ -48,8 +48,8 @@ export class AcceptedRefs implements Output {
   }
 
   line(text: string): void {
-    if (this.#waiting === null) this.#output.line(text);
-    else this.#waiting.push(() => this.#output.line(text));
+    if (this.#deferredWrites === null) this.#output.line(text);
+    else this.#deferredWrites.push(() => this.#output.line(text));
   }
 
   longLine(parts: () => AsyncIterable<string>): void {
@@ -57,13 +57,13 @@ export class AcceptedRefs implements Output {
   }
 
   #write(write: () => void): void {
-    if (this.#waiting === null) write();
-    else this.#waiting.push(write);
+    if (this.#deferredWrites === null) write();
+    else this.#deferredWrites.push(write);
   }
 
   #release(): void {
-    const waiting = this.#waiting ?? [];
-    this.#waiting = null;
+    const waiting = this.#deferredWrites ?? [];
+    this.#deferredWrites = null;
     for (const write of waiting) write();
   }
 }

@@ -52,7 +52,7 @@ export class JsonEventWriter {
     else this.#output.line(lineOf(event));
   }
 
-  /** Answers a command with its rejection, or has the `accepted` event of its record echo the `ref`. Null stands for no record. */
+  /** Writes a command's error or, on success, adds its `ref` to its record's `accepted` event. A null value means no record. */
   answer(outcome: CommandOutcome, correlationId: CorrelationId): void {
     if (!outcome.ok) this.showError(outcome.error, correlationId);
     else if (outcome.value !== null) this.#output.set(outcome.value, correlationId);
@@ -160,7 +160,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'durable' }>): string {
     case 'pending':
       return provisionalLine(event.message);
     case 'status': {
-      // Every field of PeerStatus is published: a new one needs no change here, and a renamed one a line in status/json.ts.
+      // Every field of PeerStatus is published: a new one needs no change here; a renamed one needs a line in shared/status/json.ts.
       const { status } = event;
       const members = status.members.map((member) => ({ ...member, person: personKeyOf(member) }));
       const json = statusToJson({ ...status, person: personKeyOf(status), members });

@@ -13,7 +13,7 @@ export class StatusThrottle {
   readonly #print: (status: PeerStatus) => void;
   readonly #current: () => PeerStatus | undefined;
   /** The last printed status, as {@link urgentPartOf} gives it. */
-  #printed = '';
+  #lastUrgentPart = '';
   #timer: NodeJS.Timeout | null = null;
 
   /** `current` returns the up-to-date status, because a delayed one would have an outdated `commit`. */
@@ -24,8 +24,8 @@ export class StatusThrottle {
 
   /** Prints an unsolicited status, now or after the delay. */
   printThrottled(status: PeerStatus): void {
-    const isFew = (status.topics?.length ?? 0) <= FEW_TOPICS;
-    if (isFew || urgentPartOf(status) !== this.#printed) this.print(status);
+    const hasFewTopics = (status.topics?.length ?? 0) <= FEW_TOPICS;
+    if (hasFewTopics || urgentPartOf(status) !== this.#lastUrgentPart) this.print(status);
     else this.#timer ??= setTimeout(() => this.flush(), HOLD_MS);
   }
 
@@ -33,7 +33,7 @@ export class StatusThrottle {
   print(status: PeerStatus): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    this.#printed = urgentPartOf(status);
+    this.#lastUrgentPart = urgentPartOf(status);
     this.#print(status);
   }
 

@@ -14,7 +14,7 @@ export function errorLine({ code, message }: Pick<PeerError, 'code' | 'message'>
   return `!! ${printable(message)} [${code}]`;
 }
 
-/** Marks lines as the program's own, unlike those of the conversation. */
+/** Prefixes lines with `--`, which distinguishes the program's notices from the conversation. */
 export function asNotices(lines: Lines): Lines {
   return lines.map((line) => `-- ${line}`);
 }

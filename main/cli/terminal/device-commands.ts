@@ -25,10 +25,10 @@ function listDevices(peer: Peer): Lines {
 }
 
 async function link(peer: Peer): Promise<Lines> {
-  const made = await peer.devices.makeInvite({ kind: 'link' });
-  if (!made.ok) return [errorLine(made.error)];
+  const invite = await peer.devices.makeInvite({ kind: 'link' });
+  if (!invite.ok) return [errorLine(invite.error)];
   const warning = 'Whoever runs that peer can speak as you, with all your rights';
-  return [printable(`${made.value.link}\n-- for --device-link. ${warning}`)];
+  return [printable(`${invite.value.link}\n-- for --device-link. ${warning}`)];
 }
 
 function describe(device: MemberDevice, self: string): string {

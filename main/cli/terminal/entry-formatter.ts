@@ -44,10 +44,10 @@ export class EntryFormatter {
   }
 
   #topicName(topic: TopicId): string {
-    const known = this.#peer()
+    const topicView = this.#peer()
       ?.status()
       .topics?.find(({ id }) => id === topic);
-    return printable(known?.name ?? 'a new topic');
+    return printable(topicView?.name ?? 'a new topic');
   }
 
   /** Describes a `leader` or a `voters` entry. */
@@ -67,10 +67,11 @@ export class EntryFormatter {
     const hider = payload.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
-    const isVoid = needsAdmin(entry.body) && !peer.verdictsFrom(seq).adminRecordSeqs.has(seq);
+    const lacksAdminRights =
+      needsAdmin(entry.body) && !peer.verdictsFrom(seq).adminRecordSeqs.has(seq);
     return this.messageLine({
       author: personKeyFrom(author),
-      payload: isVoid ? { kind: 'opaque' } : payload,
+      payload: lacksAdminRights ? { kind: 'opaque' } : payload,
     });
   }
 
@@ -108,10 +109,10 @@ export class EntryFormatter {
       case 'edit':
         return ` edited ${this.#referenceTo(payload.message)}: ${printable(payload.text)}`;
       case 'reaction': {
-        const about = this.#referenceTo(payload.message);
+        const target = this.#referenceTo(payload.message);
         return payload.isOn
-          ? ` ${payload.emoji} to ${about}`
-          : ` took back ${payload.emoji} from ${about}`;
+          ? ` ${payload.emoji} to ${target}`
+          : ` took back ${payload.emoji} from ${target}`;
       }
       case 'link-preview': {
         const { message, preview } = payload;

@@ -43,9 +43,9 @@ async function listPins(peer: Peer): Promise<Lines> {
     const found = await peer.history.find(message);
     const number = found !== null && 'seq' in found ? `#${String(found.seq)} ` : '';
     const payload = found && payloadOf(found.body);
-    const first =
+    const originalText =
       payload?.kind === 'text' ? payload.text || (payload.file?.name ?? '') : '(not here yet)';
-    const text = (await lastEditOf(peer, message)) ?? first;
+    const text = (await lastEditOf(peer, message)) ?? originalText;
     return `-- ${number}pinned by ${nameOf(by)}: ${printable(text)}`;
   });
   return [

@@ -94,10 +94,13 @@ export class TerminalListsAndTopics {
         argument === '' ? undefined : (findTopicByName(topics, argument)?.id ?? { name: argument });
       return [`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`];
     }
-    const wanted = this.#topic;
-    const topic = typeof wanted === 'object' ? findTopicByName(topics, wanted.name)?.id : wanted;
+    const currentTopic = this.#topic;
+    const topic =
+      typeof currentTopic === 'object'
+        ? findTopicByName(topics, currentTopic.name)?.id
+        : currentTopic;
     if (topic === undefined)
-      return usageError(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
+      return usageError(currentTopic === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
     // Remember the topic by id, because its name may change.
     this.#topic = topic;
     if (name === '/rename-topic') return report(peer.topics.renameTopic({ topic, name: argument }));

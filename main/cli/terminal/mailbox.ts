@@ -35,7 +35,7 @@ export class MailboxNotices {
   #status: PeerStatus | null = null;
   #headline = OFF;
   /** The last message that the user has sent. */
-  #newest: MessageId | null = null;
+  #lastOwnMessage: MessageId | null = null;
   /** That message's last delivery status line. Null until it is stored in the mailbox: direct deliveries alone are not printed. */
   #deliveryLine: string | null = null;
 
@@ -51,13 +51,13 @@ export class MailboxNotices {
   }
 
   onOwnText(message: MessageId): void {
-    this.#newest = message;
+    this.#lastOwnMessage = message;
     this.#deliveryLine = null;
   }
 
   onDeliveries(deliveries: readonly MailDelivery[]): void {
     const status = this.#status;
-    const delivery = deliveries.find(({ message }) => message === this.#newest);
+    const delivery = deliveries.find(({ message }) => message === this.#lastOwnMessage);
     if (status === null || delivery === undefined) return;
     const { deliveredTo, leftFor } = delivery;
     if (leftFor.length === 0 && this.#deliveryLine === null) return;

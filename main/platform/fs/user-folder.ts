@@ -7,8 +7,8 @@ export function userFolder(
   env: Readonly<Record<string, string | undefined>> = process.env,
   platform: NodeJS.Platform = process.platform,
 ): string {
-  const own = env['LOCKSTEP_HOME'];
-  if (own) return own;
+  const override = env['LOCKSTEP_HOME'];
+  if (override) return override;
   const home = homedir();
   if (platform === 'win32') {
     return join(env['LOCALAPPDATA'] || join(home, 'AppData', 'Local'), 'Lockstep');

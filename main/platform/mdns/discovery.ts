@@ -26,15 +26,15 @@ import {
   encodeDiscoveryMessage,
 } from './service-records.ts';
 
-/** Longest name of a visible group, UTF-8 bytes. Apps of version 0.1 see no group with more than 200 characters. */
+/** Longest name of a visible group, UTF-8 bytes. Version 0.1 ignores a group whose name has more than 200 characters. */
 const NAME_BYTES_MAX = 200;
-/** Visible groups that are remembered, from one host and in total: anyone in the network can announce any number. */
+/** Maximum number of discovered groups, per host and in total: anyone in the network can announce any number. */
 const [GROUPS_MAX_FROM_ONE, GROUPS_MAX] = [10, 100];
 /**
  * Expiry of an announcement, milliseconds, since a crashed host sends no goodbye. Longer than a group stays visible.
  */
 const VISIBLE_MS_MAX = 16 * 60_000;
-/** Queries that are answered a second. One query makes every app in the network respond. */
+/** Maximum queries answered per second. One query makes every app in the network respond. */
 const QUERIES_PER_SECOND = { fromOne: 10, fromAll: 40 };
 /**
  * Debounce of the first query, milliseconds: an app opens its groups one after the other, and one query serves several.

@@ -12,7 +12,7 @@ export const DNS_TXT = 16;
 export const DNS_SRV = 33;
 
 /**
- * Questions and records in one message. An app with thirty groups on a machine with two addresses sends 200 at once.
+ * Maximum number of questions and records in one message. An app with thirty groups on a machine with two addresses sends 200 at once.
  */
 const PARTS_MAX = 256;
 /** The longest label, bytes. A higher length byte starts a compression pointer. */

@@ -17,8 +17,8 @@ const DATAGRAM_BYTES_MAX = 9_000;
 /** A cheap filter: datagrams without this string, such as those of printers and televisions, are ignored. */
 const SERVICE_LABEL = '_lockstep';
 /**
- * Datagrams a second, from one host and in total. An app that starts among fifty others receives all their answers at
- * once, and replies to each. In a larger network, what is dropped is repeated a second later.
+ * Maximum datagrams per second, per host and in total. An app that starts among fifty others receives all their answers at
+ * once, and replies to each. In a larger network some are dropped, and the query is repeated a second later.
  */
 const DATAGRAMS_PER_SECOND = { fromOne: 50, fromAll: 200 };
 /** How often binding is retried: another program may hold the port exclusively. */

@@ -21,14 +21,14 @@ const ANSWER_MS = 5_000;
 const PADDING_MULTIPLE = 8;
 /** The most entries that fit into one datagram. Groups beyond this limit are not announced. */
 const ENTRIES_MAX = 64;
-/** Addresses reported to one peer in one network: a hostile member could announce all of its ports. */
+/** Maximum number of addresses reported to one peer in one network: a hostile member could announce all of its ports. */
 const ADDRESSES_MAX = 64;
 /** An entry is a tag, the masked port, and a MAC of the port; these are the first two lengths, bytes. */
 const [TAG_BYTES, PORT_BYTES] = [8, 2];
 
 interface SentNonce {
   readonly at: number;
-  /** The nonce was sent in a query, so answers to it are answered in turn. */
+  /** The nonce was sent in a query, so this host replies to each answer with an answer of its own. */
   readonly isQuestion: boolean;
 }
 
@@ -83,7 +83,7 @@ export class MemberBeacons {
     return this.#sentNonces.has(hexOf(number));
   }
 
-  /** Reports the members at `host` to the peers that look for them. Returns whether to answer in turn. */
+  /** Reports `host`'s address to each local peer whose group is in the answer. Returns whether this host should answer back. */
   receive(answer: BeaconAnswer, host: string): boolean {
     this.#dropExpiredNonces();
     const sent = this.#sentNonces.get(hexOf(answer.to));

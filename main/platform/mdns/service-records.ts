@@ -36,7 +36,7 @@ export interface BeaconAnswer {
   readonly kind: 'answer';
   /** The nonce that it answers. */
   readonly to: Uint8Array;
-  /** A nonce to be answered in turn. */
+  /** The sender's own nonce, which the querying host then answers. */
   readonly number: Uint8Array;
   readonly entries: readonly Uint8Array[];
 }
@@ -74,7 +74,7 @@ function recordsOf(message: Exclude<DiscoveryMessage, { kind: 'question' }>): Dn
   const name = `${message.id}.${DOMAIN}`;
   const pointer = { name: DOMAIN, type: DNS_PTR, data: written((w) => writeName(w, name)) };
   if (message.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
-  const place = written((writer) => {
+  const srvData = written((writer) => {
     // The SRV priority and weight, which are unused.
     writer.u32(0);
     writer.u16(message.port);
@@ -82,7 +82,7 @@ function recordsOf(message: Exclude<DiscoveryMessage, { kind: 'question' }>): Dn
   });
   return [
     { ...pointer, ttl: GROUP_TTL },
-    { name, type: DNS_SRV, ttl: GROUP_TTL, data: place },
+    { name, type: DNS_SRV, ttl: GROUP_TTL, data: srvData },
     { name, type: DNS_TXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + message.name)]) },
   ];
 }
@@ -108,9 +108,9 @@ export function decodeDiscoveryMessages(bytes: Uint8Array): DiscoveryMessage[] {
 }
 
 function readQuestion(questions: readonly DnsQuestion[]): DiscoveryMessage[] {
-  const asked = questions.filter(({ name }) => name.endsWith(DOMAIN));
-  if (asked.length === 0) return [];
-  const numbers = asked.map(({ name }) => digitsIn(name, 2 * BEACON_NONCE_BYTES));
+  const ownDomainQuestions = questions.filter(({ name }) => name.endsWith(DOMAIN));
+  if (ownDomainQuestions.length === 0) return [];
+  const numbers = ownDomainQuestions.map(({ name }) => digitsIn(name, 2 * BEACON_NONCE_BYTES));
   const number = numbers.find((digits) => digits !== null) ?? null;
   return [{ kind: 'question', number: number === null ? null : Buffer.from(number, 'hex') }];
 }
@@ -119,8 +119,8 @@ function readAnswer({ data, name, type }: DnsRecord): DiscoveryMessage[] {
   const to = digitsIn(name, 2 * BEACON_NONCE_BYTES);
   if (type !== DNS_TXT || to === null) return [];
   const [number, ...entries] = readTexts(data);
-  const isWhole = entries.every(({ length }) => length === BEACON_ENTRY_BYTES);
-  if (number?.length !== BEACON_NONCE_BYTES || !isWhole) return [];
+  const hasValidEntries = entries.every(({ length }) => length === BEACON_ENTRY_BYTES);
+  if (number?.length !== BEACON_NONCE_BYTES || !hasValidEntries) return [];
   return [{ kind: 'answer', to: Buffer.from(to, 'hex'), number, entries }];
 }
 

@@ -7,7 +7,7 @@ import { CLOSE_MS, READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
 export class DhtStream extends Duplex {
   readonly #stream: Stream;
   /** Called when the stream drains or closes. */
-  #onRoom: (() => void) | null = null;
+  #pendingWriteCallback: (() => void) | null = null;
 
   constructor(stream: Stream) {
     super({ readableHighWaterMark: READ_AHEAD_BYTES });
@@ -30,7 +30,7 @@ export class DhtStream extends Duplex {
 
   override _write(bytes: Uint8Array, _encoding: string, done: () => void): void {
     if (this.#stream.write(bytes)) done();
-    else this.#onRoom = done;
+    else this.#pendingWriteCallback = done;
   }
 
   override _final(done: () => void): void {
@@ -45,16 +45,16 @@ export class DhtStream extends Duplex {
       return;
     }
     const isEnding = error === null && this.writableFinished;
-    const cut = setTimeout(() => this.#stream.destroy(), isEnding ? CLOSE_MS : 0);
+    const destroyTimer = setTimeout(() => this.#stream.destroy(), isEnding ? CLOSE_MS : 0);
     this.#stream.once('close', () => {
-      clearTimeout(cut);
+      clearTimeout(destroyTimer);
       done(error);
     });
   }
 
   #resumeWriting(): void {
-    const done = this.#onRoom;
-    this.#onRoom = null;
+    const done = this.#pendingWriteCallback;
+    this.#pendingWriteCallback = null;
     done?.();
   }
 }

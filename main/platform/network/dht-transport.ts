@@ -79,13 +79,13 @@ export class DhtTransport implements Transport {
 
   /** Reports whether this peer is announced, and announces it again while it is not. */
   #watch(server: Server, dht: HyperDHT, owner: TransportOwner): void {
-    let wasFound: boolean | null = null;
+    let wasReachable: boolean | null = null;
     const poll = (): void => {
       if (this.#isClosing) return;
-      const isFound = server.relayAddresses.length > 0 && dht.online;
-      if (isFound !== wasFound) owner.onDhtReachability(isFound);
-      wasFound = isFound;
-      if (!isFound) server.refresh();
+      const isReachable = server.relayAddresses.length > 0 && dht.online;
+      if (isReachable !== wasReachable) owner.onDhtReachability(isReachable);
+      wasReachable = isReachable;
+      if (!isReachable) server.refresh();
       this.#pollTimer = setTimeout(poll, DHT_POLL_MS);
     };
     poll();
@@ -113,7 +113,7 @@ export class DhtTransport implements Transport {
       const relay = dhtKeyOf(address);
       return relay === null || relay === key ? [] : [Buffer.from(relay, 'hex')];
     });
-    // `listen` has reported a load error.
+    // A failure to load the library is not logged here, because `listen` reports it.
     const node = await this.#loadOnce().catch(() => null);
     if (node === null) return err({ kind: 'silent', why: 'a part of Lockstep is missing' });
     if (this.#isClosing) return err({ kind: 'silent', why: 'this peer closes' });
@@ -169,11 +169,11 @@ export class DhtTransport implements Transport {
     if (node === undefined) return;
     const { dht } = node;
     for (const stream of this.#dialling) stream.destroy();
-    const gone = [...this.#open].map(
+    const streamsClosed = [...this.#open].map(
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
     // Closing the server withdraws the announcement, if there is time.
-    await waitAtMost(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
+    await waitAtMost(Promise.all([this.#server?.close(), ...streamsClosed]), CLOSE_MS);
     await dht.destroy({ force: true });
   }
 

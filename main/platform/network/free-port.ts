@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../util/addresses.ts';
 import { hasFirewallPrompt } from './firewall.ts';
 
-/** Ports that are tried before the system is asked for an ephemeral one. */
+/** Number of ports to try before the system is asked for an ephemeral one. */
 const ATTEMPTS_MAX = 200;
 
 /** The first free port at or above `from` on this host that is not in `except`. */

@@ -56,8 +56,8 @@ export class TcpListener {
   async #listen(at: Address): Promise<Opened> {
     const opened = await this.#open(at);
     if (opened.ok && at.host === '0.0.0.0') {
-      const also = { host: '::', port: portOf(opened.value), ipv6Only: true };
-      this.#hasIPv6 = (await this.#open(also)).ok;
+      const ipv6Options = { host: '::', port: portOf(opened.value), ipv6Only: true };
+      this.#hasIPv6 = (await this.#open(ipv6Options)).ok;
     }
     return opened;
   }

@@ -164,12 +164,12 @@ export class TlsTransport implements Transport<Duplex> {
  * that.
  */
 export function withMinimalReadAhead<Made>(make: () => Made): Made {
-  const usual = getDefaultHighWaterMark(false);
+  const previousDefault = getDefaultHighWaterMark(false);
   setDefaultHighWaterMark(false, READ_AHEAD_BYTES);
   try {
     return make();
   } finally {
-    setDefaultHighWaterMark(false, usual);
+    setDefaultHighWaterMark(false, previousDefault);
   }
 }
 

@@ -7,7 +7,7 @@ import { advertisedHosts } from '../network/interfaces.ts';
 import type { PageServer } from './page-server.ts';
 
 export interface PageHostOptions {
-  /** The browser's build. */
+  /** The folder with the built web client. */
   readonly folder: string;
   /** The origin of a proxy in front of the server; null without one. */
   readonly publicOrigin: string | null;

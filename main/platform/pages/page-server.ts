@@ -52,7 +52,7 @@ export class PageServer {
     this.#answer(request, response).catch(() => response.destroy());
   });
   readonly #webSockets = new WebSocketServer(SOCKET_OPTIONS);
-  /** Limits the sockets that speak HTTP. After the upgrade the owner's limits apply. */
+  /** Limits HTTP connections. After a WebSocket upgrade, the limits of `options.owner` apply instead. */
   readonly #limiter = new ConnectionLimiter(() => performance.now(), PAGE_CONNECTION_LIMITS);
   readonly #slots = new Map<Socket, LimiterSlot>();
   readonly #sockets = new Set<Socket>();
@@ -108,16 +108,16 @@ export class PageServer {
     const { socket } = gateOf(request);
     const { at, publicOrigin } = this.#options;
     // The `Host` header usually equals the socket's local address. Checking that first avoids listing the network interfaces.
-    const usual = [socket.localAddress ?? '', at.host.toLowerCase()];
+    const likelyHosts = [socket.localAddress ?? '', at.host.toLowerCase()];
     return (
-      originOf(headers.host, { hosts: usual, publicOrigin }) ??
+      originOf(headers.host, { hosts: likelyHosts, publicOrigin }) ??
       originOf(headers.host, { hosts: machineHosts(), publicOrigin })
     );
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { headers, method, url = '' } = request;
-    // A response without a socket is queued behind another one. Browsers and proxies don't pipeline.
+    // A response without a socket belongs to a pipelined request. Browsers and proxies don't pipeline, so drop the connection.
     if (response.socket === null) return void request.socket.destroy();
     const origin = this.#originOf(request);
     const [path = ''] = url.split('?');
@@ -155,8 +155,9 @@ export class PageServer {
     const { headers, url } = request;
     const socket = gateOf(request).release();
     const { owner, publicOrigin } = this.#options;
-    const own = this.#originOf(request);
-    const isOwnPage = own !== null && (headers.origin === own || headers.origin === publicOrigin);
+    const ownOrigin = this.#originOf(request);
+    const isOwnPage =
+      ownOrigin !== null && (headers.origin === ownOrigin || headers.origin === publicOrigin);
     const slot =
       isOwnPage && url === PEER_SOCKET_PATH
         ? owner.enter(socket.remoteAddress ?? '', () => socket.destroy())

@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { PAGE_IDLE_MS } from '../../peer/network/limits.ts';
 
-/** The empty line that ends a request's head, if anything follows it. */
+/** Matches if any data follows the empty line that ends a request's headers. */
 const BEYOND_HEAD = /\n\r?\n[^]/;
 
 export class RequestGate extends Duplex {

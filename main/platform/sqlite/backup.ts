@@ -63,7 +63,10 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
   }
 }
 
-/** Checks a copied database and its whole hash chain, and marks it as stale (S12). Returns the source's own staleness, if any. */
+/**
+ * Checks a copied database and its whole hash chain, and marks it as stale, so that a peer restored from it is not a quorum by itself
+ * (S12 in shared/protocol/README.md). Returns the source's own staleness, if any.
+ */
 export function markAsBackup(folder: string): Result<Staleness | null, PeerError> {
   const opened = LogDatabase.open(folder);
   if (!opened.ok) return opened;

@@ -23,7 +23,7 @@ const CACHE_KIB = 2_048;
 /** How long to wait for the lock: a killed process holds it until the operating system has cleaned up. */
 export const LOCK_WAIT_MS = 1_500;
 
-/** Scans of a WAL that seems corrupt, and the pause between them, milliseconds. */
+/** How many times a WAL that seems corrupt is scanned, and the pause between scans in milliseconds. */
 const WAL_SCANS = 3;
 const WAL_SCAN_PAUSE_MS = 50;
 

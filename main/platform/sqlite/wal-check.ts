@@ -61,20 +61,22 @@ function damageIn(fd: number, size: number): string | null {
   }
   const frameBytes = FRAME_HEADER_BYTES + pageBytes;
   const frames = Math.floor((size - HEADER_BYTES) / frameBytes);
-  let bad: number | null = null;
-  let committed = false;
+  let firstBadFrame: number | null = null;
+  let hasCommitSinceBadFrame = false;
   for (let first = 0; first < frames; first += FRAMES_AT_ONCE) {
     const count = Math.min(FRAMES_AT_ONCE, frames - first);
     const bytes = read(fd, HEADER_BYTES + first * frameBytes, count * frameBytes);
     for (let i = 0; i < count; i++) {
       const at = i * frameBytes;
-      const current =
+      const hasCurrentSalts =
         bytes.getUint32(at + 8) === chain.salts[0] && bytes.getUint32(at + 12) === chain.salts[1];
-      if (bad === null && current && verifyFrame(chain, bytes, at, pageBytes)) continue;
-      bad ??= first + i;
-      if (!current) continue;
-      if (committed) return `frame ${bad + 1} of the write-ahead log is corrupt`;
-      committed = bytes.getUint32(at + 4) !== 0;
+      if (firstBadFrame === null && hasCurrentSalts && verifyFrame(chain, bytes, at, pageBytes))
+        continue;
+      firstBadFrame ??= first + i;
+      if (!hasCurrentSalts) continue;
+      if (hasCommitSinceBadFrame)
+        return `frame ${firstBadFrame + 1} of the write-ahead log is corrupt`;
+      hasCommitSinceBadFrame = bytes.getUint32(at + 4) !== 0;
     }
   }
   return null;

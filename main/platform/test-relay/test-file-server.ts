@@ -197,7 +197,7 @@ class FileServerCore {
     if (Number(expiration) <= this.#nowS) return refusal(401, 'Token expired');
     const has = (name: string, value: string): boolean =>
       token.tags.some((tag) => tag[0] === name && tag[1] === value);
-    // As blossom-server 5.2 does unless its `publicDomain` is set.
+    // Rejects any token with a `server` tag, as blossom-server 5.2 does unless its `publicDomain` is set.
     if (tagValue(token, 'server') !== undefined) return refusal(401, 'Token for another server');
     if (tagValue(token, 't') !== verb) return refusal(403, 'Token for another verb');
     return has('x', hash) ? act(token.pubkey) : refusal(403, 'Token for another blob');

@@ -7,7 +7,7 @@ import { RelayCore, type RelayFaults } from './relay-core.ts';
 const MESSAGE_BYTES_MAX = 128 * 1024;
 
 export interface TestRelayOptions extends RelayFaults {
-  /** A free one by default. */
+  /** Defaults to a free port. */
   readonly port?: number;
 }
 

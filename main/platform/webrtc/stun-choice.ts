@@ -20,7 +20,7 @@ export function pickRespondingStunServer(
   const ask = (): void => {
     for (const { id, server } of probes) {
       const [host, port] = [server.replace(/:.*/, ''), Number(server.replace(/.*:/, ''))];
-      // `send` would throw.
+      // Skip an invalid port, on which `send` would throw.
       if (port > 0 && port < 2 ** 16) socket.send([REQUEST, id], port, host);
     }
   };
@@ -33,7 +33,7 @@ export function pickRespondingStunServer(
     };
     const resend = setInterval(ask, RESEND_MS);
     const timeout = setTimeout(() => finish(servers), timeoutMs);
-    // A server whose name does not resolve is one that does not answer.
+    // Ignore errors: a server whose name does not resolve counts as not answering.
     socket.on('error', () => undefined);
     socket.on('message', (response) => {
       const answered = probes.find(({ id }) => response.includes(id, REQUEST.length));

@@ -1,5 +1,5 @@
 /**
- * Entry point of the process that runs libdatachannel, which parses what strangers send. It gets no key, and sees only Noise's
+ * Entry point of the process that runs libdatachannel, which parses untrusted network input. It gets no key, and sees only Noise's
  * ciphertext. Its arguments are the STUN servers.
  */
 import { type DataChannel, PeerConnection } from 'node-datachannel';
@@ -82,7 +82,7 @@ function watch(id: number, channel: DataChannel): void {
 
 function send(id: number, bytes: Uint8Array): void {
   const channel = open.get(id)?.channel;
-  // Closing it here would drop the messages that are still to be delivered.
+  // If the channel is not open, skip the send but don't call `close`, which would drop received messages that are not delivered yet.
   if (channel?.isOpen() !== true) return;
   if (channel.bufferedAmount() > UNSENT_BYTES_MAX) close(id);
   else channel.sendMessageBinary(bytes);

@@ -175,12 +175,12 @@ function ChatPage(props: {
 function ComposerHints(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
   const step = useInstallPrompt();
   const isExplained = step === 'explained';
-  const unasked = isIphoneTab ? 'iphone-icon' : 'install';
+  const offerBannerKind = isIphoneTab ? 'iphone-icon' : 'install';
   return (
     <>
       <NotificationHint onAccept={props.onNotify} />
       {step !== null && (
-        <Banner kind={isExplained ? 'install-steps' : unasked}>
+        <Banner kind={isExplained ? 'install-steps' : offerBannerKind}>
           {isIphoneTab ? (
             <AddIconHint isExplained={isExplained} worker={props.worker} />
           ) : (

@@ -64,10 +64,10 @@ function useCanInstall(): boolean {
 export function useInstallPrompt(): 'unasked' | 'explained' | null {
   const { seenIn, step } = useInstall();
   const selected = useChat(({ app }) => app.selected);
-  const isLeft = use(IsConversationCovered) || selected !== seenIn;
+  const hasLeftChat = use(IsConversationCovered) || selected !== seenIn;
   useEffect(() => {
-    if (seenIn !== null && isLeft) closeInstallPrompt();
-  }, [isLeft, seenIn]);
+    if (seenIn !== null && hasLeftChat) closeInstallPrompt();
+  }, [hasLeftChat, seenIn]);
   const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const hasWritten = useChat(({ lastSent }) => lastSent !== null);
   const hasOtherPhone = useChat(

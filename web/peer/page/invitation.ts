@@ -30,7 +30,7 @@ export function isLinkOfOwnGroup(link: string | null): boolean {
   return invite.ok && hasJoined(invite.value.groupId);
 }
 
-/** Tells the site's invitation page whether to lead straight to the chat the next time. */
+/** Stores whether the link's group was joined. If so, the site's invitation page goes straight to the chat the next time. */
 export function trackJoinOutcome(link: string, isJoined: boolean): void {
   const invite = findInvite(link, ok);
   if (invite.ok) trackJoined(invite.value.groupId, isJoined);

@@ -95,20 +95,24 @@ function launchPage(): Launch {
   const invite = invitationInAddress();
   const decision = DECISIONS.find((choice) => choice === history.state) ?? null;
   if (decision !== null) history.replaceState(null, '');
-  const isOwn = isLinkOfOwnGroup(invite);
-  const isNewInvite = invite !== null && !isOwn && decision === null;
+  const isJoinedGroupLink = isLinkOfOwnGroup(invite);
+  const isNewInvite = invite !== null && !isJoinedGroupLink && decision === null;
   // `acceptedAs` consumes the name typed on the site. Skip it in a web view, where the name must survive the reload that follows.
   const accepted = isNewInvite && isWebView ? null : acceptedAs(invite);
-  const offersIcon =
+  const offersHomeScreen =
     isNewInvite && isIphoneTab && accepted === null && !isDeviceOrPairingLink(invite);
-  insertManifest({ keepsAddress: offersIcon });
-  if (offersIcon || (isNewInvite && isWebView))
-    return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };
+  insertManifest({ keepsAddress: offersHomeScreen });
+  if (offersHomeScreen || (isNewInvite && isWebView))
+    return {
+      kind: 'better-place',
+      place: offersHomeScreen ? 'homeScreen' : 'usualBrowser',
+      invite,
+    };
   const tapped = tapTargetIn(location.hash)?.group ?? null;
   const arrival = { invite, acceptedAs: accepted, parcel, tapped, resumes: decision === 'resumes' };
   // Also steal the tab lock for an accepted invite or a joined group's link: a messenger opens each in a new tab, where the chat is
   // expected.
-  const steals = decision === 'takes-over' || accepted !== null || isOwn;
+  const steals = decision === 'takes-over' || accepted !== null || isJoinedGroupLink;
   // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });

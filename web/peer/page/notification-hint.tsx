@@ -65,7 +65,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   );
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;
-  // Notifications that are on are confirmed only to name a limit: from the tap that accepts them until the user's next message.
+  // Once notifications are on, the hint shows only if push is limited, and only from the accepting tap until the user's next message.
   if (state === 'on' && (availability === 'always' || accepted?.lastSent !== lastSent)) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const texts = pageTexts().notifications;

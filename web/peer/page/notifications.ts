@@ -65,11 +65,11 @@ async function subscribe(before: KeyState): Promise<PushTarget> {
   const { pushManager } = await navigator.serviceWorker.ready;
   const old = await pushManager.getSubscription();
   const oldKey = new Uint8Array(old?.options.applicationServerKey ?? new ArrayBuffer(0));
-  const kept = base64UrlOf(oldKey) === vapid.publicKey ? old : null;
-  if (kept === null) await old?.unsubscribe();
+  const reusable = base64UrlOf(oldKey) === vapid.publicKey ? old : null;
+  if (reusable === null) await old?.unsubscribe();
   const applicationServerKey = Uint8Array.from(bytesOfBase64Url(vapid.publicKey));
   const subscription =
-    kept ?? (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }));
+    reusable ?? (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey }));
   const { auth = '', p256dh = '' } = subscription.toJSON().keys ?? {};
   return { endpoint: subscription.endpoint, p256dh, auth, vapidKey: vapid.privateKey };
 }
@@ -129,8 +129,8 @@ export class PageNotifications {
     if (Notification.permission === 'denied') return ['blocked', null];
     if (Notification.permission !== 'granted' || before === null) return ['unasked', null];
     const removals = [...new Set([...before.removals, ...this.#removals])];
-    const isExposed = removals.length > before.removals.length;
-    return ['on', await subscribe(isExposed ? { vapid: null, removals } : before)];
+    const mustRotateKey = removals.length > before.removals.length;
+    return ['on', await subscribe(mustRotateKey ? { vapid: null, removals } : before)];
   }
 }
 

@@ -18,7 +18,7 @@ export function PageLoading({ name }: { readonly name: string }) {
   );
 }
 
-/** Suggests a safer place to keep the group, before an invitation is used in a Safari tab or an in-app browser. */
+/** Before an invite is used in a Safari tab or an in-app browser, suggests the Home Screen app or the usual browser as safer storage. */
 export function BetterPlaceScreen(props: {
   readonly place: 'homeScreen' | 'usualBrowser';
   readonly groupName: string;

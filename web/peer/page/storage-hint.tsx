@@ -8,13 +8,13 @@ import { CopyLinkButton } from './copy-link-button.tsx';
 
 export function StorageHint({ retention }: { readonly retention: Retention }) {
   const { homeScreenFirst, keepsLittle, link } = pageTexts();
-  const isLittle = retention === 'membership';
+  const keepsOnlyMembership = retention === 'membership';
   // On plain http every browser keeps only the membership, so suggesting another one would not help.
-  if (isLittle && !isSecureContext)
+  if (keepsOnlyMembership && !isSecureContext)
     return <aside className="page-note page-footnote page-plain">{keepsLittle}</aside>;
   return (
-    <aside className={`page-note page-offer ${isLittle ? '' : 'page-footnote'}`}>
-      <p>{isLittle ? `${keepsLittle} ${link.usualBrowser}` : homeScreenFirst}</p>
+    <aside className={`page-note page-offer ${keepsOnlyMembership ? '' : 'page-footnote'}`}>
+      <p>{keepsOnlyMembership ? `${keepsLittle} ${link.usualBrowser}` : homeScreenFirst}</p>
       <CopyLinkButton />
     </aside>
   );

@@ -1,6 +1,6 @@
 /** Registers the service worker, and detects and activates its updates. */
 
-/** The delay before the files that load on demand are cached, so that their megabytes don't compete with joining. */
+/** While joining, caching of the lazily loaded files is delayed this long, so that their download doesn't slow the join. */
 const PRECACHE_DELAY_MS = 10_000;
 
 export class PageUpdates {

@@ -16,7 +16,7 @@ const RANDOM_RANGE = 2 ** 48;
 
 const web = globalThis.crypto;
 
-/** By the hash of the seed. Deriving one takes milliseconds, and an invite link is parsed for each update of the group list. */
+/** Cached by the hash of the seed. Deriving a key takes milliseconds, and an invite link is parsed for each update of the group list. */
 const publicKeys = createMemo<Uint8Array>(100);
 
 function randomFill(bytes: Uint8Array): Uint8Array {

@@ -1,5 +1,5 @@
 /**
- * Ed25519 verification by OpenSSL's rule, on noble's points. noble's own `verify` multiplies by the cofactor, and so
+ * Cofactorless Ed25519 verification, as in OpenSSL, on noble's curve arithmetic. noble's own `verify` multiplies by the cofactor, and so
  * accepts signatures that the other peers reject; WebCrypto agrees with them, but is asynchronous and missing on plain
  * http.
  */

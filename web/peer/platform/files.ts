@@ -8,7 +8,7 @@ import type {
 import { fileError, type FileNode, type FileTree } from './storage/file-tree.ts';
 import { mounted } from './storage/mount.ts';
 
-/** Assumed where the browser does not tell, as on plain http. A write beyond the real quota fails cleanly. */
+/** Free space to assume where the browser gives no estimate, as on plain http. A write beyond the real quota fails cleanly. */
 const UNKNOWN_FREE_BYTES = 512 * 1024 ** 2;
 
 function join(...segments: string[]): string {
@@ -135,7 +135,7 @@ export const files: Files = {
     const { quota, usage = 0 } = 'storage' in navigator ? await navigator.storage.estimate() : {};
     return quota === undefined ? UNKNOWN_FREE_BYTES : Math.max(0, quota - usage);
   },
-  // A browser's whole quota may be smaller than what a computer's disk should have left.
+  // Less than on the desktop, whose reserve of 1 GiB may exceed a browser's whole quota.
   reserveBytes: 64 * 1024 ** 2,
 
   documents,

@@ -5,7 +5,8 @@ import { crc32 } from '../../../shared/files/crc32.ts';
 
 const encoder = new TextEncoder();
 
-// A message is the only task that browsers neither delay nor throttle; nested timers wait 4 ms at least.
+// `setImmediate` uses a MessageChannel: a message is the only task that browsers neither delay nor throttle;
+// nested timers wait 4 ms at least.
 const immediates: (() => void)[] = [];
 const { port1, port2 } = new MessageChannel();
 port2.addEventListener('message', () => immediates.shift()?.());

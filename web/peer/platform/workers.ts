@@ -1,4 +1,4 @@
-/** `Workers` without further threads: only one worker can open the OPFS pool, so both servers run beside the peers. */
+/** `Workers` without further threads: only one worker can open the OPFS pool, so the storage and view servers run on its thread. */
 import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../../main/peer/storage/storage-server.ts';

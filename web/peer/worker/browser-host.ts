@@ -354,11 +354,11 @@ export class BrowserHost {
       return this.#window.startScreen.joinWithName(invite, acceptedAs);
     if (invite !== null) return this.#window.startScreen.showInvite(invite);
     const groups = this.#settingsStore.groups();
-    const known =
+    const storedGroup =
       groups.find(({ origin, ref }) => tapped === ref || tapped === origin) ?? groups[0];
-    const first = known ?? this.#settingsStore.joins()[0];
+    const first = storedGroup ?? this.#settingsStore.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
-    if (first === known) await this.#manager.get(first.ref)?.reopen();
+    if (first === storedGroup) await this.#manager.get(first.ref)?.reopen();
   }
 }

@@ -1,4 +1,4 @@
-/** Starts the worker, which is to the page what the main process is to the app's window. */
+/** Starts the worker, which runs the peers for the page, as Electron's main process does for the app's window. */
 import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';

@@ -20,7 +20,7 @@ import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
-/** Stored as it is, so a field may be added but never changed. */
+/** Persisted in IndexedDB in this shape, so fields may be added but never renamed or changed. */
 export interface StoredMembership {
   readonly metadata: FolderMetadata | null;
   readonly group: StoredGroup | null;
@@ -48,8 +48,8 @@ export class MembershipTracker {
   #group: StoredGroup | null;
   #promised: Epoch;
   #lastOwn: MessageId | null;
-  readonly #known = new Map<PeerKey, KnownPeer>();
-  readonly #own = new Map<MessageId, OwnMessage>();
+  readonly #knownPeers = new Map<PeerKey, KnownPeer>();
+  readonly #ownMessages = new Map<MessageId, OwnMessage>();
   readonly #pinsFiles: boolean;
 
   /**
@@ -63,11 +63,12 @@ export class MembershipTracker {
     this.#promised = durable?.promised ?? EPOCH_ZERO;
     this.#lastOwn = durable?.lastOwn ?? null;
     if (durable === null) return;
-    for (const peer of durable.known) this.#known.set(peer.member.key, peer);
+    for (const peer of durable.known) this.#knownPeers.set(peer.member.key, peer);
     for (const entry of durable.tail) {
-      if (entry.kind === 'message' && entry.seq > durable.commitIndex) this.#keep(entry, entry.seq);
+      if (entry.kind === 'message' && entry.seq > durable.commitIndex)
+        this.#trackOwnMessage(entry, entry.seq);
     }
-    for (const message of durable.pending) this.#keep(message, null);
+    for (const message of durable.pending) this.#trackOwnMessage(message, null);
   }
 
   setMetadata(metadata: FolderMetadata): void {
@@ -92,28 +93,29 @@ export class MembershipTracker {
       group: this.#group,
       promised: this.#promised,
       lastOwn: this.#lastOwn,
-      known: [...this.#known.values()],
-      own: [...this.#own.values()].map(({ message }) => message),
+      known: [...this.#knownPeers.values()],
+      own: [...this.#ownMessages.values()].map(({ message }) => message),
     };
   }
 
   #apply(op: WriteOp): void {
     switch (op.kind) {
       case 'add-pending':
-        for (const message of op.messages) this.#keep(message, null);
+        for (const message of op.messages) this.#trackOwnMessage(message, null);
         return;
       case 'append':
         for (const entry of op.entries) {
-          const own = this.#own.get(entry.id);
+          const own = this.#ownMessages.get(entry.id);
           if (own !== undefined) own.seq = entry.seq;
         }
         return;
       case 'cut':
-        for (const own of this.#own.values()) if ((own.seq ?? 0) > op.after) own.seq = null;
+        for (const own of this.#ownMessages.values()) if ((own.seq ?? 0) > op.after) own.seq = null;
         return;
       case 'commit':
-        for (const [id, { isPinned, seq }] of this.#own) {
-          if (!isPinned && seq !== null && seq <= op.seq) this.hasChanged = this.#own.delete(id);
+        for (const [id, { isPinned, seq }] of this.#ownMessages) {
+          if (!isPinned && seq !== null && seq <= op.seq)
+            this.hasChanged = this.#ownMessages.delete(id);
         }
         return;
       case 'promise':
@@ -123,18 +125,22 @@ export class MembershipTracker {
         this.#lastOwn = op.id;
         break;
       case 'known-peer':
-        this.#known.set(op.peer.member.key, op.peer);
+        this.#knownPeers.set(op.peer.member.key, op.peer);
         break;
     }
     this.hasChanged = true;
   }
 
-  #keep({ after, author, body, id, sentAt }: Message, seq: Seq | null): void {
-    if (author !== this.#self || this.#own.has(id)) return;
+  #trackOwnMessage({ after, author, body, id, sentAt }: Message, seq: Seq | null): void {
+    if (author !== this.#self || this.#ownMessages.has(id)) return;
     // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
     const message = { id, author, after, sentAt, body: body.slice() };
-    this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && recordTypeOf(body) === FILE });
-    const deleted = this.#own.get(deletedIdIn(body) ?? '');
+    this.#ownMessages.set(id, {
+      message,
+      seq,
+      isPinned: this.#pinsFiles && recordTypeOf(body) === FILE,
+    });
+    const deleted = this.#ownMessages.get(deletedIdIn(body) ?? '');
     if (deleted !== undefined) deleted.isPinned = false;
     this.hasChanged = true;
   }

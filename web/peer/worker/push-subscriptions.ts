@@ -1,4 +1,4 @@
-/** Gives each group's peer the page's push subscription with the user's choices for that group, and reports removals. */
+/** Gives each group's peer the push subscription with the user's choices for that group. Tells the page when to rotate its VAPID key. */
 import type { GroupListener } from '../../../main/groups/group-manager.ts';
 import type { GroupSession } from '../../../main/groups/session/group-session.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
@@ -22,7 +22,7 @@ export class PushSubscriptions implements GroupListener {
   readonly #hasForwarder: boolean;
   /** The peers by data folder, each with the JSON of the subscription that it was last given. */
   readonly #peers = new Map<string, { readonly peer: Peer; publishedJson: string }>();
-  readonly #reported = new Set<string>();
+  readonly #reportedRemovals = new Set<string>();
   /**
    * The page's push target. Null until the page has checked it; nothing is published then, so the previous subscription is not withdrawn.
    */
@@ -85,23 +85,25 @@ export class PushSubscriptions implements GroupListener {
               waiting: t.notifications.waiting,
               direct: t.direct.pushed,
             };
-      const known = this.#peers.get(this.#store.folderOf(ref));
+      const entry = this.#peers.get(this.#store.folderOf(ref));
       const json = JSON.stringify(subscription);
-      if (known === undefined || known.publishedJson === json) continue;
-      known.publishedJson = json;
-      void known.peer.ownSubscription.publish(subscription);
+      if (entry === undefined || entry.publishedJson === json) continue;
+      entry.publishedJson = json;
+      void entry.peer.ownSubscription.publish(subscription);
     }
   }
 
   onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
-    const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
-    const own = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
+    const formerMembers = payload.members.filter(
+      ({ departed, removed }) => (removed ?? departed) === true,
+    );
+    const subscriptionState = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
     // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.
-    const joined = own?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
+    const joined = subscriptionState?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
     this.#reportRemovals([
-      ...gone.map(({ key }) => key),
-      ...(own?.revokedInvites() ?? []),
+      ...formerMembers.map(({ key }) => key),
+      ...(subscriptionState?.revokedInvites() ?? []),
       ...joined,
     ]);
   }
@@ -112,8 +114,8 @@ export class PushSubscriptions implements GroupListener {
   }
 
   #reportRemovals(all: readonly string[]): void {
-    const removals = all.filter((removal) => !this.#reported.has(removal));
-    for (const removal of removals) this.#reported.add(removal);
+    const removals = all.filter((removal) => !this.#reportedRemovals.has(removal));
+    for (const removal of removals) this.#reportedRemovals.add(removal);
     if (removals.length > 0) this.#post({ kind: 'removals', removals });
   }
 }

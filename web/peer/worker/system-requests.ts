@@ -77,7 +77,7 @@ export async function readFile(
   return fileOf(file, portableFileName(name), 'application/octet-stream');
 }
 
-/** A blob for each chunk, so that the browser can keep a large file on disk. */
+/** Uses one blob per chunk, so that the browser can keep a large file on disk. */
 async function fileOf(file: CompleteFile, name: string, type: string): Promise<File> {
   const parts: Blob[] = [];
   for await (const chunk of streamChunks(file)) parts.push(new Blob([chunk as BlobPart]));

@@ -15,8 +15,8 @@ export function jsonDeviceCommands(): JsonCommandTable {
     'link-device': jsonCommand(
       v.object({ recovery: v.optional(v.boolean('"recovery" is true or false'), false) }),
       ({ recovery }, context) => {
-        const made = context.peer.devices.makeInvite({ kind: recovery ? 'recovery' : 'link' });
-        return replyWith('device-link', made, context);
+        const invite = context.peer.devices.makeInvite({ kind: recovery ? 'recovery' : 'link' });
+        return replyWith('device-link', invite, context);
       },
     ),
     devices: fieldlessCommand(({ events, peer, correlationId }) => {

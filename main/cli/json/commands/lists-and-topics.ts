@@ -81,7 +81,7 @@ function sendList(
   { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
   const { hasLabels, isSingle, seats } = PRESETS[style];
-  const given = (options ?? (hasLabels ? [] : [''])).map((option) =>
+  const listOptions = (options ?? (hasLabels ? [] : [''])).map((option) =>
     typeof option === 'string'
       ? { label: option, seats }
       : { label: option.label, seats: option.seats ?? seats },
@@ -89,7 +89,7 @@ function sendList(
   return peer.messages.sendList({
     style,
     isSingle: single ?? isSingle,
-    options: given,
+    options: listOptions,
     text,
     topic: topic === undefined ? topic : topicRefOf(peer, topic),
   });

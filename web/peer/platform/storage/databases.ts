@@ -5,7 +5,7 @@ import { fileError } from './file-tree.ts';
 import { onceReleased } from './retry.ts';
 import { SqliteConnection } from './sqlite-connection.ts';
 
-/** The log and the view, each with its WAL. */
+/** The log database and the view database, each with its WAL. */
 const FILES_PER_GROUP = 4;
 /** Spare files in the pool, for rollback journals and for a view that is being replaced. */
 const SPARE_FILES = 4;

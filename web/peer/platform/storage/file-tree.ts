@@ -173,7 +173,7 @@ export class FileTree {
     this.#isCollecting = true;
     const save = (): Promise<void> => this.#save();
     this.#saving = this.#saving.then(save, save);
-    // The failure reaches those who wait for it.
+    // Avoids an unhandled rejection. Callers of `saved` still get the error.
     this.#saving.catch(() => undefined);
   }
 

@@ -105,7 +105,7 @@ export class LeasedDatabase {
     }
   }
 
-  /** Neither takes the lease again nor creates the database: an erased one would get only the later changes. */
+  /** Reconnects without taking the lease again. Fails if the database was erased: a new one would hold only the later changes. */
   async #reopen(dropped: IDBDatabase): Promise<IDBDatabase> {
     dropped.close();
     try {

@@ -153,7 +153,7 @@ class Statement implements SqlStatement {
   }
 
   #bind(given: readonly unknown[]): void {
-    // Closing has freed the statement's memory.
+    // Closing the connection frees the statement's memory, so it must not be used afterwards.
     if (!this.#connection.isOpen) throw new TypeError('The database connection is not open');
     const values = given.flat();
     const at = values.findIndex(isNamedValues);
