@@ -1,4 +1,4 @@
-/** A note, as the peer hands it to its host: see notes/notes.ts. */
+/** Notes, which are records encrypted for chosen devices, in the form that the peer passes to its host: see notes/notes.ts. */
 import type { MessageId, PeerKey, Seq } from '../../shared/model.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;

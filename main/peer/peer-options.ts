@@ -151,7 +151,10 @@ export interface MailboxOptions {
 }
 
 export interface FileServerOptions {
-  /** Origins from this computer's own options, or a pattern for them. Any other must be `https://`, with public addresses only. */
+  /**
+   * The file servers that are exempt from the SSRF guard, as origins or a pattern, from this computer's own options. Any other must be
+   * `https://`, with public addresses only.
+   */
   readonly allowed: readonly string[] | RegExp;
   /** Like `MailboxOptions.choose`. They must be valid and distinct. */
   readonly choose?: readonly string[];
@@ -172,8 +175,8 @@ export const DEFAULT_PORT = 6001;
 
 /** Fails with BAD_OPTION. */
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
-  const wrong = idPortOrNameError(options);
-  if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
+  const rejection = idPortOrNameError(options);
+  if (rejection !== null) return err({ code: 'BAD_OPTION', ...rejection, fatal: true });
   const inviteLink = inviteLinkIn(options);
   if (inviteLink?.ok === false) return badOption(inviteLink.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
@@ -208,8 +211,8 @@ function inviteLinkIn({
   invite,
 }: PeerOptions): Result<ParsedInviteLink, string> | null {
   if (deviceLink === null) return invite === null ? null : parseInvite(invite);
-  const isAlone = invite === null && code === null;
-  return isAlone
+  const hasNoInviteOrCode = invite === null && code === null;
+  return hasNoInviteOrCode
     ? parseDeviceLink(deviceLink)
     : err('a device link goes with no invite link and no code');
 }

@@ -5,8 +5,8 @@
 import { runtime, type Timer } from '#platform/runtime';
 
 /**
- * Milliseconds since 1970, monotonic within a process, and comparable between peers on one machine. All peers begin a
- * second at about the same moment, so the heartbeats of idle groups coincide and wake a machine only once.
+ * Milliseconds since 1970, monotonic within a process, and comparable between peers on one machine. Its whole seconds fall at about the
+ * same moment in all peers, so the heartbeats of idle groups coincide and wake a machine only once.
  */
 export function monotonicNow(): number {
   return performance.timeOrigin + performance.now();

@@ -1,6 +1,6 @@
 /** The peer's logging interface. Never pass it a group id, a private key or the text of a message. */
 
-/** The caller converts bytes to hex. */
+/** Field values are primitives: the caller converts bytes to hex. */
 export type LogFields = Readonly<Record<string, string | number | boolean | null | undefined>>;
 
 /** Writes the events at or above its level. */

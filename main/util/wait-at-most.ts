@@ -4,11 +4,11 @@ import type { Timer } from '#platform/runtime';
 /** Resolves when `work` does, or after `ms`. A rejection of `work` is the caller's bug, and propagates. */
 export async function waitAtMost(work: Promise<unknown>, ms: number): Promise<void> {
   let timer: Timer | undefined;
-  const late = new Promise<void>((resolve) => {
+  const timeout = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, ms);
   });
   try {
-    await Promise.race([work, late]);
+    await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
   }

@@ -37,8 +37,8 @@ import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
 const COMMIT_TIMEOUT_MS = 2_000;
 
 /**
- * The time with a quorum after which all members are assumed to have submitted their pending admissions, milliseconds. A connected peer
- * that is still missing from the roster by then was never admitted.
+ * Once there has been a quorum for this many milliseconds, all members are assumed to have submitted their pending admissions. A connected
+ * peer that is still missing from the roster by then was never admitted.
  */
 const CONFIRMATION_MS = 5_000;
 
@@ -108,11 +108,11 @@ export class AdmissionControl {
   }
 
   /** A member's proof of membership; null while its admission is unknown here. */
-  credentialsOf(who: PeerKey): Credentials | null {
-    const inviteChain = this.#roster.admissionChainOf(who);
+  credentialsOf(device: PeerKey): Credentials | null {
+    const inviteChain = this.#roster.admissionChainOf(device);
     if (inviteChain === null) return null;
-    const { seq = null, record = null } = this.#roster.admittedDevices.get(who) ?? {};
-    const finalSeq = this.#roster.isFinallyAuthorised(who) ? (seq ?? 0) : 0;
+    const { seq = null, record = null } = this.#roster.admittedDevices.get(device) ?? {};
+    const finalSeq = this.#roster.isFinallyAuthorised(device) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
     return {
       kind: 'member',
@@ -123,7 +123,7 @@ export class AdmissionControl {
     };
   }
 
-  /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
+  /** Call after the roster has applied a committed record. If it is an admission, the handshake that waits for it continues. */
   onFinal({ body }: Message): void {
     const payload = isAdmission(body) ? payloadOf(body) : null;
     if (payload?.kind === 'admission') this.#commitWaiters.get(payload.joiner)?.();
@@ -156,31 +156,31 @@ export class AdmissionControl {
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
   }
 
-  /** Whether `who` is a member, or has an invite chain from one whose terms admit it. */
-  wouldAdmit(who: PeerKey, credentials: Credentials | null): boolean {
-    if (this.#roster.excluded.has(who)) return false;
-    if (this.#roster.isAuthorised(who)) return true;
+  /** Whether `device` is a member, or has an invite chain that starts at a member and whose first invite's terms allow the admission. */
+  wouldAdmit(device: PeerKey, credentials: Credentials | null): boolean {
+    if (this.#roster.excluded.has(device)) return false;
+    if (this.#roster.isAuthorised(device)) return true;
     if (credentials?.kind !== 'member') return false;
     const { voucher, inviteChain } = credentials;
-    return this.#refusalForChain(who, this.#unknownSuffixOf(inviteChain), voucher) === null;
+    return this.#refusalForChain(device, this.#unknownSuffixOf(inviteChain), voucher) === null;
   }
 
   /** Validates an invite chain that starts at a member. */
   #refusalForChain(
-    who: PeerKey,
+    device: PeerKey,
     inviteChain: readonly Admission[],
     voucher: Message | undefined,
   ): Refusal | null {
     const [first] = inviteChain;
     if (first === undefined) return NOT_INVITED;
     if (inviteChain.length > UNKNOWN_CHAIN_MAX) return WAIT;
-    const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
+    const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(device, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
     const problem = this.#roster.unverifiedAdmissionProblem(first, at);
     // The peer may have joined before the expiry; if so, its admission will commit soon.
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#refusalWithoutEvidence(problem);
-    return this.#isValidChainTo(who, inviteChain) ? null : NOT_INVITED;
+    return this.#isValidChainTo(device, inviteChain) ? null : NOT_INVITED;
   }
 
   /** True for a member, and for a peer with an invite chain from one. Unlike {@link wouldAdmit}, it checks no invite's terms. */
@@ -201,10 +201,10 @@ export class AdmissionControl {
     return from < 0 ? [] : inviteChain.slice(from);
   }
 
-  /** Verifies that the chain ends at `who`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
-  #isValidChainTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
+  /** Verifies that the chain ends at `device`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
+  #isValidChainTo(device: PeerKey, inviteChain: readonly Admission[]): boolean {
     const start = inviteChain[0]?.invite.maker;
-    return start !== undefined && verifyInviteChain(start, inviteChain, who, verifySignature);
+    return start !== undefined && verifyInviteChain(start, inviteChain, device, verifySignature);
   }
 
   /**
@@ -216,21 +216,22 @@ export class AdmissionControl {
     seq: Seq,
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
-    const who = remote.peer.key;
+    const device = remote.peer.key;
     if (!this.#deps.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
-      if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
-      this.#unconfirmed.add(who);
+      if (!this.#unconfirmed.has(device) && !this.#rateLimit.tryTake(1, monotonicNow()))
+        return WAIT;
+      this.#unconfirmed.add(device);
       return null;
     }
     // Have the peer retry if its admission is committed at other peers, or depends on admissions that this log lacks: catch-up or the
     // admitting member will deliver them. Otherwise admit the peer now.
-    return seq !== 0 || first?.joiner !== who ? WAIT : this.#admitOnce(remote, first);
+    return seq !== 0 || first?.joiner !== device ? WAIT : this.#admitOnce(remote, first);
   }
 
   /**
-   * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
-   * while. Poll it; each peer is returned once. `now` is monotonic.
+   * Returns the provisionally accepted peers that the roster still lacks after {@link CONFIRMATION_MS} with a quorum. Poll it; each peer is
+   * returned once. `now` is monotonic.
    */
   takeExpiredClaims(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
@@ -240,7 +241,9 @@ export class AdmissionControl {
     }
     this.#upToDateSince ??= now;
     if (now - this.#upToDateSince < CONFIRMATION_MS) return [];
-    const unconfirmed = [...this.#unconfirmed].filter((who) => !this.#roster.isAuthorised(who));
+    const unconfirmed = [...this.#unconfirmed].filter(
+      (device) => !this.#roster.isAuthorised(device),
+    );
     this.#unconfirmed.clear();
     this.#upToDateSince = null;
     return unconfirmed;
@@ -288,8 +291,8 @@ export class AdmissionControl {
   }
 
   /**
-   * If the committed record is a void admission of a peer for which `isPresent` holds, returns that peer and its refusal.
-   * `isMember` is checked last, since it searches the pending records and is the most expensive check.
+   * If the committed record is a void admission of a peer for which `isPresent` holds, returns that peer and its refusal. `isAuthorised` is
+   * checked last, since it searches the pending records and is the most expensive check.
    */
   refusalForVoidAdmission(
     { body, sentAt }: Message,
@@ -308,20 +311,20 @@ export class AdmissionControl {
 
   /** Concurrent connections of one joining peer share one decision. */
   #admitOnce(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
-    const who = remote.peer.key;
-    const inProgress = this.#inProgress.get(who) ?? this.#admit(remote, admission);
-    this.#inProgress.set(who, inProgress);
-    return inProgress.finally(() => this.#inProgress.delete(who));
+    const joinerKey = remote.peer.key;
+    const inProgress = this.#inProgress.get(joinerKey) ?? this.#admit(remote, admission);
+    this.#inProgress.set(joinerKey, inProgress);
+    return inProgress.finally(() => this.#inProgress.delete(joinerKey));
   }
 
   async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
-    const who = remote.peer.key;
+    const joinerKey = remote.peer.key;
     const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
       this.#deps.onRefused(refused, remote.peer.name);
       return this.#refusalWithEvidence(problem, refused);
     };
     // Another member may just have admitted it.
-    if (!this.#roster.isAuthorised(who)) {
+    if (!this.#roster.isAuthorised(joinerKey)) {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.admissionProblem(admission, wallNow());
       if (problem !== null) return refuse(problem, admission);
@@ -329,8 +332,8 @@ export class AdmissionControl {
       if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
-    await this.#waitForCommit(who);
-    if (this.#roster.isFinallyAuthorised(who)) return null;
+    await this.#waitForCommit(joinerKey);
+    if (this.#roster.isFinallyAuthorised(joinerKey)) return null;
     const problem = admission && this.#roster.finalAdmissionProblem(admission, wallNow());
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
@@ -347,7 +350,10 @@ export class AdmissionControl {
     return written;
   }
 
-  /** Attaches signed proof: the refused peer never learns who this member is, so it can't authenticate a bare refusal. */
+  /**
+   * The refusal with signed proof that the invite is invalid, if there is any: the refused peer never learns who this member is, so it
+   * can't authenticate a bare refusal.
+   */
   #refusalWithEvidence(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#refusalWithoutEvidence(problem);
@@ -365,12 +371,12 @@ export class AdmissionControl {
   }
 
   /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */
-  async #waitForCommit(who: PeerKey): Promise<void> {
-    if (this.#roster.isFinallyAuthorised(who)) return;
+  async #waitForCommit(joinerKey: PeerKey): Promise<void> {
+    if (this.#roster.isFinallyAuthorised(joinerKey)) return;
     await waitAtMost(
-      new Promise<void>((resolve) => this.#commitWaiters.set(who, resolve)),
+      new Promise<void>((resolve) => this.#commitWaiters.set(joinerKey, resolve)),
       COMMIT_TIMEOUT_MS,
     );
-    this.#commitWaiters.delete(who);
+    this.#commitWaiters.delete(joinerKey);
   }
 }

@@ -1,4 +1,4 @@
-/** Proves this group's fork to the peers that it has left behind, and checks who has made another peer's fork. */
+/** Proves this group's fork to peers that have not followed it, and checks that a fork announced by another peer was made by a member. */
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';

@@ -4,7 +4,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 
-/** The most admissions that come with the evidence of a removal. */
+/** The maximum number of admissions in the evidence of a removal. */
 export const VOUCHERS_MAX = 32;
 
 export interface RemovalEvidence {

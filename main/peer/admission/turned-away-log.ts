@@ -27,12 +27,12 @@ export class TurnedAwayLog {
     this.#deps = deps;
   }
 
-  /** Since this peer's start, oldest first. */
+  /** The peers turned away since this peer started, oldest first. */
   get all(): readonly TurnedAway[] {
     return this.#all;
   }
 
-  /** Call it for every refused admission; `name` must be authenticated by the key `admission.who`. */
+  /** Call it for every refused admission; `name` must be authenticated by the key `admission.joiner`. */
   track(admission: Admission, name: string): void {
     const roster = this.#deps.roster();
     if (!this.#isOwnInvitation(roster, admission)) return;

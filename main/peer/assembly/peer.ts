@@ -25,9 +25,9 @@ export type { StopMode } from './shutdown.ts';
 export type { PeerOptions } from '../peer-options.ts';
 
 /**
- * Opens a data folder and starts its peer. A fresh folder founds a group, or joins one if seeds or an invite are given;
- * any other resumes its group. Everything later arrives as events, including `ready`, which may come before this
- * resolves. Fails with a `FatalCode`.
+ * Opens a data folder and starts its peer. A fresh folder founds a group, or joins one if seeds or an invite are given; any other resumes
+ * its group. From then on the peer reports through `onEvent`; its `ready` event may come before this promise resolves. Fails with a
+ * `FatalCode`.
  */
 export async function openPeer(
   options: PeerOptions,
@@ -164,7 +164,9 @@ function publicApiOf(parts: AssembledPeer) {
       parts.network.sendEphemeral(frame, to);
     },
 
-    /** Tells one connected peer, or all, how far the user has read. Absent members learn it from the next letter. */
+    /**
+     * Tells one connected peer, or all, how far the user has read. Offline members learn it from this peer's next letter in the mailbox.
+     */
     sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
       parts.network.sendEphemeral(receipt, to);
       parts.mailbox.onReadMarkAdvanced();

@@ -18,8 +18,8 @@ export interface RecordApplierDeps extends TopLayerParts {
 export class RecordApplier {
   readonly #deps: RecordApplierDeps;
   /**
-   * The listeners are called in this order for each message. `deviceDeletions` and `detached` queue erasures in the store, so they must
-   * precede `cascadingDeletion`, which asks the store whether a message is erased.
+   * The listeners are called in this order for each message. `deviceDeletions` and `detachedMessages` queue erasures in the store, so they
+   * must precede `cascadingDeletion`, which asks the store whether a message is erased.
    */
   readonly #messageListeners: readonly MessageListener[];
   readonly #textListeners: readonly MessageListener[];
@@ -64,7 +64,7 @@ export class RecordApplier {
       this.#deps;
     const { committed, events } = ready;
     clockMonitor.tick();
-    // Events first: an author sees `accepted` before `final`.
+    // Events first: a message's `durable` event must precede its `final` event.
     for (const event of events) this.#applyEvent(event);
     for (const entry of committed) this.#applyFinal(entry, false);
     for (const part of this.#afterTurnListeners) part.afterTurn(ready);
@@ -84,16 +84,16 @@ export class RecordApplier {
       if (entry.kind === 'message') group.admissionControl?.onFinal(entry);
       accessEnforcer.onFinalChange(entry);
     }
-    if (entry.kind === 'message') this.#tellListeners(entry, { stage: 'final', entry, isReplay });
+    if (entry.kind === 'message') this.#notifyListeners(entry, { stage: 'final', entry, isReplay });
   }
 
   #applyUncommitted(message: Message, stage: 'detached' | 'pending', isReplay = false): void {
     const { accessEnforcer, directories } = this.#deps;
     if (directories.applyPending(message) && !isReplay) accessEnforcer.onPendingChange(message);
-    this.#tellListeners(message, { stage, entry: null, isReplay });
+    this.#notifyListeners(message, { stage, entry: null, isReplay });
   }
 
-  #tellListeners(message: Message, arrival: Arrival): void {
+  #notifyListeners(message: Message, arrival: Arrival): void {
     const { group, outbox } = this.#deps;
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.

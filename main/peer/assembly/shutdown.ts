@@ -8,7 +8,7 @@ import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { rejoinWithNewId } from '../data-folder/rejoin.ts';
 import type { TopLayerParts } from './parts.ts';
 
-/** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the rest of them is reserved for closing. */
+/** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the remaining time is reserved for closing. */
 const LEAVE_MS = 2_300;
 
 const OUTCOME_UNKNOWN: PeerError = {
@@ -45,7 +45,7 @@ export class Shutdown {
     return err(failure);
   }
 
-  /** Fails the peer. Runs one last turn first, so that messages that the store has already made durable are reported as accepted. */
+  /** Fails the peer. Runs one last turn first, so that messages that the store has already made durable are reported as durable. */
   storeFailed(error: PeerError): void {
     const { lifecycle, runner } = this.#deps;
     if (!this.#hasStarted) {
@@ -56,7 +56,7 @@ export class Shutdown {
     lifecycle.fail(error);
   }
 
-  /** Call when this peer is removed or retired. It becomes read-only with `staysReadable`, and otherwise fails with REMOVED. */
+  /** Call when this peer is removed or retired. It becomes read-only with `staysOpenAfterRemoval`, and otherwise fails with REMOVED. */
   stopAsRemoved(): void {
     const { group, lifecycle, options, status } = this.#deps;
     if (options.staysOpenAfterRemoval === true) {
@@ -146,12 +146,12 @@ export class Shutdown {
   /** See `Peer.abandon`. */
   abandon(): Promise<void> {
     const { lifecycle, runner, store } = this.#deps;
-    const gone = store.abandon();
+    const storeStopped = store.abandon();
     // Outstanding reads now resolve empty, and the replica must not act on that.
     runner.stop();
     void this.#deps.mailbox.close();
-    this.#closing ??= gone;
+    this.#closing ??= storeStopped;
     lifecycle.enter('closing');
-    return gone;
+    return storeStopped;
   }
 }

@@ -75,7 +75,7 @@ export class Startup {
     } else if (isFounder) {
       await this.#foundGroup(knownGroup);
     } else if (durable !== null) {
-      // Renewed at each start: the stored invite's maker may have left, and a fork changes the group's id.
+      // The local invite is renewed at each start: the stored invite's maker may have left, and a fork changes the group's id.
       void group.saveLocalInvite(knownGroup);
       this.#startReplica(
         knownGroup,
@@ -179,9 +179,10 @@ export class Startup {
       }),
     );
     this.#deps.greetings.submit(durable.lastOwn !== null);
-    const at = network.listening;
-    if (at !== null) network.discover(group.id, isLoopbackHost(at) ? null : at.port);
-    const { host, port } = at ?? metadata.current;
+    const listening = network.listening;
+    if (listening !== null)
+      network.discover(group.id, isLoopbackHost(listening) ? null : listening.port);
+    const { host, port } = listening ?? metadata.current;
     const { id, key } = self;
     const commit = durable.commitIndex;
     const person = this.#deps.group.selfPerson;
@@ -223,17 +224,18 @@ export class Startup {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: Member): boolean => key === group.self;
-    const listed = runner.replica?.status().members.find(isSelf)?.name;
-    const announced =
+    const nameInVoterSet = runner.replica?.status().members.find(isSelf)?.name;
+    const announcedName =
       directories.profile.announcedBy(group.self) ??
-      (firstDeviceOf(group.selfPerson) === group.self ? listed : name);
+      (firstDeviceOf(group.selfPerson) === group.self ? nameInVoterSet : name);
     const self = status.current().members.find(isSelf);
-    if (announced !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    if (announcedName !== name && self?.name !== name)
+      void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }
 
-/** A log before its first entry. */
+/** The durable state of an empty log. */
 function emptyState(hash: Uint8Array): DurableState {
   return {
     promised: EPOCH_ZERO,

@@ -88,12 +88,12 @@ export class CascadingDeletion implements MessageListener {
         }
       }
     }
-    const deleted = this.#delete(message, deletion.value);
+    const deletionSent = this.#delete(message, deletion.value);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
       if (record.ok) void outbox.sendWithoutEvent(record.value.type, record.value.content);
     }
-    return deleted;
+    return deletionSent;
   }
 
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */

@@ -38,7 +38,7 @@ export interface RetireRequest {
   readonly isLost?: boolean | undefined;
 }
 
-/** The devices and invites that stem from a device, and survive its retirement. */
+/** The devices and invites that were added through a device, and that stay valid after its retirement. */
 export interface DeviceDescendants {
   /** The current devices that it has linked, transitively, except this peer. */
   readonly devices: readonly MemberDevice[];
@@ -49,9 +49,9 @@ export interface DeviceDescendants {
 /** The error that names the members whose apps don't support linked devices; null if all apps do. */
 export function errorForOlderApps(members: readonly MemberDevice[]): PeerError | null {
   const names = displayNamesOf(members);
-  const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
-  if (older.length === 0) return null;
-  const about = [...new Set(older)].join(', ');
+  const outdatedNames = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
+  if (outdatedNames.length === 0) return null;
+  const about = [...new Set(outdatedNames)].join(', ');
   const message = `The Lockstep of ${about} is too old for several devices. Ask them to update, or remove them.`;
   return { code: 'VERSION', message, fatal: false, about, outdated: 'other' };
 }
@@ -72,8 +72,8 @@ export class DeviceCommands {
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
     const { group, membership, network, outbox, status } = this.#deps;
     if (!group.roster.isAuthorised(group.self)) return err(STILL_JOINING);
-    const older = errorForOlderApps(status.current().members);
-    if (older !== null) return err(older);
+    const olderAppsError = errorForOlderApps(status.current().members);
+    if (olderAppsError !== null) return err(olderAppsError);
     await network.listenBeyondLoopback();
     const defaults =
       terms.kind === 'link'
@@ -115,8 +115,10 @@ export class DeviceCommands {
     if (!group.roster.mayRetire(group.self, device)) {
       return badCommand('only its owner and admins can retire a device');
     }
-    const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
-    if (older !== null) return err(older);
+    const olderAppsError = errorForOlderApps(
+      status.current().members.filter(({ key }) => key !== device),
+    );
+    if (olderAppsError !== null) return err(olderAppsError);
     if (!isLost && runner.replica?.canDecideWithout(device) !== true) {
       return badCommand({
         message:

@@ -55,7 +55,7 @@ export class DirectCommands {
     return (await outbox.sendWithoutEvent(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 
-  /** The chat's invite link with the current addresses; null except on the device that has begun it. */
+  /** The chat's invite link with the current addresses; null except on the device that has created the chat. */
   link(): string | null {
     const invites = this.#deps.membership.invites();
     const parsed = parseInviteAllowingNoSeeds(
@@ -68,7 +68,7 @@ export class DirectCommands {
       : null;
   }
 
-  /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
+  /** Signs an alias: this device's key in this group belongs to `person` in the direct chat `chat`, which is another group. */
   signAlias(chat: string, person: DeviceOrPersonKey): Uint8Array {
     const { group, identity } = this.#deps;
     const { origin } = must(group.knownGroup, 'the group is open when signing');

@@ -41,7 +41,7 @@ export class Greetings {
     this.#replaceFirst(this.#fittingGreetings());
   }
 
-  /** The records of all greetings. */
+  /** Returns all greetings as signed records. */
   sign(origin: Uint8Array): readonly Message[] {
     const { identity } = this.#deps;
     const author = identity.publicKey;

@@ -94,9 +94,7 @@ export class ListIndex implements MessageListener {
     return this.#resultAfter(list, changes, commit);
   }
 
-  /**
-   * A list's options and closed state, pending records included, without picks and edits. Null as in {@link resultOf}.
-   */
+  /** A list's options and closed state, pending records included, without picks and edits. Null for an unknown, deleted or hidden list. */
   async listStateOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
     const list = await this.#find(message);
@@ -115,7 +113,7 @@ export class ListIndex implements MessageListener {
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
   }
 
-  /** The list's record; its entry if it is committed. */
+  /** The list's record, as an `Entry` if it is committed. Null for an unknown, deleted or hidden list. */
   async #find(message: MessageId): Promise<Entry | Message | null> {
     const { history, status } = this.#deps;
     const found = await history.find(message);

@@ -54,7 +54,7 @@ export const STILL_JOINING: PeerError = {
   reason: 'still-joining',
 };
 
-/** A member that became an admin by a fork can't remove or demote earlier admins (roster/admins.ts). The text is frozen. */
+/** A member that became an admin by a fork can't remove or demote earlier admins (roster/admins.ts). The message text must not change. */
 const EARLIER_ADMIN_REJECTION = {
   reason: 'earlier-admin',
   message: 'they were an admin before the group went on, and you only stand in: ask another admin',
@@ -162,15 +162,15 @@ export class MembershipCommands {
   /** For admins. `revokesInvites` also revokes the other members' open invites for new people. */
   async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
     const { group, outbox, runner } = this.#deps;
-    const who = group.personOf(key);
+    const person = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
-    if (group.isSelfPerson(who)) {
+    if (group.isSelfPerson(person)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
-    if (!group.roster.isPersonAuthorised(who)) return badCommand('there is no such member');
-    if (!group.roster.mayRemoveOrDemote(group.self, who))
+    if (!group.roster.isPersonAuthorised(person)) return badCommand('there is no such member');
+    if (!group.roster.mayRemoveOrDemote(group.self, person))
       return badCommand(EARLIER_ADMIN_REJECTION);
-    const devices = group.roster.unretiredDevicesOf(who);
+    const devices = group.roster.unretiredDevicesOf(person);
     if (runner.replica?.canDecideWithout(...devices) !== true) {
       return badCommand({
         message:
@@ -178,21 +178,21 @@ export class MembershipCommands {
         reason: 'needed-for-quorum',
       });
     }
-    this.#revokeInvitesOf(who, revokesInvites);
-    return outbox.send(REMOVAL, encodeKey(who));
+    this.#revokeInvitesOf(person, revokesInvites);
+    return outbox.send(REMOVAL, encodeKey(person));
   }
 
   /**
-   * Revokes the invite that `who` joined with, because a removed member could rejoin with it under a new key. `revokesAll` also revokes
-   * other members' invites for new people, whose links `who` may have seen. The removal itself invalidates `who`'s own invites.
+   * Revokes the invite that `person` joined with, because a removed member could rejoin with it under a new key. `revokesAll` also revokes
+   * other members' invites for new people, whose links `person` may have seen. The removal itself invalidates `person`'s own invites.
    */
-  #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
+  #revokeInvitesOf(person: PersonKey, revokesAll: boolean): void {
     const roster = this.#deps.group.roster;
-    const usedInvite = roster.admittedDevices.get(firstDeviceOf(who))?.admission?.invite.key;
+    const usedInvite = roster.admittedDevices.get(firstDeviceOf(person))?.admission?.invite.key;
     for (const invite of roster.invites.values()) {
       const mayHaveLink =
         invite.key === usedInvite ||
-        (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== who);
+        (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
     }

@@ -185,13 +185,13 @@ export class MessageCommands {
   async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const [isErased, outline] = await Promise.all([
+    const [isErased, listState] = await Promise.all([
       this.#deps.history.isErased(message),
       this.#deps.listIndex.listStateOf(message),
     ]);
     if (isErased || this.#deps.cascadingDeletion.hasDeleted(message))
       return badCommand(DELETED_REJECTION);
-    if (outline?.list.isClosed === true) return badCommand(CLOSED_REJECTION);
+    if (listState?.list.isClosed === true) return badCommand(CLOSED_REJECTION);
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));

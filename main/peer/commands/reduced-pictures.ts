@@ -32,7 +32,7 @@ export interface ReducedPicturesDeps extends Pick<
 export class ReducedPictures {
   readonly #deps: ReducedPicturesDeps;
   readonly #bucket = new TokenBucket(RATE_LIMITS, monotonicNow());
-  #waiting = 0;
+  #delayedCount = 0;
 
   constructor(deps: ReducedPicturesDeps) {
     this.#deps = deps;
@@ -45,22 +45,22 @@ export class ReducedPictures {
   async sendIfNeeded(reduced: ReducedPicture): Promise<void> {
     const { reachesAllDevices, status } = this.#deps;
     if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);
-    void reachesAllDevices(reduced.message).then((isWhole) =>
-      isWhole ? undefined : this.#enqueue(reduced),
+    void reachesAllDevices(reduced.message).then((isFileAvailable) =>
+      isFileAvailable ? undefined : this.#enqueue(reduced),
     );
   }
 
   async #enqueue(reduced: ReducedPicture): Promise<void> {
-    if (this.#waiting >= WAITING_MAX || !isWorthWriting(this.#deps.status.current())) return;
-    const debt = reduced.picture.length - this.#bucket.left(monotonicNow());
+    if (this.#delayedCount >= WAITING_MAX || !isWorthWriting(this.#deps.status.current())) return;
+    const bytesOverLimit = reduced.picture.length - this.#bucket.left(monotonicNow());
     this.#bucket.take(reduced.picture.length);
-    if (debt <= 0) return this.#write(reduced);
-    this.#waiting += 1;
+    if (bytesOverLimit <= 0) return this.#write(reduced);
+    this.#delayedCount += 1;
     const writeLater = (): void => {
-      this.#waiting -= 1;
+      this.#delayedCount -= 1;
       void this.#write(reduced);
     };
-    this.#deps.lifecycle.timeouts.after((debt / RATE_LIMITS.rate) * 1_000, writeLater);
+    this.#deps.lifecycle.timeouts.after((bytesOverLimit / RATE_LIMITS.rate) * 1_000, writeLater);
   }
 
   async #write(reduced: ReducedPicture): Promise<void> {

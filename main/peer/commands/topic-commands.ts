@@ -58,8 +58,8 @@ export class TopicCommands {
     const problem = topicNameError(name);
     if (problem !== null) return badCommand(problem);
     const topics = this.#deps.directories.topics.all;
-    const known = findTopicByName(topics, name);
-    if (known !== undefined) return ok(known.id);
+    const existing = findTopicByName(topics, name);
+    if (existing !== undefined) return ok(existing.id);
     if (topics.length + this.#opening.size >= TOPICS_MAX)
       return badCommand(`a group has at most ${TOPICS_MAX} topics`);
     const topic = this.#freeId(name);
@@ -107,7 +107,7 @@ export class TopicCommands {
     return this.#send({ topic, verb: 'rename', name });
   }
 
-  /** Closes a topic, or opens it again. Like {@link renameTopic}. */
+  /** Closes or reopens a topic; for its creator and admins. Resolves once the record is durable. */
   async closeTopic(change: { isClosed: boolean; topic: TopicId }): Promise<SendOutcome> {
     const { isClosed, topic } = change;
     const problem = this.#changeError(topic);
@@ -137,15 +137,15 @@ export class TopicCommands {
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#findOrOpen(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
-    const known = this.#find(topic.value);
-    if (known === undefined) return badCommand(NO_TOPIC);
-    return known.isClosed ? badCommand(CLOSED) : topic;
+    const existing = this.#find(topic.value);
+    if (existing === undefined) return badCommand(NO_TOPIC);
+    return existing.isClosed ? badCommand(CLOSED) : topic;
   }
 
   #changeError(topic: TopicId): string | null {
-    const known = this.#find(topic);
-    if (known === undefined) return NO_TOPIC;
-    const mayChange = this.#deps.group.isSelfPerson(known.by) || this.#deps.group.isAdmin;
+    const existing = this.#find(topic);
+    if (existing === undefined) return NO_TOPIC;
+    const mayChange = this.#deps.group.isSelfPerson(existing.by) || this.#deps.group.isAdmin;
     return mayChange ? null : 'only admins and the member who has opened a topic can change it';
   }
 

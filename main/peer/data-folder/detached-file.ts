@@ -75,12 +75,12 @@ export class DetachedFile {
       if (added.length > 0) await appendBatch(this.#path, added);
       return;
     }
-    const kept = this.#deps.current();
+    const remaining = this.#deps.current();
     await this.#deps.barrier();
-    if (kept.length === 0) return files.remove(this.#path);
+    if (remaining.length === 0) return files.remove(this.#path);
     const temporary = `${this.#path}.new`;
     await files.remove(temporary);
-    await appendBatch(temporary, kept);
+    await appendBatch(temporary, remaining);
     await files.rename(temporary, this.#path);
   }
 
@@ -89,7 +89,7 @@ export class DetachedFile {
   }
 }
 
-/** The detached messages in a data folder on which no peer runs. The log may have some of them by now. */
+/** The detached messages in a data folder whose peer is not running. The log may have some of them by now. */
 export async function readDetached(folder: string): Promise<readonly Message[]> {
   return (await readBatches(files.join(folder, DETACHED_FILE))).messages;
 }

@@ -50,9 +50,9 @@ export function metadataFor(
 }
 
 /**
- * The id to start with. After a rollback has given the peer a new id (rejoin.ts), a service still passes the old one
- * from its configuration. The old id must not get its vote back, so the stored id is used if a voter set has the requested one
- * with this key.
+ * The id to start with. After a rollback has given the peer a new id (rejoin.ts), a service still passes the old one from its
+ * configuration. The old id must not get its vote back, so the stored id is used instead if any voter set pairs the requested id with this
+ * peer's key.
  */
 export async function effectiveId(
   requestedId: PeerId | null,

@@ -3,7 +3,7 @@
  * group id and a voter set with that member alone; members that follow are added like joining peers. Committed entries
  * keep their numbers, and uncommitted messages become pending in the fork.
  *
- * The data are changed while the peer is closed.
+ * A fork is applied to the store while the peer is not running.
  */
 import type { Seq } from '../../../shared/model.ts';
 import { keyBoundTo, knownPeersInFork } from '../../../shared/protocol/membership/known-peers.ts';
@@ -37,7 +37,7 @@ export function forkRequestOf(
   return encodedRoots === null ? null : { kind, roots: encodedRoots };
 }
 
-/** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
+/** Rewrites the store of a peer that is not running. On failure it returns an error message, and leaves the store unchanged. */
 export async function forkGroup(
   store: LogStore,
   request: ForkRequest,
@@ -55,9 +55,13 @@ export async function forkGroup(
   if (next === null) return err('that is no group with the same history');
   const { fork } = next.roots;
   if (fork === null) return err('that group has not gone on');
-  const keep = Math.min(durable.commitIndex, fork.from - 1, (roots.fork?.from ?? Infinity) - 1);
-  const hash = await hashAt(store, durable, keep);
-  if (keep === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
+  const lastKeptSeq = Math.min(
+    durable.commitIndex,
+    fork.from - 1,
+    (roots.fork?.from ?? Infinity) - 1,
+  );
+  const hash = await hashAt(store, durable, lastKeptSeq);
+  if (lastKeptSeq === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
     return err('the history here is another one');
   }
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
@@ -83,19 +87,19 @@ export async function forkGroup(
       { kind: 'commit', seq: entry.seq },
     );
   }
-  const voterEntries = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
-  const later = await readAllEntries(store, { from: keep + 1, to: Infinity });
-  const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
+  const voterEntries = await readAllEntries(store, { from: 1, to: lastKeptSeq, only: 'voters' });
+  const entriesAfterKept = await readAllEntries(store, { from: lastKeptSeq + 1, to: Infinity });
+  const messages = entriesAfterKept.filter(({ kind }) => kind === 'message').map(messageOf);
   const ops: readonly WriteOp[] = [
     { kind: 'add-pending', messages, at: 'front' },
-    { kind: 'cut', after: keep },
+    { kind: 'cut', after: lastKeptSeq },
     ...firstVoterSet,
     ...knownPeersInFork(durable.known, voterEntries).map((peer): WriteOp => ({
       kind: 'known-peer',
       peer,
     })),
   ];
-  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
+  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, lastKeptSeq, ops);
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (request.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });

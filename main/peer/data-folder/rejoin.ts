@@ -1,7 +1,7 @@
 /**
- * Recovery from a rollback, such as a restored backup. Other peers have seen this peer promise epochs that its data folder has no
- * record of, so it must not vote under its old id. The peer keeps its key, and so its name, rights and messages, and becomes a voter
- * again under a new id (S11).
+ * Recovery from a rollback, such as a restored backup. Other peers have seen this peer promise epochs that its data folder has no record
+ * of, so it must not vote under its old id. The peer keeps its key, and so its name, rights and messages, and becomes a voter again under a
+ * new id (rule S11 in shared/protocol/README.md).
  */
 import { compareEpochs, type Epoch } from '../../../shared/protocol/types.ts';
 import type { LogStore } from '../storage/log-store.ts';

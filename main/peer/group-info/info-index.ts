@@ -14,7 +14,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
   readonly wantsPlainTexts = false;
   readonly info: GroupInfo;
   readonly #deps: InfoIndexDeps;
-  /** A cache; null after a change of the roster. */
+  /** Caches each member's colour; `refresh` resets it to null. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
   /** The current members who have a picture. The element null stands for the group's own picture. */
@@ -66,11 +66,11 @@ export class InfoIndex implements MessageListener, StatusExtension {
 
   #withColourAndPicture(member: MemberDevice): MemberDevice {
     const { roster } = this.#deps.group;
-    const who = roster.personOf(member.key);
-    if (this.#colours?.has(who) !== true && roster.admittedDevices.has(member.key))
+    const person = roster.personOf(member.key);
+    if (this.#colours?.has(person) !== true && roster.admittedDevices.has(member.key))
       this.#colours = memberColoursOf(roster);
-    const colour = this.#colours?.get(who);
-    const picture = this.#pictureOwners.has(who) ? this.info.pictureOf(who) : null;
+    const colour = this.#colours?.get(person);
+    const picture = this.#pictureOwners.has(person) ? this.info.pictureOf(person) : null;
     return {
       ...member,
       ...(colour !== undefined && { colour }),

@@ -20,7 +20,7 @@ export class CatchUpGate {
    * The withheld FETCH frames of the latest `Ready` that had any; null while the gate is open. Earlier frames are dropped, because the
    * replica no longer waits for their replies.
    */
-  #held: readonly Send[] | null = null;
+  #withheld: readonly Send[] | null = null;
 
   constructor(deps: CatchUpGateDeps) {
     this.#deps = deps;
@@ -29,8 +29,8 @@ export class CatchUpGate {
   /** Returns the frames of one `Ready` that may be sent now, and withholds the others. */
   pass(sends: readonly Send[]): readonly Send[] {
     if (this.#deps.delayCatchUp === undefined || !sends.some(isCatchUp)) return sends;
-    if (this.#held === null && !this.#askHostToHold()) return sends;
-    this.#held = sends.filter(isCatchUp);
+    if (this.#withheld === null && !this.#askHostToHold()) return sends;
+    this.#withheld = sends.filter(isCatchUp);
     return sends.filter((send) => !isCatchUp(send));
   }
 
@@ -44,8 +44,8 @@ export class CatchUpGate {
   }
 
   #open(): void {
-    for (const send of this.#held ?? []) this.#deps.send(send);
-    this.#held = null;
+    for (const send of this.#withheld ?? []) this.#deps.send(send);
+    this.#withheld = null;
   }
 }
 

@@ -95,10 +95,10 @@ export class ConnectionAuthoriser {
 /** Converts the code from {@link refusalByKnownPeers} into a `Refusal` with a message. */
 export function refusalForIdConflict(
   peer: ConnectedPeer,
-  known: ReadonlyMap<PeerKey, KnownPeer>,
+  knownPeers: ReadonlyMap<PeerKey, KnownPeer>,
   learner: PeerKey | null = null,
 ): Refusal | null {
-  const code = refusalByKnownPeers(peer, known, learner);
+  const code = refusalByKnownPeers(peer, knownPeers, learner);
   const messages = {
     ID_TAKEN: `id ${peer.id} belongs to someone else`,
     ROLLED_BACK: `peer ${peer.id} was rolled back: its stored promise is lower than an earlier one`,

@@ -1,6 +1,6 @@
 /**
- * Signed messages whose predecessors are missing, because of a gap in the mail or a history that is still loading. The replica
- * can't hold them (V1), so they are kept outside the log until they are pending or final.
+ * Signed messages whose predecessors are missing, because of a gap in the mail or a history that is still loading. The replica accepts an
+ * author's messages only in order (protocol rule V1), so they are kept outside the log until they are pending or final.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
@@ -32,9 +32,9 @@ export class DetachedMessages implements MessageListener {
   readonly #deps: DetachedMessagesDeps;
   readonly #file: DetachedFile;
   readonly #byId = new Map<MessageId, Message>();
-  /** The id of the message that follows each id. */
+  /** Maps a message's id to the id of its author's next message, if that one is detached. */
   readonly #successorIds = new Map<MessageId, MessageId>();
-  /** By target and author, so that another member's deletion can't displace the valid one. */
+  /** The detached deletions, by target and then by author, so that another member's deletion can't displace the valid one. */
   readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
   /** Messages whose predecessor has arrived, and that {@link afterTurn} has yet to pass to the replica. */
   readonly #attachable = new Set<MessageId>();
@@ -79,8 +79,8 @@ export class DetachedMessages implements MessageListener {
   }
 
   /**
-   * The caller has verified ids and signatures, and knows that the log lacks these messages. Control records are applied first, in
-   * the given order. Of the other records only members' are kept.
+   * Adds detached messages. The caller has verified their ids and signatures, and knows that the log lacks them. Control records are
+   * applied first, in the given order. Of the other records only members' are kept.
    */
   add(messages: readonly Message[]): void {
     const { group, onAdded, runner } = this.#deps;
@@ -105,9 +105,9 @@ export class DetachedMessages implements MessageListener {
     }
     if (added.length === 0) return;
     this.#evict();
-    const kept = added.flatMap((id) => this.get(id) ?? []);
-    this.#file.append(kept);
-    for (const message of kept) if (!isControlRecord(message.body)) onAdded(message);
+    const notEvicted = added.flatMap((id) => this.get(id) ?? []);
+    this.#file.append(notEvicted);
+    for (const message of notEvicted) if (!isControlRecord(message.body)) onAdded(message);
     runner.schedule();
   }
 

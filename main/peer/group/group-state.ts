@@ -92,7 +92,7 @@ export class GroupState {
     return this.#knownGroup?.id ?? this.#deps.inviteCredentials.groupId;
   }
 
-  /** Null for a founder. */
+  /** The credentials with which this peer joined; null for a founder. */
   get joinCredentials(): Credentials | null {
     return this.#joinCredentials;
   }
@@ -176,9 +176,9 @@ export class GroupState {
   }
 
   /**
-   * The devices whose message a `DEVICE_DELETION` may erase. Empty for other records, and unless the roster confirms that the
-   * author is a member and that all these devices belong to one person. The record's own proof is not enough: it stays valid
-   * after a retirement, and anyone who has seen a used device link can make one.
+   * The devices whose message a `DEVICE_DELETION` may erase. Empty for other records, and unless the roster confirms that the author is a
+   * member and that all these devices belong to one person. The record's own proof is not enough: it stays valid after a retirement, and
+   * anyone who has seen a used device link can construct such a proof.
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
     const proof = deviceDeletionIn(deletion.body);

@@ -147,11 +147,11 @@ export class History {
   pending(isWanted: (body: Uint8Array) => boolean = () => true): DecodedMessage[] {
     const inspection = this.#deps.runner.replica?.inspect();
     if (inspection === undefined) return [];
-    const found = uncommittedInReplica(inspection);
-    const attached = new Set(found.map(({ id }) => id));
+    const uncommitted = uncommittedInReplica(inspection);
+    const attached = new Set(uncommitted.map(({ id }) => id));
     const detached = this.#deps.detachedMessages.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found
+      ...uncommitted
         .filter(({ body }) => isWanted(body))
         .map((message) => this.decodePending(message, inspection.provisionalPosition(message.id))),
       ...detached

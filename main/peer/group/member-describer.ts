@@ -46,9 +46,11 @@ export class MemberDescriber {
     const first = firstDeviceOf(person);
     const firstDevice = first === key ? member : members.find((device) => device.key === first);
     const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
-    // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
-    const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
-    const joinSeq = admitted ?? profile.joinSeqOf(key);
+    // A learner's `joinSeq` is the seq of its admission: a learner enters no voter set, and writes no name record unless it is renamed.
+    const learnerAdmissionSeq = this.isLearner(key)
+      ? group.roster.admittedDevices.get(key)?.seq
+      : null;
+    const joinSeq = learnerAdmissionSeq ?? profile.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     return {
@@ -72,8 +74,8 @@ export class MemberDescriber {
     if (announced !== undefined) return recordFeaturesIn(announced);
     // A member writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
     // status imply `FEATURES_OF_MAIL_APPS`.
-    const implied = directories.mail.hasKeys(key) || this.isLearner(key);
-    return directories.profile.featuresOf(key) || (implied ? FEATURES_OF_MAIL_APPS : 0);
+    const isMailCapable = directories.mail.hasKeys(key) || this.isLearner(key);
+    return directories.profile.featuresOf(key) || (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {

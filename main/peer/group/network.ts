@@ -163,7 +163,7 @@ export class PeerNetwork {
     const listening = await connections.listen();
     if (!listening.ok) return listening;
     this.#connections = connections;
-    // The configured host, also while this peer is on loopback only.
+    // Report the configured host, even while this peer listens only on loopback.
     this.#listening = { ...listening.value, host: this.#deps.metadata.current.host };
     return ok(null);
   }

@@ -25,7 +25,7 @@ export class OnlinePeers {
     return [...this.#connected.values()].includes(key);
   }
 
-  /** Whether a connected member hears this peer. */
+  /** Whether a connected member's last heartbeat reported the peer `id` as reachable. */
   isHeardByOthers(id: PeerId): boolean {
     return [...this.#reachableVia.values()].some((ids) => ids.includes(id));
   }

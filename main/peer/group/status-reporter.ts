@@ -52,7 +52,7 @@ export class StatusReporter {
     return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
   }
 
-  /** Adds what the replica does not know. */
+  /** Turns the replica's status into the peer's, by adding the fields from the roster, the directories, the network and the extensions. */
   extend(status: ReplicaStatus): PeerStatus {
     const { directories, group, memberDescriber, network } = this.#deps;
     const [direct, founder] = [group.roster.direct, group.knownGroup?.roots.founder];

@@ -26,8 +26,8 @@ export type InviteUse = Pick<Admission, 'joiner' | 'signature'>;
 export interface InvalidInviteProof {
   readonly roots: GroupRoots;
   /**
-   * Membership records. The last one revokes the invite, or removes or retires its creator; those before it link devices and
-   * appoint its author as an admin, starting from the founder.
+   * Membership records. The last one revokes the invite, or removes or retires its creator. The earlier ones prove that its author may do
+   * so: they are the device links and admin appointments that lead from the founder to that author.
    */
   readonly records: readonly Message[];
   /** The uses that have exhausted the invite's limit. */

@@ -42,7 +42,7 @@ import {
   secureRandomBytes,
 } from './identity.ts';
 
-/** Seeds in one invite link; more only make it unwieldy. */
+/** The most seeds in one invite link; more would make it unwieldy. */
 export const INVITE_SEEDS_MAX = 16;
 
 /** An invite with its private key. Anyone who has it can join. */
@@ -87,8 +87,8 @@ export function createInvite(maker: Identity, { device, until, uses }: InviteLim
 }
 
 /**
- * Creates a recovery invite. Its private key is random and exists only in the returned ticket. The invite stays valid after the device
- * that created it is retired, so a thief must not be able to derive the key from that device's identity.
+ * Creates a recovery invite. Its private key is random and exists only in the returned `BearerInvite`. The invite stays valid after the
+ * device that created it is retired, so a thief must not be able to derive the key from that device's identity.
  */
 export function createRecoveryInvite(
   maker: Identity,
@@ -104,7 +104,7 @@ export function createRecoveryInvite(
 }
 
 /**
- * Rebuilds the ticket of an invite that `maker` has created. The invite's private key is stored nowhere: it is derived from the
+ * Rebuilds the `BearerInvite` of an invite that `maker` has created. The invite's private key is stored nowhere: it is derived from the
  * maker's private key and the invite's random `nonce`.
  */
 export function ticketOf(maker: Identity, made: MadeInvite): BearerInvite {
@@ -119,7 +119,7 @@ function deriveInviteKeyPair(maker: Identity, nonce: Uint8Array): Identity {
   );
 }
 
-/** The admission that the peer `who` presents to join with this invite. */
+/** The admission that the peer `joiner` presents to join with this invite. */
 export function admissionFromTicket(
   { invite, privateKey }: BearerInvite,
   joiner: PeerKey,
@@ -131,7 +131,7 @@ export function admissionFromTicket(
   };
 }
 
-/** Like {@link admissionFromTicket}, and countersigned if the ticket is for a device. */
+/** Like {@link admissionFromTicket}, and countersigned by `joiner` if the invite links a device. */
 export function admissionFor(ticket: BearerInvite, joiner: Identity): Admission {
   const admission = admissionFromTicket(ticket, joiner.publicKey);
   if (ticket.invite.device === undefined) return admission;
@@ -165,8 +165,8 @@ export function seedsFor(
   others: readonly SeedCandidate[],
   hasRelays = false,
 ): readonly string[] {
-  const known = others.filter(hasAddress);
-  const ranked = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
+  const dialable = others.filter(hasAddress);
+  const ranked = dialable.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
   return [maker, ...ranked]
     .filter(hasAddress)
     .slice(0, hasRelays ? SEED_MEMBERS_WITH_RELAYS_MAX : SEED_MEMBERS_MAX)
@@ -266,10 +266,11 @@ export function parseDeviceLink(text: string): Result<ParsedInviteLink, string> 
 }
 
 function decodeUsableLink(link: InviteLink): Result<ParsedInviteLink, string> {
-  const read = decodeLink(link);
+  const decoded = decodeLink(link);
   // A link with relays needs no seeds: a group of only browsers has no address to dial, and is reached through its mailbox.
-  const leadsNowhere = read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
-  return leadsNowhere ? err('the invite link names nobody to join through') : read;
+  const hasNoSeedOrRelay =
+    decoded.ok && decoded.value.seeds.length === 0 && decoded.value.relays === undefined;
+  return hasNoSeedOrRelay ? err('the invite link names nobody to join through') : decoded;
 }
 
 /** Like {@link parseInvite}, but accepts a link without seeds, as the invite store holds them. */
@@ -278,8 +279,8 @@ export function parseInviteAllowingNoSeeds(text: string): Result<ParsedInviteLin
 }
 
 function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
-  const held = decodeTicket(bytesOfBase64Url(link.ticket));
-  if (held === null) return err('the secret in the invite link is damaged or missing');
+  const secret = decodeTicket(bytesOfBase64Url(link.ticket));
+  if (secret === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const groupId = bytesOfBase64Url(link.groupId);
@@ -291,7 +292,7 @@ function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
     ...(people && { people }),
     ...(relays.length > 0 && { relays }),
   };
-  return ok({ groupId, ...held, name, ...optional, seeds: seeds.value });
+  return ok({ groupId, ...secret, name, ...optional, seeds: seeds.value });
 }
 
 function seedsIn(texts: readonly string[]): Result<string[], string> {

@@ -51,7 +51,7 @@ export class CircuitRelay {
   readonly #owner: CircuitRelayOwner;
   readonly #endpoints = new Map<string, Endpoint>();
   /** The rate limit of forwarded calls, by caller and callee. */
-  readonly #callers = new Map<PeerId, Map<PeerId, TokenBucket>>();
+  readonly #callBuckets = new Map<PeerId, Map<PeerId, TokenBucket>>();
   readonly #openTunnel = network.createTunnelOpener();
 
   constructor(owner: CircuitRelayOwner) {
@@ -82,8 +82,8 @@ export class CircuitRelay {
   /** The connection to this peer has closed: destroys all streams that it relayed. */
   onDisconnected(through: PeerId): void {
     for (const end of this.#endpoints.values()) if (end.through === through) end.stream.destroy();
-    this.#callers.delete(through);
-    for (const byCallee of this.#callers.values()) byCallee.delete(through);
+    this.#callBuckets.delete(through);
+    for (const byCallee of this.#callBuckets.values()) byCallee.delete(through);
   }
 
   #dial(to: PeerId, through: PeerId): Promise<Channel | null> {
@@ -105,11 +105,11 @@ export class CircuitRelay {
   }
 
   #receiveAsEndpoint(through: PeerId, call: Call, segment: RelaySegment): void {
-    const own = reversed(call);
-    const end = this.#endpoints.get(streamKeyOf(through, own));
+    const outgoingCall = reversed(call);
+    const end = this.#endpoints.get(streamKeyOf(through, outgoingCall));
     if (end !== undefined) end.stream.receive(segment);
-    else if (segment.kind === 'call' && call.isCaller) this.#answer(through, own);
-    else if (segment.kind !== 'cut') this.#send(through, own, { kind: 'cut' });
+    else if (segment.kind === 'call' && call.isCaller) this.#answer(through, outgoingCall);
+    else if (segment.kind !== 'cut') this.#send(through, outgoingCall, { kind: 'cut' });
   }
 
   #answer(through: PeerId, call: Call): void {
@@ -127,7 +127,7 @@ export class CircuitRelay {
     this.#send(through, call, { kind: 'call' });
   }
 
-  /** Opens the local end of a stream; `call` is as this end sends it. */
+  /** Opens the local end of a stream; `call` identifies it in the segments that this end sends. */
   #open(through: PeerId, call: Call, closed: () => void): RelayedStream {
     const name = streamKeyOf(through, call);
     const stream = new RelayedStream(this.#openTunnel, {
@@ -160,15 +160,15 @@ export class CircuitRelay {
 
   #mayCall(from: PeerId, to: PeerId): boolean {
     const now = performance.now();
-    const byCallee = this.#callers.get(from) ?? new Map<PeerId, TokenBucket>();
-    this.#callers.set(from, byCallee);
+    const byCallee = this.#callBuckets.get(from) ?? new Map<PeerId, TokenBucket>();
+    this.#callBuckets.set(from, byCallee);
     const bucket = byCallee.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_A_SECOND, now);
     byCallee.set(to, bucket);
     return bucket.tryTake(1, now);
   }
 }
 
-/** The same call as the other end sends it. */
+/** Flips `isCaller`: the id of the same stream for segments in the opposite direction. */
 function reversed(call: Call): Call {
   return { ...call, isCaller: !call.isCaller };
 }

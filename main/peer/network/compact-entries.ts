@@ -9,7 +9,7 @@
  *
  *     repeated parts 1 · author's index 1 · time step 4 · body length 2 · the body without the repeated parts
  *
- * The last entry is in full. Its hash vouches for the derived ones before it.
+ * The last entry is in full. The receiver checks its hash against the derived chain, which verifies the entries before it.
  */
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { Entries } from '../../../shared/protocol/frames.ts';
@@ -53,13 +53,13 @@ const PART_BOUNDS = [
   ...Array.from({ length: MERKLE_DEPTH_MAX + 1 }, (_, depth) => HEADER_BYTES + depth * NODE_BYTES),
 ];
 const PARTS = PART_BOUNDS.length - 1;
-/** Parts that every record has. */
+/** The number of proof parts before the Merkle path, which every record has. */
 const PARTS_BEFORE_PATH = 2;
 
-/** Added to a timestamp delta, which may be negative. */
+/** Added to a timestamp delta, which may be negative, so that it can be written as an unsigned integer. */
 const TIME_BIAS = 2 ** 31;
 
-/** As in `ByteReader`: one retained entry must not pin the memory of a whole frame. */
+/** Decoded bodies share blocks of this size, as in `ByteReader`: one retained entry must not pin the memory of a whole frame. */
 const BLOCK_BYTES = 8 * 1024;
 
 /** The authors of a frame so far, in the order of their first messages. */

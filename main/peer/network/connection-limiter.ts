@@ -77,7 +77,7 @@ export class ConnectionLimiter {
   /** By source name, in LRU order. */
   readonly #sources = new Map<string, SourceState>();
   /** Addresses from which a peer has authenticated, in LRU order. */
-  readonly #known = new Set<string>();
+  readonly #authenticatedAddresses = new Set<string>();
   readonly #bucket: TokenBucket;
 
   /** `now`: a monotonic clock, milliseconds. */
@@ -90,7 +90,7 @@ export class ConnectionLimiter {
   /** Admits a connection from `address`; null if a rate limit is exceeded. `close` is called to evict it. */
   enter(address: string, close: () => void): LimiterSlot | null {
     const now = this.#now();
-    const isKnown = this.#known.has(address);
+    const isKnown = this.#authenticatedAddresses.has(address);
     const source = this.#sourceStateOf(isKnown ? address : sourceNameOf(address), now);
     const reservedTokens = isKnown
       ? 0
@@ -112,7 +112,7 @@ export class ConnectionLimiter {
         firstReleaseAt ??= this.#now();
         // An authenticated connection releases its slot twice: after the handshake, and when it closes. One that fails to
         // authenticate is closed at once, so a long time between the two calls means that it has authenticated.
-        if (this.#now() - firstReleaseAt >= KNOWN_AFTER_MS) this.#remember(address);
+        if (this.#now() - firstReleaseAt >= KNOWN_AFTER_MS) this.#rememberAuthenticated(address);
         else this.#charge(source, bytes);
       },
     };
@@ -132,11 +132,12 @@ export class ConnectionLimiter {
     this.#bucket.drain(attempts);
   }
 
-  #remember(address: string): void {
-    this.#known.delete(address);
-    this.#known.add(address);
-    const [first = ''] = this.#known;
-    if (this.#known.size > KNOWN_ADDRESSES_MAX) this.#known.delete(first);
+  #rememberAuthenticated(address: string): void {
+    this.#authenticatedAddresses.delete(address);
+    this.#authenticatedAddresses.add(address);
+    const [first = ''] = this.#authenticatedAddresses;
+    if (this.#authenticatedAddresses.size > KNOWN_ADDRESSES_MAX)
+      this.#authenticatedAddresses.delete(first);
   }
 
   #evictOldestOf(source: SourceState): void {

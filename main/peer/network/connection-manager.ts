@@ -1,7 +1,7 @@
 /**
- * Listens and dials through a transport, and keeps one connection per pair of peers. If two processes have
- * two connections, the peer with the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first
- * is kept for as long as it answers pings. The manager never interprets messages.
+ * Listens and dials through a transport, and keeps one connection per pair of peers. If two processes have two connections, the peer with
+ * the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first is kept for as long as it answers
+ * pings. The manager never interprets protocol frames.
  */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type Member, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
@@ -59,7 +59,7 @@ import type { Transport, Channel, Listening, Route, TransportOwner } from './tra
 /** How often connections are checked for idle timeouts. */
 const IDLE_CHECK_INTERVAL_MS = 1_000;
 const idleCheckTimer = new SharedTimer(IDLE_CHECK_INTERVAL_MS);
-/** Size of the cache of encoded messages. */
+/** Size of the cache of encoded frames. */
 const ENCODED_CACHE_SIZE = 4;
 const DUPLICATE: Refusal = { code: 'DUPLICATE', message: 'these peers are already connected' };
 
@@ -97,8 +97,8 @@ export class ConnectionManager {
   #detachFromPages: (() => void) | undefined;
   #idleCheckedAt = 0;
   #closing: Promise<void> | null = null;
-  readonly #encoded: { frame: ProtocolFrame; bytes: Uint8Array }[] = [];
-  #encodedNext = 0;
+  readonly #encodedFrames: { frame: ProtocolFrame; bytes: Uint8Array }[] = [];
+  #nextCacheSlot = 0;
 
   constructor(deps: ConnectionManagerDeps, transport: Transport) {
     const nameBytes = encodeUtf8(deps.self.name).length;
@@ -133,8 +133,8 @@ export class ConnectionManager {
       onActivity: ({ hello }) => {
         if (hello !== null) deps.handlers.onActivity(hello.id);
       },
-      onProtocolFrame: ({ hello }, message) => {
-        if (hello !== null) deps.handlers.onProtocolFrame(hello.id, message, hello.key);
+      onProtocolFrame: ({ hello }, frame) => {
+        if (hello !== null) deps.handlers.onProtocolFrame(hello.id, frame, hello.key);
       },
       onEphemeral: ({ hello }, ephemeral) => {
         if (hello !== null) deps.handlers.onEphemeral(hello.key, ephemeral);
@@ -175,8 +175,8 @@ export class ConnectionManager {
   }
 
   /**
-   * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
-   * message must not change afterwards: its encoding is cached by object identity.
+   * Sends in order, or drops the frame if `to` is not connected. Calls in one tick are batched into one write. The frame must not change
+   * afterwards: its encoding is cached by object identity.
    */
   send(to: PeerId, frame: ProtocolFrame): void {
     const isLong = frame.kind === 'entries' && frame.entries.length >= COMPACT_ENTRIES_MIN;
@@ -273,14 +273,12 @@ export class ConnectionManager {
     );
   }
 
-  /**
-   * Encodes a broadcast message once. The cache holds several, since a few batches go to one peer and then to the next.
-   */
+  /** Encodes a frame once for all its recipients. The cache holds several, because a few frames may go to one peer before the next. */
   #bytesOf(frame: ProtocolFrame): Uint8Array {
-    for (const cached of this.#encoded) if (cached.frame === frame) return cached.bytes;
+    for (const cached of this.#encodedFrames) if (cached.frame === frame) return cached.bytes;
     const bytes = sealFrame(encodeProtocolFrame(frame, FRAME_HEADER_BYTES));
-    this.#encoded[this.#encodedNext] = { frame, bytes };
-    this.#encodedNext = (this.#encodedNext + 1) % ENCODED_CACHE_SIZE;
+    this.#encodedFrames[this.#nextCacheSlot] = { frame, bytes };
+    this.#nextCacheSlot = (this.#nextCacheSlot + 1) % ENCODED_CACHE_SIZE;
     return bytes;
   }
 
@@ -453,25 +451,25 @@ export class ConnectionManager {
       }
       const decidesLast = this.#deps.self.id > peer.id;
       if (decidesLast && !connection.hasReceivedConfirm) return;
-      const older = this.#established.get(peer.id);
-      if (older === undefined || (!decidesLast && sameProcess(older.peer, peer))) {
+      const existing = this.#established.get(peer.id);
+      if (existing === undefined || (!decidesLast && sameProcess(existing.peer, peer))) {
         connection.confirm();
         if (decidesLast) this.#establish(connection, peer);
         return;
       }
       const replacesRelayed =
-        sameProcess(older.peer, peer) && older.connection.isCircuit && !connection.isCircuit;
-      if (!replacesRelayed && (await older.connection.probe(PROBE_MS)) !== null) {
-        const refusal = clashRefusal(older.peer, peer);
-        if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(older, peer, refusal)) {
-          await older.connection.closed();
+        sameProcess(existing.peer, peer) && existing.connection.isCircuit && !connection.isCircuit;
+      if (!replacesRelayed && (await existing.connection.probe(PROBE_MS)) !== null) {
+        const refusal = clashRefusal(existing.peer, peer);
+        if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(existing, peer, refusal)) {
+          await existing.connection.closed();
           continue;
         }
         connection.refuse(refusal);
         return;
       }
-      if (this.#established.get(peer.id) === older)
-        this.#replace(older, 'replaced by a new connection');
+      if (this.#established.get(peer.id) === existing)
+        this.#replace(existing, 'replaced by a new connection');
     }
   }
 
@@ -496,13 +494,13 @@ export class ConnectionManager {
    * both are refused, and the rightful owner reconnects. Returns true if the new connection stays.
    */
   #resolveIdClash(
-    older: EstablishedConnection,
+    existing: EstablishedConnection,
     newcomer: ConnectedPeer,
     refusal: Refusal,
   ): boolean {
     const { hasVote } = this.#deps;
-    if (hasVote(older.peer.key)) return false;
-    older.connection.refuse(refusal);
+    if (hasVote(existing.peer.key)) return false;
+    existing.connection.refuse(refusal);
     return hasVote(newcomer.key);
   }
 
@@ -531,18 +529,18 @@ export class ConnectionManager {
       connection.refuse(badFrame('CONFIRM out of turn'));
       return;
     }
-    const older = this.#established.get(peer.id);
-    if (older !== undefined && !sameProcess(older.peer, peer)) {
+    const existing = this.#established.get(peer.id);
+    if (existing !== undefined && !sameProcess(existing.peer, peer)) {
       // The older connection came up during this handshake, so its peer is known to be alive.
-      connection.refuse(clashRefusal(older.peer, peer));
+      connection.refuse(clashRefusal(existing.peer, peer));
       return;
     }
     this.#establish(connection, peer);
   }
 
   #establish(connection: Connection, peer: ConnectedPeer): void {
-    const older = this.#established.get(peer.id);
-    if (older !== undefined) this.#replace(older, 'the other side chose another connection');
+    const existing = this.#established.get(peer.id);
+    if (existing !== undefined) this.#replace(existing, 'the other side chose another connection');
     this.#outbound.onConnected(peer.id, connection);
     connection.open();
     this.#established.set(peer.id, {

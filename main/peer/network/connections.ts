@@ -1,9 +1,8 @@
 /**
- * The contract of the network layer: authenticated, encrypted, ordered connections to the other peers of one group, over any
- * transport. The layer decides whom to dial and when, keeps one connection per pair, and reports events to its
- * {@link ConnectionHandlers}. It knows nothing of elections or logs, and never inspects or stores a message: what is in flight
- * when a connection closes is lost, and the core retransmits. connection-manager.ts implements it; connections.acceptance.ts
- * tests it.
+ * The contract of the network layer: authenticated, encrypted, ordered connections to the other peers of one group, over any transport. The
+ * layer decides whom to dial and when, keeps one connection per pair, and reports events to its {@link ConnectionHandlers}. It knows
+ * nothing of elections or logs, and never inspects or stores a protocol frame: what is in flight when a connection closes is lost, and the
+ * core retransmits. connection-manager.ts implements it; connections.acceptance.ts tests it.
  */
 import type { Features, JoinFailureCause } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
@@ -114,7 +113,7 @@ export interface ConnectionHandlers {
   readonly onDisconnected: (peer: PeerId, refused: boolean) => void;
   /** A dial to a member has failed at the last of its addresses. Dialling continues. */
   readonly onDialFailed: (peer: PeerId) => void;
-  /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
+  /** Bytes arrived on an established connection. Called before the frames in them, and at most every 20 ms. */
   readonly onActivity: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
   readonly onProtocolFrame: (from: PeerId, frame: ProtocolFrame, key: PeerKey) => void;

@@ -38,7 +38,7 @@ interface DialState {
   addresses: readonly Address[];
   /** Attempts since the last stable connection. */
   attempts: number;
-  /** The sum of the delays since the peer was last expected to answer, milliseconds. */
+  /** How long the peer counts as offline, milliseconds: the sum of the redial delays since the backoff was last reset. */
   awayMs: number;
   /** The current delay is the long backoff for an offline peer. */
   isInLongBackoff: boolean;
@@ -148,10 +148,10 @@ export class Dialler {
   /** Adding a known seed again restarts its attempts: a peer that had moved may be back at that address. */
   addSeed(seed: SeedAddress): void {
     const name = formatAddress(seed);
-    const known = this.#seeds.get(name);
-    if (known !== undefined) {
-      known.id = null;
-      this.#restart(known);
+    const existing = this.#seeds.get(name);
+    if (existing !== undefined) {
+      existing.id = null;
+      this.#restart(existing);
       return;
     }
     const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);

@@ -40,8 +40,8 @@ export const HANDSHAKES_A_SECOND_PER_SOURCE = 100;
 export const HANDSHAKES_A_SECOND = 300;
 
 /**
- * The same four limits for HTTP connections to the page server, which serves the web client. A browser opens six connections, so these
- * limits admit fifty phones behind one address at once. HTTP connections need no key exchange; once upgraded to a WebSocket, a
+ * The four handshake limits above, for HTTP connections to the page server, which serves the web client. A browser opens six connections,
+ * so these limits admit fifty phones behind one address at once. HTTP connections need no key exchange; once upgraded to a WebSocket, a
  * connection counts against the limits above.
  */
 export const PAGE_CONNECTION_LIMITS = {
@@ -61,7 +61,7 @@ export const PAGE_READS_A_SECOND = 2_400;
 export const PAGE_IDLE_MS = 15_000;
 
 /**
- * Bytes from an unauthenticated connection that cost as much CPU as one more attempt: ninety minimal TLS records. A
+ * This many bytes from an unauthenticated connection count as one more attempt: as ninety minimal TLS records, they cost as much CPU. A
  * connection is charged at most {@link UNAUTHENTICATED_TOKENS_MAX} attempts.
  */
 export const UNAUTHENTICATED_BYTES_PER_TOKEN = 2 * 1024;
@@ -79,7 +79,7 @@ export const TOKENS_RESERVED_FOR_KNOWN = 50;
 export const SOURCE_PENALTY_MAX = 200;
 
 /**
- * Time constant of the decay of a source's attempts, milliseconds: long enough to recognise one attacker's thousand
+ * Time constant of the decay of a source's attempts, milliseconds: long enough to recognise an attacker who rotates through a thousand
  * addresses.
  */
 export const ATTEMPT_DECAY_MS = 10_000;
@@ -109,8 +109,8 @@ export const FRAME_COSTS_BYTES = 1024;
 export const READ_COSTS_BYTES = 512;
 
 /**
- * Reads and frames that are processed from one connection before yielding to the event loop. That costs it nothing
- * while the others are idle.
+ * Reads and frames that are processed from one connection before yielding to the event loop. Yielding does not slow that connection while
+ * the others are idle.
  */
 export const WORK_PER_TURN_MAX = 256;
 
@@ -142,7 +142,7 @@ export const PAUSED_BYTES = 2 * 1024 * 1024;
 export const PAUSED_BYTES_MAX = 8 * PAUSED_BYTES;
 
 /**
- * How often a paused connection's memory is measured, milliseconds. In this time the system can read for five
+ * How often a paused connection's memory is measured, milliseconds. Within one interval the operating system can deliver the reads of five
  * connections.
  */
 export const PAUSE_POLL_MS = 100;
@@ -245,8 +245,8 @@ export const PROBE_MS = 500;
 export const INDIRECT_PROBE_MS = 1_500;
 
 /**
- * How often activity on a connection is reported to the core, milliseconds. Each report wakes it, and a file transfer
- * has thousands of reads a second. Messages are reported at once, and the core's shortest timeout is much longer.
+ * How often activity on a connection is reported to the core, milliseconds. Each report wakes it, and a file transfer has thousands of
+ * reads a second. Frames are reported at once, and the core's shortest timeout is much longer.
  */
 export const ACTIVITY_REPORT_MS = 20;
 
@@ -277,12 +277,12 @@ export const REDIAL_MAX_MS = 2_000;
 export const REDIAL_AWAY_SHARE = 0.1;
 
 /**
- * The cap of that delay grows by this for each offline peer, milliseconds. So a group costs about one attempt in this
- * time, whatever its size, and a small group soon finds a member whose outbound connections a firewall blocks.
+ * The cap on the redial delay for offline peers is this many milliseconds per offline peer. So a group of any size causes about one attempt
+ * per this interval, and a small group soon finds a member whose outbound connections a firewall blocks.
  */
 export const REDIAL_AWAY_EACH_MS = 10_000;
 
-/** The upper bound of that cap. */
+/** The longest redial delay for an offline peer, however many peers are offline. */
 export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
 
 /**

@@ -165,8 +165,10 @@ export class OutboundConnections {
   async #dial(attempt: DialAttempt): Promise<void> {
     const { transport, isClosing, established } = this.#owner;
     if (isClosing()) return;
-    const linked = [...established.values()].flatMap(({ peer }) => parseAddressList(peer.address));
-    const channel = await transport.dial(attempt.address, linked);
+    const connectedAddresses = [...established.values()].flatMap(({ peer }) =>
+      parseAddressList(peer.address),
+    );
+    const channel = await transport.dial(attempt.address, connectedAddresses);
     if (channel.ok) this.#startHandshake(channel.value, attempt);
     else if (!isClosing()) this.#onDialFailed(attempt, channel.error);
   }

@@ -21,15 +21,15 @@ export interface ReadTraffic {
 /** One connection's share of the budget. */
 export class ReadBudgetShare {
   /** The time up to which its share is used up; monotonic milliseconds. */
-  #until = 0;
+  #exhaustedUntil = 0;
 
   /** Charges traffic; `strangers` connections share the budget. Returns how long to pause reading, milliseconds. */
   use({ reads, bytes, frames, sentBytes }: ReadTraffic, strangers: number, now: number): number {
     const work = reads * READ_COSTS_BYTES + frames * FRAME_COSTS_BYTES;
     const costs = bytes + work + sentBytes * SENT_BYTE_WEIGHT;
     const perSecond = STRANGERS_BYTES_PER_SECOND / strangers;
-    this.#until = Math.max(this.#until, now) + (costs / perSecond) * 1_000;
-    const rest = this.#until - now;
-    return rest < READ_PAUSE_MS_MIN ? 0 : rest;
+    this.#exhaustedUntil = Math.max(this.#exhaustedUntil, now) + (costs / perSecond) * 1_000;
+    const pauseMs = this.#exhaustedUntil - now;
+    return pauseMs < READ_PAUSE_MS_MIN ? 0 : pauseMs;
   }
 }

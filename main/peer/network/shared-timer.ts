@@ -1,6 +1,6 @@
 /**
- * Coalesced timers for all groups of this process. A wake-up costs far more than the work it does, so all groups are
- * served in one, aligned with the heartbeats of idle groups.
+ * Coalesced timers for all groups of this process. A wake-up costs far more than the work it does, so one wake-up serves all groups, and is
+ * aligned with the heartbeats of idle groups.
  */
 import type { Timer } from '#platform/runtime';
 import { monotonicNow } from '../../util/clock.ts';

@@ -9,7 +9,7 @@ export interface TunnelCarrier {
   readonly end: () => void;
   /** The tunnel has room again for {@link Tunnel.push}. */
   readonly drained: () => void;
-  /** Called once, at once when the tunnel is destroyed. `isComplete`: both directions had ended in order. */
+  /** Called once, synchronously, when the tunnel is destroyed. `isComplete`: both directions had ended cleanly. */
   readonly destroyed: (isComplete: boolean) => void;
   /** Called once, after `destroyed` and never from inside a call. */
   readonly closed: () => void;

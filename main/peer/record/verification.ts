@@ -115,17 +115,16 @@ export class RecordVerifier {
   }
 
   /**
-   * Whether every message in a frame passes {@link isIntact}. `pending` looks up a pending message, which was verified
-   * when it arrived: this peer's own messages come back with their sequence numbers, and comparing them is cheaper than
-   * hashing.
+   * Whether every message in a frame passes {@link isIntact}. `pending` looks up a pending message, which was verified when it arrived:
+   * this peer's own messages come back as entries, and comparing them with the pending copy is cheaper than hashing.
    */
   areIntact(
     frame: ProtocolFrame,
     pending: (id: MessageId) => Message | undefined = () => undefined,
   ): boolean {
     const isKnownOrIntact = (message: Message): boolean => {
-      const held = pending(message.id);
-      return (held !== undefined && isSame(held, message)) || this.isIntact(message);
+      const pendingCopy = pending(message.id);
+      return (pendingCopy !== undefined && isSame(pendingCopy, message)) || this.isIntact(message);
     };
     switch (frame.kind) {
       case 'submit':
@@ -194,18 +193,18 @@ export class RecordVerifier {
     if (record === null || digest === null) return false;
     const { proof } = record;
     const root = merkleRootOf(sha256, digest, proof);
-    const name = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
-    return this.#cached(name, () =>
+    const cacheKey = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
+    return this.#cached(cacheKey, () =>
       verifySignature(author, recordSignedBytes(root), proof.signature),
     );
   }
 
-  #cached(name: string, verify: () => boolean): boolean {
-    const known = this.#signatureCache.get(name);
-    if (known !== undefined) return known;
+  #cached(cacheKey: string, verify: () => boolean): boolean {
+    const cachedResult = this.#signatureCache.get(cacheKey);
+    if (cachedResult !== undefined) return cachedResult;
     const isValid = verify();
     if (this.#signatureCache.size >= SIGNATURE_CACHE_SIZE) this.#signatureCache.clear();
-    this.#signatureCache.set(name, isValid);
+    this.#signatureCache.set(cacheKey, isValid);
     return isValid;
   }
 }

@@ -192,26 +192,26 @@ export class CoreRunner {
     this.#lastDurableWrite = upTo;
     while ((this.#waitingForDisk[0]?.write ?? Infinity) <= upTo)
       this.#waitingForDisk.shift()?.resolve();
-    if (this.#isStopped) this.#acceptDurable(upTo);
+    if (this.#isStopped) this.#reportDurableAfterStop(upTo);
     else this.queueAndSchedule({ kind: 'persisted', upTo });
   }
 
-  /** The replica gets no further inputs. Own messages that become durable are still reported as accepted. */
+  /** The replica gets no further inputs. Own messages that become durable are still reported, through `onDurableAfterStop`. */
   stop(): void {
     this.#isStopped = true;
     this.#alarm.clear();
   }
 
-  /** After {@link stop}: reports each own message in the queue as dropped or accepted. */
+  /** After {@link stop}: reports each own message in the queue as dropped or durable. */
   reportQueuedMessages(): void {
     for (const input of this.#inbox.splice(0)) {
       if (input.kind === 'submit') this.#owner.onDroppedAfterStop(input.id);
-      else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
+      else if (input.kind === 'persisted') this.#reportDurableAfterStop(input.upTo);
     }
   }
 
-  /** Steps a stopped replica only to learn which messages are accepted. The rest of its `Ready` is discarded. */
-  #acceptDurable(upTo: number): void {
+  /** Steps a stopped replica only to learn which messages are durable. The rest of its `Ready` is discarded. */
+  #reportDurableAfterStop(upTo: number): void {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
@@ -220,7 +220,7 @@ export class CoreRunner {
   }
 }
 
-/** The only inputs of an idle group. They cause no write, so batching them gains nothing. */
+/** Whether this is one of the inputs that even an idle group gets. They cause no write, so batching them gains nothing. */
 function isKeepalive(input: Input): boolean {
   if (input.kind === 'frame') return input.frame.kind === 'heartbeat';
   return input.kind === 'tick' || input.kind === 'bytes';

@@ -75,8 +75,8 @@ export class Tracer {
   trace(inputs: readonly Input[], ready: Ready): void {
     const stamp = { at: monotonicNow(), peer: this.#deps.self().id };
     const events = traceTurn(stamp, { inputs, ready }, shortLabelOf);
-    const known = ready.status === null ? [] : this.#memberListEvents(ready.status, stamp);
-    const all = [...known, ...events, ...this.#healthEvents(stamp)];
+    const memberEvents = ready.status === null ? [] : this.#memberListEvents(ready.status, stamp);
+    const all = [...memberEvents, ...events, ...this.#healthEvents(stamp)];
     if (all.length > 0) this.#deps.onTrace(all);
   }
 
@@ -90,11 +90,11 @@ export class Tracer {
   /** The member list, if it has changed. */
   #memberListEvents(status: ReplicaStatus, stamp: Stamp): readonly ReportedTraceEvent[] {
     const { members } = this.#deps.extendStatus(status);
-    const known = members.map(({ id, key, name }) => ({ id, key, name }));
-    const text = JSON.stringify(known);
+    const tracedMembers = members.map(({ id, key, name }) => ({ id, key, name }));
+    const text = JSON.stringify(tracedMembers);
     if (text === this.#lastMembersJson) return [];
     this.#lastMembersJson = text;
-    return [{ ...stamp, kind: 'knows', members: known }];
+    return [{ ...stamp, kind: 'knows', members: tracedMembers }];
   }
 }
 

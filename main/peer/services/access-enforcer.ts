@@ -111,8 +111,12 @@ export class AccessEnforcer {
     }
     this.#deps.learnerEnforcer.enforce();
     const former = new Set([...group.roster.departed, ...excluded.keys()]);
-    const known = this.#formerMembers;
-    if (former.size === known.size && [...former].every((key) => known.has(key))) return;
+    const alreadyReported = this.#formerMembers;
+    if (
+      former.size === alreadyReported.size &&
+      [...former].every((key) => alreadyReported.has(key))
+    )
+      return;
     this.#formerMembers = former;
     runner.queueAndSchedule({ kind: 'former-members', keys: former });
   }

@@ -28,24 +28,23 @@ export class ClockSkew {
   #wallMinusMonotonicMs: number | null = null;
 
   /**
-   * Records a peer's wall-clock time. The time of a peer that was never a voter is no evidence yet.
-   * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
-   * once, until the clocks agree again.
+   * Records a peer's wall-clock time. It does not count towards the majority unless the peer has been a voter. Returns how far the local
+   * clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported once, until the clocks agree again.
    */
   addSample(
-    who: PeerKey,
+    device: PeerKey,
     remoteWallMs: number,
     localWallMs: number,
     wasEverVoter = true,
   ): number | null {
     const ahead = remoteWallMs - localWallMs;
-    this.#offsetsMs.set(who, ahead);
+    this.#offsetsMs.set(device, ahead);
     if (!wasEverVoter) {
-      this.#nonVoters.add(who);
+      this.#nonVoters.add(device);
       return null;
     }
-    this.#nonVoters.delete(who);
-    this.#connectedVoters.add(who);
+    this.#nonVoters.delete(device);
+    this.#connectedVoters.add(device);
     const isInSync = Math.abs(ahead) < SKEW_MIN_MS;
     if (isInSync) this.#isReported = false;
     if (isInSync || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
@@ -54,16 +53,18 @@ export class ClockSkew {
   }
 
   /** Starts counting the offsets of peers that have become voters. Returns the same as `addSample`. */
-  includeNewVoters(isKnownNeverToHaveVoted: (who: PeerKey) => boolean): number | null {
-    const members = [...this.#nonVoters].filter((who) => !isKnownNeverToHaveVoted(who));
-    const behind = members.map((who) => this.addSample(who, this.#offsetsMs.get(who) ?? 0, 0));
+  includeNewVoters(isKnownNeverToHaveVoted: (device: PeerKey) => boolean): number | null {
+    const newVoters = [...this.#nonVoters].filter((device) => !isKnownNeverToHaveVoted(device));
+    const behind = newVoters.map((device) =>
+      this.addSample(device, this.#offsetsMs.get(device) ?? 0, 0),
+    );
     return behind.find((ms) => ms !== null) ?? null;
   }
 
   /** Call when a peer disconnects. A voter's offset leaves the majority vote, but is kept because its messages may still arrive. */
-  forget(who: PeerKey): void {
-    this.#nonVoters.delete(who);
-    if (!this.#connectedVoters.delete(who)) this.#offsetsMs.delete(who);
+  forget(device: PeerKey): void {
+    this.#nonVoters.delete(device);
+    if (!this.#connectedVoters.delete(device)) this.#offsetsMs.delete(device);
   }
 
   /**
@@ -87,11 +88,11 @@ export class ClockSkew {
    * clocks agrees on another time.
    */
   all(self: PeerKey, localWallMs: number): Clocks {
-    const counted = [...this.#connectedVoters].map((who) => this.#offsetsMs.get(who) ?? 0);
+    const counted = [...this.#connectedVoters].map((device) => this.#offsetsMs.get(device) ?? 0);
     const referenceOffset = counted.find((ahead) => this.#isMajorityOffset(ahead)) ?? 0;
-    const ahead = [...this.#offsetsMs, [self, 0] as const].map(([who, offsetMs]) => {
+    const ahead = [...this.#offsetsMs, [self, 0] as const].map(([device, offsetMs]) => {
       const skew = offsetMs - referenceOffset;
-      return [who, Math.abs(skew) < CLOCK_TOLERANCE_MS ? 0 : skew] as const;
+      return [device, Math.abs(skew) < CLOCK_TOLERANCE_MS ? 0 : skew] as const;
     });
     return { now: localWallMs + referenceOffset, ahead: Object.fromEntries(ahead) };
   }
@@ -109,7 +110,7 @@ export class ClockSkew {
   /** Whether a majority of the counted clocks, and at least two, have this offset. */
   #isMajorityOffset(ahead: number): boolean {
     const agreeing = [...this.#connectedVoters].filter(
-      (who) => Math.abs((this.#offsetsMs.get(who) ?? 0) - ahead) < CLOCK_TOLERANCE_MS,
+      (device) => Math.abs((this.#offsetsMs.get(device) ?? 0) - ahead) < CLOCK_TOLERANCE_MS,
     );
     return agreeing.length >= 2 && agreeing.length > this.#connectedVoters.size / 2;
   }

@@ -1,6 +1,6 @@
 /**
- * Connectivity diagnostics, in both directions: probes the addresses of disconnected members, and asks a connected
- * member to call back.
+ * Connectivity diagnostics, in both directions: probes the addresses of disconnected members, and asks a connected member to dial this peer
+ * back.
  */
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../shared/diagnostics/findings.ts';
@@ -114,8 +114,8 @@ export class Diagnostics {
   }
 
   /** Handles dial-back requests and results; false for any other frame. */
-  handleEphemeral(who: PeerKey, frame: EphemeralFrame): boolean {
-    if (frame.kind === 'dial-back') void this.#dialBack(who);
+  handleEphemeral(sender: PeerKey, frame: EphemeralFrame): boolean {
+    if (frame.kind === 'dial-back') void this.#dialBack(sender);
     else if (frame.kind === 'dial-back-result') this.#onDialBackResult?.(frame.isReached);
     else return false;
     return true;
@@ -194,8 +194,8 @@ export class Diagnostics {
   }
 
   /** Probes a member at its advertised addresses only. */
-  async #dialBack(who: PeerKey): Promise<void> {
-    const member = this.#deps.status.current().members.find(({ key }) => key === who);
+  async #dialBack(requester: PeerKey): Promise<void> {
+    const member = this.#deps.status.current().members.find(({ key }) => key === requester);
     const now = performance.now();
     if (member === undefined || now - this.#dialledBackAt < DIAL_BACK_INTERVAL_MS) return;
     this.#dialledBackAt = now;

@@ -43,11 +43,11 @@ export class RecentMessagesExchange {
   readonly #deps: RecentMessagesExchangeDeps;
   /** The connected peers that have the feature. */
   readonly #partners = new Map<PeerId, Partner>();
-  /** By key, so that reconnecting does not refill a bucket. */
+  /** The rate limit on answers to each member. Indexed by key, so that reconnecting does not refill a bucket. */
   readonly #answerBuckets = new Map<PeerKey, TokenBucket>();
   /** The local commit index plus {@link LAG_THRESHOLD}, as last computed. A remote commit index up to this triggers no request. */
   #lagLimit: Seq = LAG_THRESHOLD;
-  #answeredTo: Seq = 0;
+  #answeredUpToSeq: Seq = 0;
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
 
@@ -66,7 +66,7 @@ export class RecentMessagesExchange {
 
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   trackCommit(from: PeerId, remoteCommit: Seq): void {
-    if (remoteCommit <= this.#lagLimit || remoteCommit <= this.#answeredTo) return;
+    if (remoteCommit <= this.#lagLimit || remoteCommit <= this.#answeredUpToSeq) return;
     const commit = this.#deps.runner.commitIndex;
     const partner = this.#partners.get(from);
     const now = monotonicNow();
@@ -80,7 +80,7 @@ export class RecentMessagesExchange {
     this.#askedAt = now;
     this.#firstAskedAt ??= now;
     partner.expectedBytes = ANSWER_BYTES_MAX;
-    this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
+    this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredUpToSeq) });
   }
 
   /** Resolves {@link HEAD_START_MS} after the first request. Null if that time has passed, or if no request was sent. */
@@ -101,7 +101,7 @@ export class RecentMessagesExchange {
     if (partner.expectedBytes < 0) return true;
     const { detachedMessages, group } = this.#deps;
     if (!frame.messages.every((message) => group.isIntact(message))) return false;
-    this.#answeredTo = frame.commit;
+    this.#answeredUpToSeq = frame.commit;
     // Drop badly signed records without disconnecting, because an honest sender's log may contain them.
     void detachedMessages.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
     return true;

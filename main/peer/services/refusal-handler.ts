@@ -71,11 +71,11 @@ export type BindingState =
 export function mayRefuseFatally(
   key: PeerKey | null,
   self: PeerKey,
-  known: ReadonlyMap<PeerKey, KnownPeer>,
+  knownPeers: ReadonlyMap<PeerKey, KnownPeer>,
 ): boolean {
   if (key === null) return false;
-  if (key === self || known.get(key)?.bound === true) return true;
-  return ![...known.values()].some(({ member, bound }) => bound && member.key !== self);
+  if (key === self || knownPeers.get(key)?.bound === true) return true;
+  return ![...knownPeers.values()].some(({ member, bound }) => bound && member.key !== self);
 }
 
 export interface RefusalContext {
@@ -191,7 +191,7 @@ export class RefusalHandler {
   }
 
   /**
-   * Whether every typed seed has refused this peer, which means that the addresses or the code are wrong. A peer with
+   * Whether every seed that the user has entered has refused this peer, which means that the addresses or the code are wrong. A peer with
    * an invite link keeps trying instead: private addresses repeat across networks, and the inviter may come back.
    */
   #isEverySeedWrong({ address, code, isVerifiedMember, seed }: ConnectionRefused): boolean {

@@ -70,7 +70,7 @@ export class LogDatabase {
   readonly #checkpointer: WalCheckpointer;
   readonly #pending: PendingTable;
   /** Public keys of the known peers, hex. */
-  readonly #known: Set<string>;
+  readonly #knownPeerKeys: Set<string>;
   readonly #writer = new ByteWriter();
   readonly #state: StateRow;
   #lastSeq: number;
@@ -92,7 +92,7 @@ export class LogDatabase {
     if (this.#state.group_id !== null) {
       this.#eraser = new Eraser(db, this.#state.group_id, this.#pending);
     }
-    this.#known = new Set(
+    this.#knownPeerKeys = new Set(
       db.prepare('SELECT lower(hex(key)) FROM known').pluck().all() as string[],
     );
   }
@@ -400,12 +400,15 @@ export class LogDatabase {
   }
 
   #stateChecksum(): Uint8Array {
-    return stateChecksumOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
+    return stateChecksumOf(this.#state, {
+      pending: this.#pending.size,
+      known: this.#knownPeerKeys.size,
+    });
   }
 
   #saveKnownPeer(peer: KnownPeer): void {
     const { member, bound, promised, nonce } = peer;
-    this.#known.add(member.key);
+    this.#knownPeerKeys.add(member.key);
     this.#statements.saveKnownPeer.run(
       bytesOfHex(member.key),
       member.id,

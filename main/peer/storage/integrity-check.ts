@@ -141,7 +141,7 @@ export function checkChain(db: SqlDatabase, from: number, to: number): string | 
  * preview would survive the deletion of its message.
  */
 function checkIndexes(db: SqlDatabase, from: number, to: number): string | null {
-  const lost = db
+  const unindexedSeq = db
     .prepare(
       `SELECT seq FROM log AS entry WHERE seq BETWEEN ? AND ? AND (
          NOT EXISTS (SELECT 1 FROM log INDEXED BY sqlite_autoindex_log_1
@@ -157,7 +157,7 @@ function checkIndexes(db: SqlDatabase, from: number, to: number): string | null 
     )
     .pluck()
     .get(from, to) as number | undefined;
-  return lost === undefined ? null : `entry ${lost} is missing in an index`;
+  return unindexedSeq === undefined ? null : `entry ${unindexedSeq} is missing in an index`;
 }
 
 function chainStateBefore(

@@ -117,7 +117,7 @@ export class StorageServer {
       for (const request of batch) {
         if (request.kind === 'write') {
           this.#db.apply(request.packed);
-          // A peer that shuts down makes a last write, numbered 0.
+          // Take the maximum, because a peer that shuts down may make a last write with the number 0.
           upTo = Math.max(upTo, request.upTo);
         } else if (request.kind !== 'close') {
           const bytes = this.#answer(request);
@@ -125,7 +125,7 @@ export class StorageServer {
         }
       }
     };
-    const closes = batch.some(({ kind }) => kind === 'close');
+    const hasCloseRequest = batch.some(({ kind }) => kind === 'close');
     if (!this.#failed) this.#perform(batch.some(isWrite), work);
     if (!this.#failed && batch.some(storesIdentity)) this.#checkpoint();
     for (const { kind } of batch) {
@@ -138,7 +138,7 @@ export class StorageServer {
       if (upTo > 0) this.#reply({ kind: 'persisted', upTo });
       for (const answer of answers) this.#reply(answer);
     }
-    if (!closes) {
+    if (!hasCloseRequest) {
       if (this.#db.hasErasedDataInWal) this.#purge.within(WAL_PURGE_MS);
       return 'open';
     }

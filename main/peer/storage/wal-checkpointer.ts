@@ -31,7 +31,7 @@ export class WalCheckpointer {
   beforeWrite(): void {
     if (this.isPaused) return;
     const { log } = this.#walPages.get() as { readonly log: number };
-    // The WAL file keeps its size: overwriting is faster than appending.
+    // The WAL file is not truncated here, because overwriting is faster than appending.
     if (!this.#hasRun || log >= CHECKPOINT_PAGES) this.#run();
   }
 

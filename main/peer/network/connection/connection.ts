@@ -186,8 +186,8 @@ export class Connection {
       if (this.#isEnded()) return;
       this.#keys = keys;
       this.#firstEntryHash = owner.firstEntryHash();
-      const known = this.#firstEntryHash === null ? keys : [this.#firstEntryHash, ...keys];
-      if (side === 'dialler') this.#write(knockFrame(known, side, this.#binding));
+      const knockKeys = this.#firstEntryHash === null ? keys : [this.#firstEntryHash, ...keys];
+      if (side === 'dialler') this.#write(knockFrame(knockKeys, side, this.#binding));
       this.#reader.begin();
     });
   }
@@ -371,7 +371,7 @@ export class Connection {
     if (kind === FRAME.refuse) {
       this.#receiveRefuse(payload);
     } else if (this.#state === 'up') {
-      if (kind < EPHEMERAL_KINDS_FROM) this.#receiveMessage(payload);
+      if (kind < EPHEMERAL_KINDS_FROM) this.#receiveProtocolFrame(payload);
       else if (kind < CONNECTION_KINDS_FROM) this.#receiveEphemeral(payload);
       else this.#receiveConnectionFrame(kind, payload);
     } else if (this.#state === 'knock' && kind === FRAME.knock) {
@@ -390,7 +390,7 @@ export class Connection {
     }
   }
 
-  #receiveMessage(payload: Uint8Array): void {
+  #receiveProtocolFrame(payload: Uint8Array): void {
     const decoded = decodeProtocolFrame(payload);
     if (decoded.ok) this.#owner.onProtocolFrame(this, decoded.value);
     else this.refuse(badFrame(decoded.error));
@@ -444,15 +444,15 @@ export class Connection {
     }
     this.#knock = key;
     this.#state = 'hello';
-    const shared =
+    const sharedHistoryHash =
       this.#firstEntryHash === null ? null : this.#keyProvenBy(payload, [this.#firstEntryHash]);
     if (this.side === 'acceptor') {
-      const known = shared === null ? [key] : [shared, key];
-      this.#write(knockFrame(known, this.side, this.#binding));
+      const knockKeys = sharedHistoryHash === null ? [key] : [sharedHistoryHash, key];
+      this.#write(knockFrame(knockKeys, this.side, this.#binding));
     }
     // A peer that has the group's history identifies itself first only if the other side's KNOCK has proven the same history. One
     // side always begins: the dialler if both have a history, otherwise the side that has none.
-    if (this.#firstEntryHash === null || (shared !== null && this.side === 'dialler'))
+    if (this.#firstEntryHash === null || (sharedHistoryHash !== null && this.side === 'dialler'))
       this.sendIdentity();
   }
 

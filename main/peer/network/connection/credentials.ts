@@ -125,10 +125,11 @@ export function verifyInviteChain(
 ): boolean {
   const from = inviteChain.findLastIndex(({ invite }) => invite.maker === start);
   if (from < 0) return who === start;
-  let at = start;
+  let lastVerified = start;
   for (const admission of inviteChain.slice(from)) {
-    if (admission.invite.maker !== at || !verifyAdmission(admission, verify)) return false;
-    at = admission.joiner;
+    if (admission.invite.maker !== lastVerified || !verifyAdmission(admission, verify))
+      return false;
+    lastVerified = admission.joiner;
   }
-  return at === who;
+  return lastVerified === who;
 }

@@ -37,11 +37,11 @@ export class FrameDecoder {
   /** The incomplete frame, header included. */
   #buffer = NOTHING;
   /** Bytes of `#buffer` that are filled. */
-  #held = 0;
+  #filledBytes = 0;
   /** A released buffer, for reuse. */
   #spare = NOTHING;
   /** The buffer of the last frame, if that spanned several chunks. */
-  #last = NOTHING;
+  #lastFrameBuffer = NOTHING;
   #error: string | null = null;
 
   /** `limit`: largest payload, bytes. */
@@ -77,9 +77,9 @@ export class FrameDecoder {
   /** The payload of the next complete frame, or null. It may be a view of a pushed chunk. */
   next(): Uint8Array | null {
     if (this.#error !== null) return null;
-    this.#last = NOTHING;
+    this.#lastFrameBuffer = NOTHING;
     const left = this.#chunk.length - this.#at;
-    if (this.#held === 0 && left >= FRAME_HEADER_BYTES) {
+    if (this.#filledBytes === 0 && left >= FRAME_HEADER_BYTES) {
       const length = this.#lengthIn(this.#chunk, this.#at);
       if (length === 0) return null;
       if (left - FRAME_HEADER_BYTES >= length) {
@@ -98,31 +98,31 @@ export class FrameDecoder {
     if (length === 0 || !this.#fillUpTo(FRAME_HEADER_BYTES + length)) return null;
     const frame = this.#buffer;
     this.#buffer = NOTHING;
-    this.#held = 0;
-    this.#last = frame;
+    this.#filledBytes = 0;
+    this.#lastFrameBuffer = frame;
     return frame.subarray(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + length);
   }
 
   /** Releases the last frame's buffer for the next one: a file has thousands of frames of the same length. */
   reuse(): void {
-    this.#spare = this.#last;
+    this.#spare = this.#lastFrameBuffer;
   }
 
   /** Copies the available part of the frame's first `end` bytes. True if they are complete. */
   #fillUpTo(end: number): boolean {
     const from = this.#at;
-    this.#at = Math.min(this.#chunk.length, from + Math.max(0, end - this.#held));
-    const held = this.#held + this.#at - from;
-    if (held > this.#buffer.length) {
-      const fits = this.#spare.length >= end && this.#spare.length < 2 * end;
-      const buffer = fits ? this.#spare : new Uint8Array(Math.min(end, 2 * held));
-      if (fits) this.#spare = NOTHING;
-      buffer.set(this.#buffer.subarray(0, this.#held));
+    this.#at = Math.min(this.#chunk.length, from + Math.max(0, end - this.#filledBytes));
+    const filledBytes = this.#filledBytes + this.#at - from;
+    if (filledBytes > this.#buffer.length) {
+      const canUseSpare = this.#spare.length >= end && this.#spare.length < 2 * end;
+      const buffer = canUseSpare ? this.#spare : new Uint8Array(Math.min(end, 2 * filledBytes));
+      if (canUseSpare) this.#spare = NOTHING;
+      buffer.set(this.#buffer.subarray(0, this.#filledBytes));
       this.#buffer = buffer;
     }
-    this.#buffer.set(this.#chunk.subarray(from, this.#at), this.#held);
-    this.#held = held;
-    return held >= end;
+    this.#buffer.set(this.#chunk.subarray(from, this.#at), this.#filledBytes);
+    this.#filledBytes = filledBytes;
+    return filledBytes >= end;
   }
 
   /** The validated length in a header; 0, with the error set, if it is invalid. */

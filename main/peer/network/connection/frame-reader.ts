@@ -135,7 +135,7 @@ export class FrameReader {
     return true;
   }
 
-  /** A read in progress may buffer thousands of chunks during the pause, so their memory is polled. */
+  /** Stays paused until `end`, and polls the buffered memory meanwhile: a read in progress may still buffer thousands of chunks. */
   #pauseUntil(end: number): void {
     const ms = end - performance.now();
     if (ms <= 0) {

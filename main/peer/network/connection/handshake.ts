@@ -43,7 +43,7 @@ import { FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
 /** The frame header, the kind and the feature number. */
 export const FEATURE_HEADER_BYTES = FRAME_HEADER_BYTES + 2;
 
-/** The first payload byte of the connection's own frames; protocol messages stay below 0xf0. */
+/** The first payload byte of the connection's own frames; protocol frames stay below 0xf0. */
 export const FRAME = {
   hello: 0xf0,
   proof: 0xf1,
@@ -69,7 +69,7 @@ const HELLO_STEP_BYTES = 256;
 /** UTF-8 bytes of the message in a REFUSE. */
 const REASON_BYTES_MAX = 500;
 
-/** Part of every KNOCK and PROOF, against reflection attacks. */
+/** Every KNOCK and PROOF covers its sender's side, which prevents reflection attacks. */
 export type HandshakeSide = 'dialler' | 'acceptor';
 
 /** The range of protocol versions that an app supports, inclusive. */

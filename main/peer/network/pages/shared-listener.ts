@@ -31,7 +31,7 @@ export class SharedListener implements Pick<TransportOwner<NoiseStream>, 'enter'
   };
 
   async #endpointFor({ binding, stream }: Channel<NoiseStream>): Promise<GroupEndpoint | null> {
-    // The dialler writes its KNOCK alone and in one piece, and Noise keeps that together.
+    // The dialler writes its KNOCK in a single write of its own, so the first chunk of the Noise stream is exactly that frame.
     const knock = (await stream.peek())?.subarray(FRAME_HEADER_BYTES);
     if (knock === undefined || knock.length > UNAUTHENTICATED_FRAME_BYTES_MAX) return null;
     // Newest first: a user who has rejoined a group still has its read-only copy open.

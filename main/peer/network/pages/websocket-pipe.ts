@@ -35,7 +35,7 @@ export function webSocketPipe(socket: BinaryWebSocket): MessagePipe {
         if (typeof data === 'string') close({ flush: false });
         else if (isOpen) message(new Uint8Array(data as ArrayBuffer));
       });
-      // `close` follows, but `ws` throws an error that has no listener.
+      // Errors need no handling, because `close` follows. But `ws` throws if its `error` event has no listener.
       socket.addEventListener('error', () => undefined);
       socket.addEventListener('close', () => {
         isOpen = false;

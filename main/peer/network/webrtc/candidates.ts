@@ -8,11 +8,11 @@ const CANDIDATES_MAX = 12;
  * browser in the local network that hides its address behind an mDNS name is still discovered through its own ICE connectivity checks.
  */
 export function trimCandidates(sdp: string): string {
-  let kept = 0;
+  let candidateCount = 0;
   const isKept = (line: string): boolean => {
     if (!/candidate:/i.test(line)) return true;
     const host = /^a=candidate:\S+ \d+ udp \d+ (\S+) /i.exec(line)?.[1] ?? '';
-    return (isIPv4(host) || isIPv6(host)) && ++kept <= CANDIDATES_MAX;
+    return (isIPv4(host) || isIPv6(host)) && ++candidateCount <= CANDIDATES_MAX;
   };
   return sdp
     .split(/[\r\n]+/)

@@ -31,7 +31,7 @@ export class OfferBackoff {
     return waitedMs >= Math.min(LONGEST_MS, FIRST_MS * 3 ** (this.#failures - 1));
   }
 
-  /** The attempt that began under the conditions `begun` is over. `livedMs`: how long its connection lasted, if it made one. */
+  /** Call when an attempt is over. `begun`: the conditions at its start. `livedMs`: how long its connection lasted, if it made one. */
   ended(begun: BackoffConditions, livedMs = 0): void {
     this.#failures = livedMs >= STABLE_MS ? 0 : this.#failures + 1;
     this.#last = begun;

@@ -48,8 +48,8 @@ export class PeerConnection {
   #resolveDescription: (sdp: string | null) => void = () => undefined;
   #resolvePipe: (pipe: MessagePipe | null) => void = () => undefined;
   #listener: PipeListener | null = null;
-  /** What has arrived before the pipe had a listener. */
-  readonly #early: WebRtcEvent[] = [];
+  /** The events that arrived before the pipe had a listener. */
+  readonly #queuedEvents: WebRtcEvent[] = [];
 
   constructor(id: number, post: (command: WebRtcCommand) => void) {
     this.#id = id;
@@ -69,7 +69,8 @@ export class PeerConnection {
   receive(event: WebRtcEvent): void {
     if (event.kind === 'described') this.#resolveDescription(event.sdp);
     else if (event.kind === 'opened') this.#resolvePipe(this.#createPipe());
-    else if (this.#listener === null || this.#early.length > 0) this.#early.push(event);
+    else if (this.#listener === null || this.#queuedEvents.length > 0)
+      this.#queuedEvents.push(event);
     else this.#deliver(event);
     if (event.kind !== 'closed') return;
     this.#resolveDescription(null);
@@ -86,7 +87,7 @@ export class PeerConnection {
       listen: (listener) => {
         this.#listener = listener;
         queueMicrotask(() => {
-          for (const event of this.#early.splice(0)) this.#deliver(event);
+          for (const event of this.#queuedEvents.splice(0)) this.#deliver(event);
         });
       },
       // Copy the bytes: structured cloning of a view would copy its whole underlying buffer.

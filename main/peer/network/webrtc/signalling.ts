@@ -13,7 +13,7 @@ export interface OutgoingOffer {
 
 export interface IncomingOffer {
   readonly sdp: string;
-  /** Names the member or the invite, for the connection limiter. */
+  /** The source for the connection limiter: the offering member, or one value that all holders of invites share. */
   readonly source: string;
 }
 

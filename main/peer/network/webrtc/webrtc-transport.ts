@@ -9,7 +9,7 @@ import { OfferBackoff } from './offer-backoff.ts';
 import type { PeerConnection, PeerConnections, WebRtcOptions } from './peer-connections.ts';
 import type { IncomingOffer, Signalling } from './signalling.ts';
 
-/** The time for the answer to arrive, and for ICE, DTLS and SCTP. */
+/** Timeout for opening the data channel: the answer must arrive, and ICE, DTLS and SCTP must complete. */
 const OPEN_MS = 15_000;
 /** The most connections whose offer has been answered but whose data channel is not open yet. */
 const OPENING_MAX = 8;
@@ -84,13 +84,13 @@ export class WebRtcTransport implements Transport {
   }
 
   async #offer(): Promise<Result<Channel, DialFailure>> {
-    const made: PeerConnection[] = [];
+    const createdConnections: PeerConnection[] = [];
     const answer = await this.#signalling.exchange({
-      createSdp: () => (made[0] = this.#connections.offer()).description,
+      createSdp: () => (createdConnections[0] = this.#connections.offer()).description,
       attempt: this.#backoff.failures,
       signal: this.#closing.signal,
     });
-    const [connection] = made;
+    const [connection] = createdConnections;
     if (connection === undefined || answer === null || this.#closing.signal.aborted) {
       connection?.close();
       return silent('no computer answers');
