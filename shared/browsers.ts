@@ -8,7 +8,7 @@ export const BUILD_TARGETS = Object.entries(BROWSERS).map(
   ([name, version]) => name.toLowerCase() + version,
 );
 
-/** “Chrome 1, Firefox 2 or Safari 3” */
+/** Lists the minimum versions as in “Chrome 1, Firefox 2 or Safari 3”. `or` is the translated conjunction. */
 export function listBrowsers(or: string): string {
   const all = Object.entries(BROWSERS).map(([name, version]) => `${name} ${version}`);
   return `${all.slice(0, -1).join(', ')} ${or} ${all[all.length - 1]}`;

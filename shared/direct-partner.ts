@@ -30,7 +30,7 @@ export function currentDevicesOf(
 
 /**
  * Why no direct chat can begin.
- * - `gone`: one of the two is no member.
+ * - `gone`: the user or the addressee is not a current member, or both are the same person.
  * - `too-old`: the addressee's app cannot read the invitation.
  * - `needs-mailbox`: a browser accepts no connections, so it can be reached only through the mailbox, or by the computer that
  *   serves its page.
@@ -40,16 +40,16 @@ export type DirectObstacle = 'gone' | 'too-old' | 'needs-mailbox' | 'keeps-nothi
 
 export function directObstacle(
   status: PeerStatus,
-  who: PersonKey,
+  addressee: PersonKey,
   host: Pick<Capabilities, 'listens' | 'retention'> & { readonly servesPage: boolean },
 ): DirectObstacle | null {
-  const [self, devices] = [personKeyOf(status), currentDevicesOf(who, status)];
-  const isIn = currentDevicesOf(self, status).some(({ key }) => key === status.key);
-  if (who === self || devices.length === 0 || !isIn) return 'gone';
-  const able = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));
-  if (able.length === 0) return 'too-old';
+  const [self, devices] = [personKeyOf(status), currentDevicesOf(addressee, status)];
+  const isSelfMember = currentDevicesOf(self, status).some(({ key }) => key === status.key);
+  if (addressee === self || devices.length === 0 || !isSelfMember) return 'gone';
+  const capableDevices = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));
+  if (capableDevices.length === 0) return 'too-old';
   if (host.retention !== 'everything') return 'keeps-nothing';
   if (status.mailbox?.state === 'on') return null;
-  const hasComputer = able.some(({ learner }) => learner !== true);
+  const hasComputer = capableDevices.some(({ learner }) => learner !== true);
   return host.listens && (hasComputer || host.servesPage) ? null : 'needs-mailbox';
 }

@@ -17,7 +17,7 @@ const MISSING_MS = 15_000;
 const RECENTLY_CONNECTED_MS = 60_000;
 
 /** Members repeat a fork announcement on every dial. It expires if it is not repeated for this long. */
-const OFFER_EXPIRY_MS = 60_000;
+const ANNOUNCEMENT_EXPIRY_MS = 60_000;
 
 /** A fork, as announced by one of its members. */
 export interface ForkAnnouncement {
@@ -47,11 +47,14 @@ export interface ForkObservations {
  */
 export type ForkReaction = 'wait' | 'forget' | 'ask' | 'come-along';
 
-export function reactionToFork(offer: ForkAnnouncement, observed: ForkObservations): ForkReaction {
+export function reactionToFork(
+  announcement: ForkAnnouncement,
+  observed: ForkObservations,
+): ForkReaction {
   const { now, withoutQuorumSince } = observed;
-  if (now - offer.heardAt > OFFER_EXPIRY_MS) return 'forget';
-  if (now - (withoutQuorumSince ?? offer.since) < MISSING_MS) return 'wait';
-  return withoutQuorumSince !== null && comesAlong(offer, observed) ? 'come-along' : 'ask';
+  if (now - announcement.heardAt > ANNOUNCEMENT_EXPIRY_MS) return 'forget';
+  if (now - (withoutQuorumSince ?? announcement.since) < MISSING_MS) return 'wait';
+  return withoutQuorumSince !== null && comesAlong(announcement, observed) ? 'come-along' : 'ask';
 }
 
 /**

@@ -9,7 +9,7 @@ export type PeerId = number;
 
 /**
  * A peer's Ed25519 public key as 64 lower-case hex digits: its permanent identity. An id is bound to a key once a final
- * voter set has both; until then two joining peers may choose the same id.
+ * voter set lists them together; until then two joining peers may choose the same id.
  */
 export type PeerKey = string & { readonly keyOf?: 'device' };
 
@@ -19,7 +19,7 @@ export type PeerKey = string & { readonly keyOf?: 'device' };
  */
 export type PersonKey = string & { readonly keyOf?: 'person' };
 
-/** The argument of a lookup that answers for a device as it does for the device's person. */
+/** A key for a lookup that accepts either kind: a device's key gives the same result as its person's. */
 export type DeviceOrPersonKey = PeerKey | PersonKey;
 
 /** The person whose first device this is. For any other device, ask `personOf`. */
@@ -270,9 +270,9 @@ export interface ReplicaStatus {
   readonly diverged: boolean;
   /** Catch-up progress: the seq reached and the target; null if the peer is not catching up. */
   readonly progress: { readonly at: Seq; readonly target: Seq } | null;
-  /** Set if the data are a backup or lack a file, until the peer has caught up with another voter. */
+  /** Set if the peer's data were restored from a backup or lack a file, until it has caught up with another voter. */
   readonly stale?: true;
-  /** Set if a connected voter above the leader is waiting out its leadership delay. */
+  /** Set if a connected voter with a higher id than the leader's will take over once its leadership delay ends. */
   readonly takeover?: Takeover;
 }
 
@@ -444,7 +444,7 @@ export function meansInvalidInvite(code: string): boolean {
   return INVALID_INVITE_CODES.includes(code);
 }
 
-/** Failures at a peer's start that no option can fix: they come from the data, the disk or another process. */
+/** Startup failures that the user cannot fix by changing an option: they come from the data, the disk or another process. */
 const GROUP_ENDING_CODES: ReadonlySet<FatalCode | WarningCode> = new Set([
   'DATA_IN_USE',
   'ID_IN_USE',

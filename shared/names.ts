@@ -55,7 +55,7 @@ export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
   if (cached !== undefined) return cached;
   /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
   const namesakes = new Map<string, number>();
-  const made = uniqueNames(members, (member, isTaken) => {
+  const names = uniqueNames(members, (member, isTaken) => {
     const name = plainName(member);
     const skeleton = skeletonOf(name);
     let ordinal = (namesakes.get(skeleton) ?? 0) + 1;
@@ -64,8 +64,8 @@ export function displayNamesOf(members: readonly MemberDevice[]): DisplayNames {
     namesakes.set(skeleton, ordinal);
     return numbered();
   });
-  namesCache.set(members, made);
-  return made;
+  namesCache.set(members, names);
+  return names;
 }
 
 /** Cache of {@link windowNamesOf}, per member list. */
@@ -78,9 +78,9 @@ const windowNamesCache = new WeakMap<readonly MemberDevice[], DisplayNames>();
 export function windowNamesOf(members: readonly MemberDevice[]): DisplayNames {
   const cached = windowNamesCache.get(members);
   if (cached !== undefined) return cached;
-  const made = hasTypedIds({ members }) ? namesWithIds(members) : namesAfterRemovals(members);
-  windowNamesCache.set(members, made);
-  return made;
+  const names = hasTypedIds({ members }) ? namesWithIds(members) : namesAfterRemovals(members);
+  windowNamesCache.set(members, names);
+  return names;
 }
 
 function namesWithIds(members: readonly MemberDevice[]): DisplayNames {
@@ -100,8 +100,8 @@ function namesWithIds(members: readonly MemberDevice[]): DisplayNames {
 function namesAfterRemovals(members: readonly MemberDevice[]): DisplayNames {
   const names = displayNamesOf(members);
   if (!members.some(({ removed }) => removed === true)) return names;
-  const kept = personsOf(members).filter(({ removed }) => removed !== true);
-  const inUse = new Set(kept.map((member) => skeletonOf(plainName(member))));
+  const remaining = personsOf(members).filter(({ removed }) => removed !== true);
+  const inUse = new Set(remaining.map((member) => skeletonOf(plainName(member))));
   return uniqueNames(members, (member, isTaken) => {
     const plain = plainName(member);
     const givesWay = member.removed === true && inUse.has(skeletonOf(plain));
@@ -112,28 +112,28 @@ function namesAfterRemovals(members: readonly MemberDevice[]): DisplayNames {
   });
 }
 
-/** Names each person by seniority. `freeName` must return a name that is not taken. */
+/** Assigns each person a unique name, starting with the one who has held their name longest. `freeName` must return a name that is not taken. */
 function uniqueNames(
   members: readonly MemberDevice[],
   freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
 ): DisplayNames {
-  const sinceOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
+  const nameSeqOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
-  const byAge = personsOf(members).toSorted(
-    (a, b) => sinceOf(a) - sinceOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
+  const bySeniority = personsOf(members).toSorted(
+    (a, b) => nameSeqOf(a) - nameSeqOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
   );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
-  const made = new Map<DeviceOrPersonKey, string>();
-  for (const member of byAge) {
+  const names = new Map<DeviceOrPersonKey, string>();
+  for (const member of bySeniority) {
     const name = freeName(member, (wanted) => taken.has(skeletonOf(wanted)));
     taken.add(skeletonOf(name));
-    made.set(member.key, name);
+    names.set(member.key, name);
   }
   for (const { key, person } of members) {
-    if (person !== undefined) made.set(key, made.get(person) ?? '');
+    if (person !== undefined) names.set(key, names.get(person) ?? '');
   }
-  return made;
+  return names;
 }
 
 /** Cache of {@link namesakesIn}, per member list. */
@@ -148,9 +148,11 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
     const skeleton = skeletonOf(plainName(member));
     bySkeleton.set(skeleton, [...(bySkeleton.get(skeleton) ?? []), member.key]);
   }
-  const made = new Set([...bySkeleton.values()].flatMap((keys) => (keys.length > 1 ? keys : [])));
-  namesakesCache.set(members, made);
-  return made;
+  const namesakes = new Set(
+    [...bySkeleton.values()].flatMap((keys) => (keys.length > 1 ? keys : [])),
+  );
+  namesakesCache.set(members, namesakes);
+  return namesakes;
 }
 
 /** The namesake whose removal would give `who` the plain name. Null unless there is exactly one. */
@@ -226,14 +228,14 @@ function mentionAt(text: string, from: number, names: readonly MentionCandidate[
     ends.set(plain.length, end);
   }
   const matching = names.filter(
-    (known) => plain.startsWith(known.plain) && ends.has(known.plain.length),
+    (candidate) => plain.startsWith(candidate.plain) && ends.has(candidate.plain.length),
   );
   for (const { plain: wanted } of matching) {
     const to = ends.get(wanted.length) ?? from;
     const name = text.slice(from, to);
     if (!endsAt(text, to) || encodeUtf8(name).length > MENTION_BYTES_MAX) continue;
-    const alike = matching.filter((known) => known.plain === wanted);
-    const { who = null } = alike.find((known) => known.name === name) ?? alike[0] ?? {};
+    const alike = matching.filter((candidate) => candidate.plain === wanted);
+    const { who = null } = alike.find((candidate) => candidate.name === name) ?? alike[0] ?? {};
     return { name, who };
   }
   return null;

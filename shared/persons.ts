@@ -29,20 +29,24 @@ interface Index {
   readonly persons: readonly MemberPerson[];
 }
 
-/** Cached per member list, because every row asks and there may be many members. */
+/** Cached per member list, because every row needs it and there may be many members. */
 const indexes = new WeakMap<readonly MemberDevice[], Index>();
 
 function indexOf(members: readonly MemberDevice[]): Index {
-  const known = indexes.get(members);
-  if (known !== undefined) return known;
+  const cached = indexes.get(members);
+  if (cached !== undefined) return cached;
   const devices = new Map<PersonKey, MemberDevice[]>();
   for (const member of members) {
-    const own = devices.get(personKeyOf(member));
-    if (own === undefined) devices.set(personKeyOf(member), [member]);
-    else own.push(member);
+    const ownedDevices = devices.get(personKeyOf(member));
+    if (ownedDevices === undefined) devices.set(personKeyOf(member), [member]);
+    else ownedDevices.push(member);
   }
   const owners = new Map(members.map((member) => [member.key, personKeyOf(member)]));
-  const index = { owners, devices, persons: Array.from(devices, ([key, own]) => merged(key, own)) };
+  const index = {
+    owners,
+    devices,
+    persons: Array.from(devices, ([key, ownedDevices]) => merged(key, ownedDevices)),
+  };
   indexes.set(members, index);
   return index;
 }
@@ -71,16 +75,16 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
   if (first !== undefined && devices.length === 1 && first.retired !== true)
     return { ...first, key };
   const current = devices.filter((member) => !hasLeftOrWasRemoved(member));
-  const shown =
+  const primary =
     current.find(({ learner }) => learner !== true) ??
     current[0] ??
     devices.find(({ retired }) => retired !== true);
   const { address, admittedAt, id, invitedBy, name, nameSeq } =
-    shown ?? (devices[0] as MemberDevice);
-  const { admin, departed, learner, removed, removedBy } = shown ?? {};
+    primary ?? (devices[0] as MemberDevice);
+  const { admin, departed, learner, removed, removedBy } = primary ?? {};
   const { admissionSeq, invitedWith, joinSeq } = first ?? {};
-  const { colour, picture } = shown ?? (devices[0] as MemberDevice);
-  const known = {
+  const { colour, picture } = primary ?? (devices[0] as MemberDevice);
+  const optionalFields = {
     colour,
     picture,
     admin,
@@ -101,9 +105,12 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
     name,
     address,
     voter: current.some(({ voter }) => voter),
-    ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
+    ...Object.fromEntries(
+      Object.entries(optionalFields).filter(([, value]) => value !== undefined),
+    ),
     // A person supports only the features that all of their current devices support.
-    features: current.reduce((all, { features = 0 }) => all & features, shown?.features ?? 0) >>> 0,
+    features:
+      current.reduce((all, { features = 0 }) => all & features, primary?.features ?? 0) >>> 0,
   };
 }
 

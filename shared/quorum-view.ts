@@ -23,12 +23,12 @@ export interface QuorumView {
 
 /** Whether these peers are a quorum of each voter set; false if there is none. */
 function isQuorumOfEach(
-  some: readonly PeerId[],
+  peers: readonly PeerId[],
   voterSets: readonly (readonly PeerId[])[],
 ): boolean {
-  const there = new Set(some);
+  const present = new Set(peers);
   const voters = voterSets.map((set) => set.map((id) => ({ id })));
-  return voterSets.length > 0 && voters.every((set) => isQuorum(set, ({ id }) => there.has(id)));
+  return voterSets.length > 0 && voters.every((set) => isQuorum(set, ({ id }) => present.has(id)));
 }
 
 /** The status fields needed to evaluate the quorum. */
@@ -67,10 +67,10 @@ function wantedOf(presence: VoterPresence): readonly PeerId[] {
   const classOf = (id: PeerId): string =>
     voterSets.map((set) => (Math.max(...set) === id ? 2 : set.includes(id) ? 1 : 0)).join(' ');
   const examples = new Map(absent.map((id) => [classOf(id), id]));
-  const helping = new Set(
+  const helpfulClasses = new Set(
     [...examples].flatMap(([each, id]) => (canHelp(id, presence) ? each : [])),
   );
-  return absent.filter((id) => helping.has(classOf(id)));
+  return absent.filter((id) => helpfulClasses.has(classOf(id)));
 }
 
 /** Whether there is a set of absent voters that completes the quorum together with this one, but not without it. */
@@ -82,12 +82,12 @@ function canHelp(id: PeerId, { connected, absent, voterSets }: VoterPresence): b
   // shows whether this one is needed. With two voter sets the result depends on the order (one voter may serve both
   // sets, or two others one set each), so the search runs from both ends.
   return [others, others.toReversed()].some((order) => {
-    let kept = others;
+    let remaining = others;
     for (const other of order) {
-      const fewer = kept.filter((voter) => voter !== other);
-      if (completes([...fewer, id])) kept = fewer;
+      const fewer = remaining.filter((voter) => voter !== other);
+      if (completes([...fewer, id])) remaining = fewer;
     }
-    return completes([...kept, id]) && !completes(kept);
+    return completes([...remaining, id]) && !completes(remaining);
   });
 }
 

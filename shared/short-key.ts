@@ -1,7 +1,7 @@
 /** A device's short key: the first 32 bits of its key, by which letters and push claims name it. */
 import type { PeerKey } from './model.ts';
 
-/** Short keys serve only bookkeeping, such as "left for". The envelope decides who can read a letter. */
+/** Short keys are only for bookkeeping, such as listing a letter's recipients. The envelope's encryption decides who can read it. */
 export function shortKeyOf(key: PeerKey): number {
   return Number.parseInt(key.slice(0, 8), 16);
 }

@@ -31,11 +31,11 @@ export interface ProtocolConfig {
   readonly preVoteMs: number;
   /** How long a candidate waits for promises, and a peer that gave one for the COORDINATOR, milliseconds. */
   readonly prepareMs: number;
-  /** How long a synchronising winner may make no progress, milliseconds. */
+  /** Timeout for an election's winner that makes no progress in fetching the entries that it lacks, milliseconds. */
   readonly syncMs: number;
   /** Base backoff after a failed election attempt, milliseconds; jitter adds up to as much again. */
   readonly retryMs: number;
-  /** How long a leader is rejected for a higher promise before it prepares a higher epoch, milliseconds. */
+  /** How long a leader tolerates REJECTs from a peer with a higher promise before it prepares a higher epoch, milliseconds. */
   readonly reprepareMs: number;
   /** Flap damping: initial delay before a peer that lost leadership takes over again; doubles up to `yieldMaxMs`. */
   readonly yieldMs: number;
@@ -47,7 +47,7 @@ export interface ProtocolConfig {
    * notice and remove it.
    */
   readonly newVoterMs: number;
-  /** The founder's id if the user chooses none. The app then draws all ids, so none expresses who should lead (E17). */
+  /** The founder's id if the user chooses none. All other ids are then random, so a higher id is no wish to lead (E17). */
   readonly appFounderId: PeerId;
   /**
    * A new voter does not displace a leader for this long, milliseconds (E17). Null: `newVoterMs` in a group founded by
@@ -60,15 +60,15 @@ export interface ProtocolConfig {
   readonly evictAfterMs: number;
   readonly evictMaxMs: number;
   /**
-   * A peer that reaches only strangers for this long trusts them, milliseconds. After a long absence it may know none
-   * of the current voters, although they have the history that it missed.
+   * A peer that reaches only strangers (peers in no voter set that it knows) for this long trusts them, milliseconds. After a long
+   * absence it may know none of the current voters, although they have the history that it missed.
    */
   readonly aloneMs: number;
   /** How long a process that has just started waits for the outcome of its first dials, milliseconds (E21). */
   readonly firstDialMs: number;
   /** A peer this close to the leader's last seq counts as caught up, entries. */
   readonly caughtUpEntries: number;
-  /** A peer this many entries behind neither answers nor campaigns while a more up-to-date peer is up. */
+  /** A peer this many entries behind neither sends ANSWER nor campaigns while a more up-to-date peer is reachable. */
   readonly farBehindEntries: number;
   /** Bytes of entries or messages per frame; a frame always takes at least one. The frame limit is 256 KiB. */
   readonly batchBytes: number;

@@ -66,8 +66,8 @@ export function describeEntries(
   let text = '';
   let epoch: Epoch | null = null;
   for (const entry of entries) {
-    const goesOn = epoch !== null && compareEpochs(epoch, entry.epoch) === 0;
-    if (goesOn) text += ', ';
+    const isSameEpoch = epoch !== null && compareEpochs(epoch, entry.epoch) === 0;
+    if (isSameEpoch) text += ', ';
     else text += `${epoch === null ? '' : '; '}${describeEpoch(entry.epoch)}: `;
     text += `${entry.seq} ${describeContent(entry, nameOf)}`;
     ({ epoch } = entry);
@@ -96,13 +96,13 @@ function describeDetails(frame: ProtocolFrame, nameOf: NameOf): string {
     case 'answer':
       return `round ${frame.round}`;
     case 'support':
-      return `round ${frame.round}, ${describeView(frame)}`;
+      return `round ${frame.round}, ${describeLogSummary(frame)}`;
     case 'refuse':
       return `round ${frame.round}, for ${frame.leader}`;
     case 'prepare':
       return describeEpoch(frame.epoch);
     case 'promise':
-      return `${describeEpoch(frame.epoch)}, ${describeView(frame)}`;
+      return `${describeEpoch(frame.epoch)}, ${describeLogSummary(frame)}`;
     case 'reject': {
       const { epoch, promised, leader } = frame;
       const why = leader === null ? `promised ${describeEpoch(promised)}` : `for ${leader}`;
@@ -165,7 +165,7 @@ export function describeRun(run: ProvisionalRun): string {
   return `run ${run.leader}#${run.counter}`;
 }
 
-function describeView({ last, commitIndex, voterSets }: LogSummary): string {
+function describeLogSummary({ last, commitIndex, voterSets }: LogSummary): string {
   return `${describePosition(last)} final ${commitIndex} of ${describeVoterSets(voterSets)}`;
 }
 

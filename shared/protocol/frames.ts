@@ -6,7 +6,7 @@
 import type { Entry, Epoch, Message, MessageId, PeerId, Position, Seq } from './types.ts';
 import type { Member } from '../model.ts';
 
-/** A voter set as sent in election messages: only ids and keys. */
+/** A voter set as sent in election frames: only ids and keys. */
 export type VoterIds = readonly Pick<Member, 'id' | 'key'>[];
 
 /**
@@ -71,7 +71,7 @@ export interface Election {
   readonly voterSet: VoterIds;
 }
 
-/** Bully's answer: the sender is higher, can win, and campaigns itself. */
+/** The bully algorithm's ANSWER to an ELECTION: the sender has a higher id, can win, and campaigns itself. */
 export interface Answer {
   readonly kind: 'answer';
   readonly round: number;
@@ -105,7 +105,7 @@ export interface PromiseGranted extends LogSummary {
   readonly epoch: Epoch;
 }
 
-/** PREPARE, COORDINATOR, ACCEPT or established HEARTBEAT of `epoch` was refused. */
+/** Rejects a PREPARE, a COORDINATOR, an ACCEPT or an established leader's HEARTBEAT that carried `epoch`. */
 export interface Reject {
   readonly kind: 'reject';
   readonly epoch: Epoch;

@@ -175,8 +175,9 @@ export class InvariantChecker {
       }
     }
     if (entry.kind !== 'message') return null;
-    const twice = this.#seqs.get(entry.id);
-    if (twice !== undefined) return `I10: ${shortId(entry.id)} stands at ${twice} and at ${seq}`;
+    const earlierSeq = this.#seqs.get(entry.id);
+    if (earlierSeq !== undefined)
+      return `I10: ${shortId(entry.id)} stands at ${earlierSeq} and at ${seq}`;
     this.#seqs.set(entry.id, seq);
     const { after } = entry;
     return this.#complete && after !== null && !this.#seqs.has(after)

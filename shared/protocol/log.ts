@@ -175,11 +175,11 @@ export class Log {
     this.#bytes = bytes;
   }
 
-  #forget(entry: Entry, earlier: MessageId | null | undefined): void {
+  #forget(entry: Entry, predecessorId: MessageId | null | undefined): void {
     this.#bytes -= entry.body.length;
     if (entry.kind !== 'message') return;
     this.#seqs.delete(entry.id);
-    if (typeof earlier === 'string') this.#heads.set(entry.author, earlier);
+    if (typeof predecessorId === 'string') this.#heads.set(entry.author, predecessorId);
     else this.#heads.delete(entry.author);
   }
 

@@ -179,10 +179,11 @@ export function broadcastPosition(
   out.tentativeBytes += message.body.length;
   if (out.tentativeBytes > s.config.windowBytes) return false;
   const { tentative } = out;
-  const goesOn =
+  const continuesLastFrame =
     tentative?.run === run && tentative.from + tentative.messages.length === provisionalSeq;
-  const small = goesOn && tentative.messages.length < 64 && message.body.length <= 1_024;
-  if (small) {
+  const canBatch =
+    continuesLastFrame && tentative.messages.length < 64 && message.body.length <= 1_024;
+  if (canBatch) {
     // The last broadcast queued the same object for every peer, so one push reaches all of them.
     (tentative.messages as Message[]).push(message);
     return true;
@@ -193,8 +194,8 @@ export function broadcastPosition(
 }
 
 /** Queues a disk read. The result arrives as an input with the same request number. */
-export function read(s: ReplicaState, question: Read): void {
-  (s.out as OutputBuffer).reads.push(question);
+export function read(s: ReplicaState, request: Read): void {
+  (s.out as OutputBuffer).reads.push(request);
 }
 
 /** A new request number, for a peer or the disk. */

@@ -62,7 +62,7 @@ export type Mail =
   /** Names and addresses, as in ADDRESSES. */
   | { readonly kind: 'members'; readonly members: readonly Member[] }
   | Checkpoint
-  /** The first read of the mailbox is over; see `ReplicaStart.awaitsMail`. */
+  /** The host has finished its first read of the mailbox; see `ReplicaStart.awaitsMail`. */
   | { readonly kind: 'read' };
 
 /** Everything that can happen to a replica. */
@@ -81,7 +81,7 @@ export type Input =
   | { readonly kind: 'mail'; readonly mail: Mail }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
-  /** A message from the local user; the core emits `accepted` once it is durable. */
+  /** A message from the local user; the core emits a `durable` event once it is on disk. */
   | {
       readonly kind: 'submit';
       readonly id: MessageId;
@@ -237,7 +237,7 @@ export interface DurableState {
   readonly voterSetsFrom?: Seq;
   /** The id of the group's founder, from entry 1. May be missing while that entry is in `tail`, or not stored. */
   readonly founderId?: PeerId;
-  /** The folder is known to lack writes that this peer may have acknowledged (S12). */
+  /** The data folder is known to lack writes that this peer may have acknowledged (S12). */
   readonly isStale?: boolean;
 }
 
@@ -255,7 +255,7 @@ export interface ReplicaStart {
   readonly isLearner?: boolean;
   /** This peer is not a quorum by itself until the host reports its first read of the mailbox, with the mail `read` (M7). */
   readonly awaitsMail?: boolean;
-  /** The order in which a new leader takes its pending messages: a permutation that keeps author order (M9). */
+  /** The order in which a new leader takes its pending messages: a permutation that keeps each author's order (M9). */
   readonly orderBacklog?: (messages: readonly Message[]) => readonly Message[];
 }
 

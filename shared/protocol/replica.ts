@@ -440,7 +440,7 @@ function reevaluateRole(s: ReplicaState): void {
       const { resumable } = role;
       if (resumable === null) break;
       if (isSuperseded(s, resumable.epoch)) {
-        // This peer may learn of the other leader during its pre-vote, and then does not prepare.
+        // This peer may learn of the other leader during its pre-vote. It then never prepares, so the old epoch is given up here.
         if (hearsOfEstablished(s)) giveUpEpoch(s, role);
       } else if (s.attempt === null && hearsQuorum(s)) {
         resumeLeading(s, resumable);
@@ -469,7 +469,7 @@ function maybeLeadAlone(s: ReplicaState): void {
   prepare(s);
 }
 
-/** A higher epoch was promised or seen here, so resuming `epoch` would be rejected. */
+/** This peer has promised or seen a higher epoch, so resuming `epoch` would be rejected. */
 function isSuperseded(s: ReplicaState, epoch: Epoch): boolean {
   return compareEpochs(epoch, s.promised) < 0 || epoch.number < s.highestNumber;
 }

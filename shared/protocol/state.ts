@@ -293,7 +293,7 @@ export function isQuorumAlone(s: ReplicaState): boolean {
   return voterSets.length > 0 && voterSets.every((voterSet) => isQuorum(voterSet, isSelf));
 }
 
-/** The active voter sets in the form used by election messages. */
+/** The active voter sets in the form used by election frames. */
 export function activeVoterIds(s: ReplicaState): readonly VoterIds[] {
   return activeVoterSets(s).map((voterSet) => voterSet.voters);
 }
@@ -355,7 +355,7 @@ export function wallTimeOf(s: ReplicaState): number {
   return Math.min(Math.max(0, Math.round(s.now + s.wallOffset)), TIME_MAX);
 }
 
-/** An id for an entry of this peer: UUIDv7 by the wall clock and the seeded stream. */
+/** An id for an entry of this peer: a UUIDv7 from the wall clock and the seeded random generator. */
 export function entryId(s: ReplicaState): MessageId {
   const time = wallTimeOf(s).toString(16).padStart(12, '0').slice(-12);
   const a = hex(s.random.below(0x1000), 3);

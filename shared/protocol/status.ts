@@ -44,7 +44,9 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     commit: s.commitIndex,
     hash: hexOf(s.log.hashAt(s.commitIndex)),
     pendingCount: s.pending.size + uncommittedCount(s),
-    peers: [...s.peers.values()].sort((a, b) => a.id - b.id).map((peer) => viewOf(peer, s.now)),
+    peers: [...s.peers.values()]
+      .sort((a, b) => a.id - b.id)
+      .map((peer) => remoteStatusOf(peer, s.now)),
     members: membersOf(s),
     diverged: s.hasDiverged,
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
@@ -86,7 +88,7 @@ function uncommittedCount(s: ReplicaState): number {
   return count;
 }
 
-function viewOf(peer: PeerState, now: number): RemotePeerStatus {
+function remoteStatusOf(peer: PeerState, now: number): RemotePeerStatus {
   return {
     id: peer.id,
     key: peer.key,
@@ -107,9 +109,9 @@ function membersOf(s: ReplicaState): readonly MemberDevice[] {
   }
   for (const { member } of s.knownPeers.values()) members.set(member.key, member);
   for (const voter of voters) members.set(voter.key, voter);
-  const counted = new Set(voters.map(({ key }) => key));
+  const voterKeys = new Set(voters.map(({ key }) => key));
   return [...members.values()]
-    .map((member): MemberDevice => ({ ...member, voter: counted.has(member.key) }))
+    .map((member): MemberDevice => ({ ...member, voter: voterKeys.has(member.key) }))
     .sort((a, b) => a.id - b.id);
 }
 

@@ -16,7 +16,7 @@ import {
 import { EPOCH_ZERO, type Epoch, type PeerId, type PeerKey, compareEpochs } from './types.ts';
 import type { Member } from '../model.ts';
 
-/** More elections than there will ever be. */
+/** An epoch number that honest elections never reach. See {@link isPlausibleEpoch} for higher ones. */
 const EPOCHS_MAX = 2 ** 32;
 /**
  * An untrusted peer may name epochs up to this number, or up to the highest one known here. The remaining range is
@@ -33,13 +33,13 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   if (log.voterSets.length === 0 || wasVoter(s, peer)) return true;
   if (s.membership.isBound && s.learners.has(peer.key)) return false;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
-  if (isNeededForAll(s)) return false;
+  if (isInEveryQuorum(s)) return false;
   for (const other of s.peers.values()) if (other.isConnected && wasVoter(s, other)) return false;
   return true;
 }
 
 /** This peer alone is a quorum: nothing can have committed without it, so no other peer knows more. */
-function isNeededForAll(s: ReplicaState): boolean {
+function isInEveryQuorum(s: ReplicaState): boolean {
   return isQuorumAlone(s) && !s.isStale && !isBehindCheckpoint(s);
 }
 
@@ -68,7 +68,7 @@ export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
   return voters.findLast((voter) => voter.key === key)?.id ?? null;
 }
 
-/** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
+/** True for frames that untrusted peers may send: those that carry chat messages, or are needed to send and receive them. */
 export function isAllowedUntrusted(frame: ProtocolFrame): boolean {
   switch (frame.kind) {
     case 'heartbeat':
@@ -127,7 +127,7 @@ export function isEpochWithinLimit(s: ReplicaState, { number }: Epoch): boolean 
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallTimeOf(s) - YEAR_2026;
 }
 
-/** The highest epoch in a message that the recipient would act on. */
+/** The highest epoch in a frame that the recipient would act on. */
 export function epochIn(frame: ProtocolFrame): Epoch {
   switch (frame.kind) {
     case 'heartbeat':

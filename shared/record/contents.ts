@@ -48,7 +48,7 @@ export interface Text {
   readonly file?: Attachment;
   /** If set, `text` is the list's question. */
   readonly list?: List;
-  /** The message that this one replies to. The JSON interface and stored views fix the name of this field. */
+  /** The message that this one replies to. */
   readonly replyTo?: MessageId;
   readonly mentions?: readonly Mention[];
 }

@@ -1,10 +1,10 @@
 /**
- * The deletion of a record that another device of the same person has written. A tombstone must prove itself without the
+ * The deletion of a record that another device of the same person has written. A tombstone must be verifiable without the
  * log (erasure.ts), so the deletion names its author, and carries the admissions that link the two devices:
  *
  *     message 16 · the deleting device 32 · count 1 · admissions
  *
- * They lead from the devices' closest common ancestor in the tree of invites to each of the two.
+ * The admissions lead from the devices' closest common ancestor in the tree of invites to each of the two.
  */
 import type { MessageId, PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';

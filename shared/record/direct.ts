@@ -47,7 +47,7 @@ export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
   return r.error === null && name !== null ? { invite, group, person, name } : null;
 }
 
-/** The aliases in a chat's log, final or pending. Each is self-signed (main/peer/keys/alias.ts), so the record’s author is not trusted. */
+/** The aliases in a chat's log, final or pending. Each is self-signed (main/peer/keys/alias.ts), so the record’s author need not be trusted. */
 export class AliasDirectory {
   readonly #byAuthor = new Map<string, Map<string, Uint8Array>>();
 

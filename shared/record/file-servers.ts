@@ -23,7 +23,7 @@ export interface FileServerChoice {
   readonly servers: readonly string[];
 }
 
-/** Names the sealed blob with a message's file. It holds no secret, and any member may write one. */
+/** Identifies the encrypted blob that holds a message's file on the file servers. It holds no secret, and any member may write one. */
 export interface BlobPointer {
   /** The message with the file. */
   readonly target: MessageId;

@@ -44,8 +44,8 @@ export class GroupProfile {
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
   /** See {@link sinceOf} and {@link joinSeqOf}. */
-  readonly #since = new Map<DeviceOrPersonKey, Seq>();
-  readonly #joined = new Map<PeerKey, Seq>();
+  readonly #nameSeqs = new Map<DeviceOrPersonKey, Seq>();
+  readonly #joinSeqs = new Map<PeerKey, Seq>();
 
   /** `hasValidSignature` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
   constructor(hasValidSignature: SignatureCheck, persons: () => Persons) {
@@ -63,7 +63,7 @@ export class GroupProfile {
     if (device === null) this.#final.set(null, naming);
     if (device === null || this.#persons().isRetirementFinal(device)) return true;
     const person = this.#persons().finalPersonOf(device);
-    if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
+    if (this.#final.get(person)?.name !== name) this.#nameSeqs.set(person, message.seq);
     this.#trackJoined(device, message.seq);
     this.#announced.set(device, name);
     this.#final.set(person, naming);
@@ -73,7 +73,7 @@ export class GroupProfile {
   /** Applies a final voter set. */
   trackVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): void {
     for (const { key } of voters) {
-      if (!this.#since.has(key)) this.#since.set(key, seq);
+      if (!this.#nameSeqs.has(key)) this.#nameSeqs.set(key, seq);
       this.#trackJoined(key, seq);
     }
   }
@@ -111,7 +111,7 @@ export class GroupProfile {
 
   /** The seq of the member's join or latest rename; null until that is final. */
   sinceOf(key: DeviceOrPersonKey): Seq | null {
-    return this.#since.get(key) ?? null;
+    return this.#nameSeqs.get(key) ?? null;
   }
 
   /** The sort key among members with the same name. Falls back to the admission, because a learner may have no vote and no name record. */
@@ -125,12 +125,12 @@ export class GroupProfile {
 
   /** The seq of the member's join, regardless of renames; null until that is final. */
   joinSeqOf(key: PeerKey): Seq | null {
-    return this.#joined.get(key) ?? null;
+    return this.#joinSeqs.get(key) ?? null;
   }
 
   #trackJoined(key: PeerKey, seq: Seq): void {
     // Keep the lowest seq, because the startup replays all name records before any voter set, regardless of log order.
-    this.#joined.set(key, Math.min(seq, this.joinSeqOf(key) ?? seq));
+    this.#joinSeqs.set(key, Math.min(seq, this.joinSeqOf(key) ?? seq));
   }
 
   /** The features beyond the first release that a member's app supports. Only the member's own announcement counts. */

@@ -11,7 +11,7 @@ import { KEY_BYTES } from '../protocol/wire/key.ts';
 export interface SealedSubscription {
   /** A keyed hash of subscription and recipients, hex. It tells the author whether the record is up to date. */
   readonly fingerprint: string;
-  /** The computers that can open the envelope. They elect the sender among themselves. */
+  /** The computers that can open the envelope. They decide among themselves which one sends the push messages. */
   readonly recipients: readonly PeerKey[];
   readonly envelope: Uint8Array;
 }

@@ -15,7 +15,7 @@ type Trait =
   | 'deleted-with-message'
   /** The roster applies it (roster/roster-state.ts). */
   | 'membership'
-  /** The app writes it by itself, so the user is not warned before quitting with it unposted. */
+  /** The app writes it automatically, so quitting before it is posted to the mailbox shows no warning. */
   | 'bookkeeping'
   /** Timestamped with the wall clock, because the time is compared with invite expiries and any member can advance the hybrid clock. */
   | 'wall-time'
@@ -87,7 +87,7 @@ export const DELETION = define(64, 'member');
 export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);
 /** Holds the author's new name. */
 export const MEMBER_NAME = define(66, 'member', ['bookkeeping', 'catch-up', 'welcome']);
-/** The author's device has left the group; only a later name record of it cancels that. No content. */
+/** The author's device has left the group; only a later MEMBER_NAME record by that device undoes this. No content. */
 export const DEPARTURE = define(67, 'member', ['welcome']);
 /** The author creates an invite (membership.ts). */
 export const INVITE = define(68, 'custom', ['membership']);
@@ -131,7 +131,7 @@ export const LEARNER = define(83, 'custom', ['bookkeeping']);
 export const BROWSER_POLICY = define(84, 'custom');
 /** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
 export const PUSH = define(85, 'member', ['bookkeeping']);
-/** Like {@link INVITE}, for another device of the author's person. A recovery needs this record once its author is retired. */
+/** Like {@link INVITE}, for another device of the author's person. Only a recorded recovery invite stays valid after its maker is retired. */
 export const DEVICE_INVITE = define(86, 'custom', ['membership', 'catch-up', 'welcome']);
 /** Like {@link ADMISSION}, with a {@link DEVICE_INVITE}. The new device has countersigned it. */
 export const DEVICE_ADMISSION = define(87, 'custom', ['membership', 'catch-up', 'welcome']);

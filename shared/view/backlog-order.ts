@@ -153,7 +153,7 @@ function capPredecessorTimes<Item>(
   }
 }
 
-/** The pairs of a message and a later one that needs it. */
+/** Yields the dependency edges: a message, and another that must be ordered after it. */
 function* dependenciesOf<Item extends BacklogItem>(
   items: readonly Item[],
 ): Generator<readonly [needed: Item | undefined, by: Item]> {

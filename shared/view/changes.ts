@@ -251,8 +251,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   }
   if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
   const rows = rowSources.map(([message, payload]) => {
-    const own = changes.get(message.id);
-    if (own !== undefined) return pendingRowOf(message, payload, own);
+    const ownChanges = changes.get(message.id);
+    if (ownChanges !== undefined) return pendingRowOf(message, payload, ownChanges);
     const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);
     unchangedRows.set(message, row);
     return row;

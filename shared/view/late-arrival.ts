@@ -33,6 +33,6 @@ export function finalArrival(
 }
 
 /** Whether a message is shown below one that was written clearly later. Only then is its arrival time worth showing. */
-export function isOutOfOrder(writtenAt: number, aboveSentAt: number): boolean {
-  return aboveSentAt - writtenAt > LATE_MS;
+export function isOutOfOrder(writtenAt: number, aboveWrittenAt: number): boolean {
+  return aboveWrittenAt - writtenAt > LATE_MS;
 }

@@ -16,7 +16,7 @@ export interface ListNotice {
 /** Unread final messages from other members. */
 export interface Unread {
   readonly count: number;
-  /** The position of the first unread message; null if there is none. */
+  /** The row index of the first unread message; null if there is none. */
   readonly first: RowIndex | null;
   /** The number of unread messages that mention or reply to the user. */
   readonly mentions: number;
@@ -53,9 +53,9 @@ export interface SearchHit {
   readonly marks: readonly HighlightRange[];
 }
 
-/** Messages of a large batch for which only a count is sent. */
+/** The messages of a large batch that are reported only as a count, not as rows. */
 export interface SkippedRows {
   readonly count: number;
-  /** The position of the first skipped message. */
+  /** The row index of the first skipped message. */
   readonly first: RowIndex;
 }

@@ -44,7 +44,7 @@ export type RowContent =
   | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'removal'>
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
-  /** The author changed their name; `was` is empty if no earlier name was known. */
+  /** The author changed their name; `previousName` is empty if no earlier name was known. */
   | (PayloadOfKind<'member-name'> & { readonly previousName: string })
   /** The author, an admin, switched the mailbox on or off. */
   | { readonly kind: 'mailbox'; readonly isOn: boolean }

@@ -25,13 +25,13 @@ const JUMP_QUERY = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 export function searchFilterOf(
   query: string,
   nameOf: (author: PersonKey) => string,
-  known: readonly TopicView[],
+  allTopics: readonly TopicView[],
   startOf: (day: string) => number,
 ): ((row: AnyTextRow) => boolean) | null {
   const wanted = parseSearch(query);
   if (isEmptySearch(wanted) || JUMP_QUERY.test(query)) return null;
   const { after, before, from, has, hasLink } = wanted;
-  const topics = matchingTopicIds(wanted, known);
+  const topics = matchingTopicIds(wanted, allTopics);
   return (row) =>
     (from.length === 0 || from.some((part) => nameMatches(nameOf(row.author), part))) &&
     (after === null || row.writtenAt >= startOf(after)) &&

@@ -107,10 +107,10 @@ export function isEmptySearch(search: ParsedSearch): boolean {
 /** The ids of the topics that a search is limited to; null if it names none. */
 export function matchingTopicIds(
   { topics }: ParsedSearch,
-  known: readonly TopicView[],
+  allTopics: readonly TopicView[],
 ): readonly TopicId[] | null {
   if (topics.length === 0) return null;
-  return known
+  return allTopics
     .filter(({ name }) => topics.some((part) => nameMatches(name, part)))
     .map(({ id }) => id);
 }

@@ -47,8 +47,8 @@ export function scheduleCampaign(s: ReplicaState, above: number): void {
   if (candidacy.campaignAt !== null && above >= candidacy.higherPeerCount) return;
   const { rankWaitMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
-  const turn = s.now + above * rankWaitMs + jitter;
-  candidacy.campaignAt = Math.min(candidacy.campaignAt ?? turn, turn);
+  const dueAt = s.now + above * rankWaitMs + jitter;
+  candidacy.campaignAt = Math.min(candidacy.campaignAt ?? dueAt, dueAt);
   candidacy.higherPeerCount = above;
 }
 
@@ -174,16 +174,16 @@ export function replyTimeoutMs(s: ReplicaState, ms: number): number {
 /** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
 export function trackEpochRaise(s: ReplicaState): void {
   const candidacy = s.candidacy as Candidacy;
-  candidacy.raises = raisesLately(s) + 1;
+  candidacy.raises = recentRaiseCount(s) + 1;
   candidacy.raisedAt = s.now;
 }
 
 /** How long a leader tolerates rejections before it raises its epoch. */
 export function epochRaiseDelayMs(s: ReplicaState): number {
-  return exponentialBackoffMs(s.config.reprepareMs, raisesLately(s));
+  return exponentialBackoffMs(s.config.reprepareMs, recentRaiseCount(s));
 }
 
-function raisesLately({ candidacy, now, config }: ReplicaState): number {
+function recentRaiseCount({ candidacy, now, config }: ReplicaState): number {
   const { raises, raisedAt } = candidacy;
   // The time that a rejected leader spends waiting for its next raise does not count towards the reset.
   const quietSince = raisedAt + exponentialBackoffMs(config.reprepareMs, raises);

@@ -253,7 +253,7 @@ function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
 }
 
-/** The promised winner, while its synchronisation makes progress (E5). */
+/** The election's winner (this peer, or the one that it promised) while it makes progress in fetching entries (E5); otherwise null. */
 function synchronisingWinner(s: ReplicaState, candidate: PeerId): PeerId | null {
   const { attempt } = s;
   const { winner } = s.candidacy;
@@ -352,7 +352,7 @@ function onRefused(s: ReplicaState, { leader, by }: { leader: PeerId; by: PeerId
     // peers are about to learn of that, and will stop refusing.
     if (s.peers.get(leader)?.leaving === true) waitForPropagation(s);
     else backOff(s);
-    // The other peers may keep this leader for an hour (E17), and each attempt wakes an idle group.
+    // Retry less often: the other peers may refuse a new voter for an hour (E17), and each attempt wakes an idle group.
     if (s.role.leader === leader && leader < s.self.id) yieldForLonger(s);
     return;
   }
@@ -556,20 +556,20 @@ export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Ent
 export function checkAttempt(s: ReplicaState): void {
   const { attempt } = s;
   if (attempt === null) return;
-  const isOver = s.now >= attempt.deadline;
+  const isTimedOut = s.now >= attempt.deadline;
   switch (attempt.kind) {
     case 'pre-voting':
-      forgetLost(s, attempt.awaited);
-      if (isOver || attempt.awaited.size === 0) decide(s, attempt);
+      stopAwaitingDisconnected(s, attempt.awaited);
+      if (isTimedOut || attempt.awaited.size === 0) decide(s, attempt);
       return;
     case 'preparing': {
-      forgetLost(s, attempt.awaited);
-      const asked = attempt.promises.has(s.self.id);
-      if (isOver || (asked && attempt.awaited.size === 0)) failAttempt(s);
+      stopAwaitingDisconnected(s, attempt.awaited);
+      const hasSentPrepare = attempt.promises.has(s.self.id);
+      if (isTimedOut || (hasSentPrepare && attempt.awaited.size === 0)) failAttempt(s);
       return;
     }
     case 'synchronising':
-      if (isOver || !isConnected(s, attempt.bestPeer)) failAttempt(s);
+      if (isTimedOut || !isConnected(s, attempt.bestPeer)) failAttempt(s);
       return;
     default:
       assertNever(attempt, 'attempt');
@@ -580,7 +580,7 @@ export function checkAttempt(s: ReplicaState): void {
  * Stops waiting for peers that are no longer connected. A peer whose connection merely dropped is still awaited, and is
  * asked again when it reconnects.
  */
-function forgetLost(s: ReplicaState, awaited: Set<PeerId>): void {
+function stopAwaitingDisconnected(s: ReplicaState, awaited: Set<PeerId>): void {
   for (const id of awaited) if (!isConnected(s, id)) awaited.delete(id);
 }
 
@@ -594,8 +594,8 @@ export function retryAttemptOnReconnect(s: ReplicaState, peer: PeerId): void {
       if (!attempt.supports.has(peer)) askForSupport(s, attempt, peer);
       return;
     case 'preparing': {
-      const asked = attempt.promises.has(s.self.id);
-      if (asked && !attempt.promises.has(peer)) askForPromise(s, attempt, peer);
+      const hasSentPrepare = attempt.promises.has(s.self.id);
+      if (hasSentPrepare && !attempt.promises.has(peer)) askForPromise(s, attempt, peer);
       return;
     }
     case 'synchronising':

@@ -34,7 +34,7 @@ export class FailureDetector {
   onBytesReceived(now: number): void {
     const { heartbeatMs, floorIntervals } = this.#config;
     const long = now - this.#lastLifeAt >= heartbeatMs * floorIntervals;
-    // Discard only the first such silence. Recurring silences are this peer's normal timing.
+    // Don't sample the first silence that led to a suspicion. Recurring ones are sampled: they are this peer's normal timing.
     const isFirst = now - this.#widenedAt >= this.#config.widenedForMs;
     if (long && isFirst && this.isSuspect(now)) this.#lastHeartbeatAt = null;
     this.#lastLifeAt = now;

@@ -12,11 +12,11 @@ import { type PeerId, compareEpochs } from '../types.ts';
 
 /** True if a connected peer follows, or is, another established leader with an id below `limit`. */
 export function hearsOfEstablished(s: ReplicaState, limit = Infinity): boolean {
-  return ledElsewhere(s).some(({ leader }) => leader < limit);
+  return peersWithOtherLeader(s).some(({ leader }) => leader < limit);
 }
 
 /** The connected peers that are, or directly follow, an established leader other than this peer; each with that leader. */
-function ledElsewhere(
+function peersWithOtherLeader(
   s: ReplicaState,
 ): readonly { readonly id: PeerId; readonly leader: PeerId }[] {
   return [...s.peers.values()].flatMap(({ isConnected, heartbeat, id }) => {
@@ -42,10 +42,10 @@ export function yields(s: ReplicaState): boolean {
  */
 function wouldStrandFollower(s: ReplicaState): boolean {
   if (s.role.kind !== 'leading-provisionally') return false;
-  const ways = new Set(ledElsewhere(s).flatMap(({ id, leader }) => [id, leader]));
+  const routesToLeader = new Set(peersWithOtherLeader(s).flatMap(({ id, leader }) => [id, leader]));
   return [...s.peers.values()].some(({ isConnected, heartbeat }) => {
     if (!isConnected || heartbeat?.leader !== s.self.id) return false;
-    return !heartbeat.hears.some((id) => ways.has(id));
+    return !heartbeat.hears.some((id) => routesToLeader.has(id));
   });
 }
 

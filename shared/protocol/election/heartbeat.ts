@@ -27,11 +27,11 @@ import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 
 /** The heartbeat fields that are the same for every recipient. */
-type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
+type CommonFields = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
 
 /** Sends the heartbeats that are due. */
 export function sendHeartbeats(s: ReplicaState): void {
-  let common: Common | null = null;
+  let common: CommonFields | null = null;
   for (const peer of s.peers.values()) {
     if (!peer.isTransportOpen || s.now < peer.nextHeartbeatAt) continue;
     common ??= describeSelf(s);
@@ -68,19 +68,21 @@ function intervalTo(s: ReplicaState, peer: PeerState): number {
   // Match a peer that sends heartbeats faster, so that it does not suspect this one.
   const theirs = Math.max(peer.heartbeat?.intervalMs ?? Infinity, HEARTBEAT_MS_MIN);
   const heartbeatMs = Math.min(s.config.heartbeatMs, theirs);
-  return isGroupIdle(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
+  return isGroupIdle(s) || isLowPriorityPeer(s, peer)
+    ? heartbeatMs * s.config.quietFactor
+    : heartbeatMs;
 }
 
 /**
  * True if the slower heartbeat rate applies: this peer is a follower in a large group, and the other peer's id is below
  * the leader's.
  */
-function isFarFrom(s: ReplicaState, { id }: PeerState): boolean {
+function isLowPriorityPeer(s: ReplicaState, { id }: PeerState): boolean {
   const size = newestVoterSet(s)?.voters.length ?? 0;
   return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;
 }
 
-function describeSelf(s: ReplicaState): Common {
+function describeSelf(s: ReplicaState): CommonFields {
   const { role, log } = s;
   const hears: PeerId[] = [];
   // A stopped peer reports no connected peers, so that no other peer relies on it.
@@ -125,9 +127,9 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   const wasHearing = peer.hearsUs;
   const isBelieved = isTrustedPeer(s, peer);
   const heartbeat = isBelieved ? told : withoutClaims(told);
-  // The sender has left the idle state (E15).
+  // A shorter interval means that the sender has left the idle state (E15).
   if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);
-  // A leaving peer waits for this reply to its announcement (E18).
+  // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;

@@ -30,7 +30,7 @@ export function trackPromiseStored(s: ReplicaState, epoch: Epoch): void {
 }
 
 /**
- * Records an epoch number seen in a message; this peer's next epoch must exceed it. A joining peer with an empty log
+ * Records an epoch number seen in a frame; this peer's next epoch must exceed it. A joining peer with an empty log
  * ignores it: it cannot lead, and would carry a malicious peer's number into the group.
  */
 export function observeEpochNumber(s: ReplicaState, number: number): void {

@@ -14,7 +14,7 @@ import type { PeerId } from '../types.ts';
 /** Follows the provisional leader `from`, unless this peer has a better leader or outranks it. */
 export function considerProvisional(s: ReplicaState, from: PeerId, run: ProvisionalRun): void {
   if (run.leader !== from || s.hasDiverged || !isConnected(s, from)) return;
-  const goesBeforeSelf = isOutranked(s, from);
+  const outranksSelf = isOutranked(s, from);
   const { role } = s;
   switch (role.kind) {
     case 'leading':
@@ -27,11 +27,11 @@ export function considerProvisional(s: ReplicaState, from: PeerId, run: Provisio
       if (sameRun(role.run, run) || rankOf(s, role.leader) > rankOf(s, from)) return;
       break;
     case 'leading-provisionally':
-      if (!goesBeforeSelf) return;
+      if (!outranksSelf) return;
       break;
     case 'leaderless':
       // A higher voter campaigns itself rather than follow a lower one.
-      if (!goesBeforeSelf && isSelfVoter(s) && !isStandingDown(s)) return;
+      if (!outranksSelf && isSelfVoter(s) && !isStandingDown(s)) return;
       break;
   }
   if (s.attempt !== null && s.attempt.kind !== 'pre-voting') return;

@@ -6,7 +6,7 @@ import { addressesToDial } from '../membership/addresses.ts';
 import type { ReplicaState } from '../state.ts';
 import type { PeerId } from '../types.ts';
 
-/** A dial to this peer has failed at each of its addresses. */
+/** Records, during the grace period, that a dial to this peer has failed at each of its addresses. */
 export function onUnreached(s: ReplicaState, id: PeerId): void {
   if (isStarting(s)) (s.unreached as Set<PeerId>).add(id);
 }

@@ -10,7 +10,7 @@ import type { Member } from '../../model.ts';
 
 /**
  * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
- * stored peers known only by hearsay, and on stored non-voters met directly.
+ * stored peers known only from others' ADDRESSES, and on stored non-voters met directly.
  */
 const ADDRESSES_MAX = 256;
 
@@ -54,14 +54,14 @@ function hasVoterConnection(s: ReplicaState): boolean {
  * addresses: the recipient shows their messages but need not dial them (V10).
  */
 export function introductions(s: ReplicaState): readonly Member[] {
-  const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
+  const hasOpenConnection = ({ member: { id, key } }: KnownPeer): boolean => {
     const peer = s.peers.get(id);
     return peer?.isTransportOpen === true && peer.key === key;
   };
   const met = knownMembers(s, ({ nonce }) => nonce !== 0);
   return votersAnd(s, [
     ...knownMembers(s, ({ bound }) => bound),
-    ...knownMembers(s, isHere),
+    ...knownMembers(s, hasOpenConnection),
     ...met.map((member) => ({ ...member, address: '' })),
   ]).slice(0, ADDRESSES_MAX);
 }
@@ -87,8 +87,8 @@ export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
   for (const member of members) {
     if (member.key === s.self.key) continue;
     const known = s.knownPeers.get(member.key);
-    const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
-    if (!isNews) continue;
+    const shouldSave = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
+    if (!shouldSave) continue;
     saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
     markAddressesDirty(s);
     if (known === undefined) room--;

@@ -50,9 +50,9 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   if (restarted) unfollowRestartedLeader(s, peer.id);
   markStatusDirty(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
-  greet(s, peer.id);
+  announceLeadership(s, peer.id);
   if (leaderRoute(s) === peer.id) resubmit(s);
-  askAgain(s, peer.id);
+  repeatLostRequests(s, peer.id);
 }
 
 /**
@@ -79,7 +79,7 @@ function unfollowRestartedLeader(s: ReplicaState, peer: PeerId): void {
 }
 
 /** Repeats the requests and replies that may have been lost with the old connection. */
-function askAgain(s: ReplicaState, peer: PeerId): void {
+function repeatLostRequests(s: ReplicaState, peer: PeerId): void {
   onReconnectedToLeader(s, peer);
   retryCatchUpOnReconnect(s, peer);
   retryAttemptOnReconnect(s, peer);
@@ -114,7 +114,7 @@ export function refusalByKnownPeers(
 }
 
 /** A leader announces itself to a newly connected peer at once. */
-function greet(s: ReplicaState, peer: PeerId): void {
+function announceLeadership(s: ReplicaState, peer: PeerId): void {
   const { role } = s;
   if (role.kind === 'leading') {
     startProgress(s, role, peer);
@@ -137,8 +137,8 @@ export function persistReportedPromise(
   if (known === undefined && !wasVoter(s, peer) && roomForStrangers(s, 'met') <= 0) return;
   const isSameVoter = known?.member.id === id;
   const isHigher = !isSameVoter || compareEpochs(promised, known.promised) > 0;
-  const isThere = isSameVoter && known.member.address === address;
-  if (!isHigher && known.nonce === nonce && isThere) return;
+  const hasSameAddress = isSameVoter && known.member.address === address;
+  if (!isHigher && known.nonce === nonce && hasSameAddress) return;
   const bound = isSameVoter && known.bound;
   // A voter's name comes from the voter set.
   const member: Member = bound ? { ...known.member, address } : { id, key, name, address };

@@ -49,16 +49,18 @@ function mayGo(s: ReplicaState): boolean {
   const { droppedBy } = s.membership;
   if (droppedBy !== null) return isKnownAsFinal(s, droppedBy);
   if (!hasHandedOver(s)) return false;
-  if (!isSelfVoter(s)) return !mayBeListedYet(s) && !isVoteNeeded(s);
+  if (!isSelfVoter(s)) return !mayStillBecomeVoter(s) && !isVoteNeeded(s);
   const voters = newestVoterSet(s)?.voters.length ?? 0;
   // Without a quorum nothing commits, so waiting is pointless. An established leader implies a quorum.
   const canDecide = s.role.kind === 'following' || hearsQuorum(s);
   if (canDecide && strandsJoiningPeers(s)) return false;
-  if (voters < VOTERS_KEPT) return nobodyStays(s);
+  if (voters < VOTERS_KEPT) return areOthersAllLeaving(s);
   if (!canDecide) return true;
   const isAllFinal = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
   // A leader stays until its successor is elected, because the election may need its promise.
-  return isAllFinal && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
+  return (
+    isAllFinal && voters === VOTERS_KEPT && (s.role.kind === 'following' || areOthersAllLeaving(s))
+  );
 }
 
 /**
@@ -83,10 +85,10 @@ function hasHandedOver({ role, pending, ordering }: ReplicaState): boolean {
 
 /**
  * This process has sent a JOIN, so a voter set that includes it may be in flight. If it exited now, the leader of a
- * group of one would be blocked. The risk ends once the leader has seen the leave announcement and this peer has
+ * group of one would lose its quorum. The risk ends once the leader has seen the leave announcement and this peer has
  * everything appended before it. If the leader fails first, this peer waits for it; the host bounds the wait.
  */
-function mayBeListedYet(s: ReplicaState): boolean {
+function mayStillBecomeVoter(s: ReplicaState): boolean {
   if (!s.membership.askedToJoin) return false;
   const { role } = s;
   if (role.kind !== 'following') return true;
@@ -97,7 +99,7 @@ function mayBeListedYet(s: ReplicaState): boolean {
 
 /**
  * The voter set without this peer is in its log but not final. Until it is, the previous set still needs this peer's
- * ACK, which may not even be durable yet. Delivery signals the commit; the host bounds the wait.
+ * ACK, which may not even be durable yet. This peer waits until the set is final here; the host bounds the wait.
  */
 function isVoteNeeded(s: ReplicaState): boolean {
   const voterSet = newestVoterSet(s);
@@ -125,7 +127,7 @@ function strandsJoiningPeers(s: ReplicaState): boolean {
 }
 
 /** This is the last voter, or all other voters have announced their leave, or all connected ones have. */
-function nobodyStays(s: ReplicaState): boolean {
+function areOthersAllLeaving(s: ReplicaState): boolean {
   const others = (newestVoterSet(s)?.voters ?? []).filter(({ id }) => id !== s.self.id);
   const isLeaving = ({ id }: Member): boolean => s.peers.get(id)?.leaving === true;
   if (others.every(isLeaving)) return true;

@@ -1,6 +1,7 @@
 /**
  * Learners: full members that never ask for a vote, because their process may be suspended or their storage erased at
- * any time. The host derives them from the log. They are not strangers, but their claims are not trusted either.
+ * any time. The host derives them from the log. They are exempt from the rate limits for strangers (unknown non-voters),
+ * but their protocol claims are not trusted (trust.ts).
  */
 import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { Learner } from '../ready.ts';

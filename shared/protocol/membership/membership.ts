@@ -163,9 +163,9 @@ export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
 /** True if the voters other than `who` and the former members still form a quorum. */
 export function canDecideWithout(s: ReplicaState, who: readonly PeerKey[]): boolean {
   const { former } = s.membership;
-  const isLeft = ({ key }: Member): boolean => !who.includes(key) && !former.has(key);
+  const remains = ({ key }: Member): boolean => !who.includes(key) && !former.has(key);
   const voterSets = activeVoterSets(s);
-  return voterSets.length > 0 && voterSets.every(({ voters }) => isQuorum(voters, isLeft));
+  return voterSets.length > 0 && voterSets.every(({ voters }) => isQuorum(voters, remains));
 }
 
 /** Drops the queued JOIN and LEAVE of a restarted peer: they came from its previous process. */
@@ -285,7 +285,8 @@ function nextVoters(
   const joining = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
-  // A learner adds only its successor: in a voter set of three, a leader of an older version would never remove the learner (E13).
+  // A leading learner adds only the one voter that will replace it: in a voter set of three,
+  // a leader of an older version would never remove the learner (E13).
   const next = withJoiningPeers(s, old, s.isLearner && old.length > 1 ? [] : joining);
   for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) trackGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);
@@ -308,7 +309,9 @@ function withJoiningPeers(
   for (let count = joining.length; ; count--) {
     const added = joining.slice(0, count);
     const gone = votersToRemove(s, old, added);
-    const staying = old.filter(({ id }) => !gone.has(id)).map((voter) => renewed(s, voter));
+    const staying = old
+      .filter(({ id }) => !gone.has(id))
+      .map((voter) => withCurrentDetails(s, voter));
     if (count === 0) return staying;
     const next = sorted([...staying, ...added]);
     if (next.length <= VOTERS_MAX && canAdd(s, old, next)) return next;
@@ -316,9 +319,9 @@ function withJoiningPeers(
 }
 
 /** The voter with its current name and address. */
-function renewed(s: ReplicaState, voter: Member): Member {
-  const now = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
-  return now?.key === voter.key ? now : voter;
+function withCurrentDetails(s: ReplicaState, voter: Member): Member {
+  const current = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
+  return current?.key === voter.key ? current : voter;
 }
 
 /** The voter itself is connected, not another key under its id. */
@@ -337,8 +340,9 @@ function votersToRemove(
   old: readonly Member[],
   added: readonly Member[],
 ): ReadonlySet<PeerId> {
-  const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
-  const lost = old
+  const removableCount =
+    old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
+  const alwaysRemoved = old
     .filter((voter) => isFormerOrRenumbered(s, voter) || hasResigned(s, voter))
     .map(({ id }) => id);
   const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
@@ -348,8 +352,11 @@ function votersToRemove(
   const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesJoiningPeer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
-  for (const id of lost) inTurn.delete(id);
-  const gone = new Set([...lost, ...[...inTurn].slice(0, Math.max(0, spare - lost.length))]);
+  for (const id of alwaysRemoved) inTurn.delete(id);
+  const gone = new Set([
+    ...alwaysRemoved,
+    ...[...inTurn].slice(0, Math.max(0, removableCount - alwaysRemoved.length)),
+  ]);
   const staying = old.filter(({ id }) => !gone.has(id));
   if (!isQuorum(staying, (voter) => isVoterConnected(s, voter))) {
     for (const voter of old) if (isVoterConnected(s, voter)) gone.delete(voter.id);
@@ -469,16 +476,16 @@ function hasLeftOrTimedOut(s: ReplicaState, id: PeerId): boolean {
   const since = s.membership.unheardSince.get(id);
   if (since === undefined) return false;
   const { evictAfterMs, evictMaxMs } = s.config;
-  const patience = Math.min(evictAfterMs * 2 ** (s.membership.evictions.get(id) ?? 0), evictMaxMs);
-  return s.now - since >= patience;
+  const timeoutMs = Math.min(evictAfterMs * 2 ** (s.membership.evictions.get(id) ?? 0), evictMaxMs);
+  return s.now - since >= timeoutMs;
 }
 
 /** Records a voter's removal. An eviction, unlike a graceful leave, doubles its next eviction timeout. */
 function trackGone(s: ReplicaState, id: PeerId): void {
   const { unheardSince, leaves, evictions } = s.membership as MembershipState;
   unheardSince.delete(id);
-  const saidGoodbye = leaves.has(id) || s.peers.get(id)?.leaving === true;
-  if (!saidGoodbye) evictions.set(id, (evictions.get(id) ?? 0) + 1);
+  const leftGracefully = leaves.has(id) || s.peers.get(id)?.leaving === true;
+  if (!leftGracefully) evictions.set(id, (evictions.get(id) ?? 0) + 1);
 }
 
 function isHeardBySomeone(
@@ -561,7 +568,7 @@ export function waitsToLead(s: ReplicaState, key: PeerKey): boolean {
 /** The newest voter set is final: this may complete this peer's join, or let a leaving peer go. */
 export function onNewestVoterSetFinal(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
-  // A leaving peer waits for this commit index (E23).
+  // Send heartbeats to leaving peers at once: they wait for this commit index (E23).
   for (const peer of s.peers.values()) if (peer.leaving) peer.nextHeartbeatAt = s.now;
   if (isSelfVoter(s)) {
     if (s.isLearner) sendHeartbeatsSoon(s);

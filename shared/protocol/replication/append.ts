@@ -73,10 +73,10 @@ export function appendFromPeer(
   if (epochAtPrev !== undefined && compareEpochs(epochAtPrev, prev.epoch) !== 0) {
     return prev.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   }
-  let known = 0;
-  while (known < entries.length && isInOwnLog(s, entries[known] as Entry)) known++;
-  if (known === entries.length) return 'adopted';
-  const fresh = known === 0 ? entries : entries.slice(known);
+  let heldCount = 0;
+  while (heldCount < entries.length && isInOwnLog(s, entries[heldCount] as Entry)) heldCount++;
+  if (heldCount === entries.length) return 'adopted';
+  const fresh = heldCount === 0 ? entries : entries.slice(heldCount);
   const first = must(fresh[0], 'something is new');
   if (first.seq <= s.commitIndex) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   if (first.seq > log.last.seq + 1 || !isChain(s, fresh)) return 'damaged';
@@ -136,9 +136,9 @@ function truncateSuffix(
   const removed = s.log.truncateAfter(seq);
   forgetBeyond(s, seq);
   write(s, { kind: 'cut', after: seq });
-  const kept = new Set<MessageId>(replacement.map((entry) => entry.id));
+  const replacementIds = new Set<MessageId>(replacement.map((entry) => entry.id));
   const messages = removed
-    .filter((entry) => entry.kind === 'message' && !kept.has(entry.id))
+    .filter((entry) => entry.kind === 'message' && !replacementIds.has(entry.id))
     .map(messageOf);
   if (messages.length > 0) {
     s.pending.addFront(messages);

@@ -156,14 +156,14 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
   // A diverged peer must not spread its history.
   if (s.hasDiverged) return;
   const { after, epoch } = fetch;
-  const whole = epoch !== null;
-  if (whole && compareEpochs(epoch, s.promised) !== 0) return refuseFetch(s, from, fetch);
-  const limit = whole ? s.log.last.seq : s.commitIndex;
-  const own = s.log.epochAt(after.seq);
-  const older = after.seq < s.log.first - 1;
+  const wantsWholeLog = epoch !== null;
+  if (wantsWholeLog && compareEpochs(epoch, s.promised) !== 0) return refuseFetch(s, from, fetch);
+  const limit = wantsWholeLog ? s.log.last.seq : s.commitIndex;
+  const ownEpoch = s.log.epochAt(after.seq);
+  const isOnDiskOnly = after.seq < s.log.first - 1;
   if (
     after.seq > limit ||
-    (!older && (own === undefined || compareEpochs(own, after.epoch) !== 0))
+    (!isOnDiskOnly && (ownEpoch === undefined || compareEpochs(ownEpoch, after.epoch) !== 0))
   ) {
     return refuseFetch(s, from, fetch);
   }
@@ -175,7 +175,7 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
     limit,
     commitIndex: s.commitIndex,
   };
-  if (!older) {
+  if (!isOnDiskOnly) {
     sendEntries(s, serving, batchAfter(s, after.seq, limit));
     return;
   }

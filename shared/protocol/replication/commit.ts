@@ -22,8 +22,8 @@ export function commitTo(s: ReplicaState, seq: number): void {
   dropProvisionalPositions(s, entries);
   for (const entry of entries) if (entry.kind === 'voters') onVoterSetFinal(s, entry);
   const { tailEntries, tailEntriesForLaggards, tailBytes } = s.config;
-  const kept = hasLaggingFollower(s) ? tailEntriesForLaggards : tailEntries;
-  s.log.trim(Math.min(seq, lookupFloor(s)), { entries: kept, bytes: tailBytes });
+  const entriesToCache = hasLaggingFollower(s) ? tailEntriesForLaggards : tailEntries;
+  s.log.trim(Math.min(seq, lookupFloor(s)), { entries: entriesToCache, bytes: tailBytes });
 }
 
 /** This peer is the leader, and a connected follower is catching up by FETCH. */

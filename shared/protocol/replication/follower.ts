@@ -112,8 +112,8 @@ export function followCommitIndex(s: ReplicaState, peer: PeerState, heartbeat: H
     commitTo(s, commitIndex);
     return;
   }
-  const served = s.role.kind === 'following' && s.role.via === null && !s.role.behind;
-  if (!served) startCatchUp(s, commitIndex);
+  const isFedByLeader = s.role.kind === 'following' && s.role.via === null && !s.role.behind;
+  if (!isFedByLeader) startCatchUp(s, commitIndex);
 }
 
 /** After reconnecting to the leader, repeats the ACK, BEHIND, JOIN or LEAVE that may have been lost. */

@@ -152,8 +152,8 @@ export function onBehind(s: ReplicaState, role: Leading, from: PeerId, behind: B
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(behind.epoch, role.epoch) !== 0) return;
   const { last, commitIndex } = behind;
-  const here = s.log.epochAt(last.seq);
-  const isEqual = here !== undefined && compareEpochs(here, last.epoch) === 0;
+  const ownEpoch = s.log.epochAt(last.seq);
+  const isEqual = ownEpoch !== undefined && compareEpochs(ownEpoch, last.epoch) === 0;
   progress.reportedSeq = isEqual ? last.seq : commitIndex;
   resetInflight(progress);
   progress.lagging = progress.reportedSeq + 1 < s.log.first;

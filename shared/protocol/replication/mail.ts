@@ -70,7 +70,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
   if (wasBlocked && s.candidacy.winner === null) clearElectionDelay(s);
 }
 
-/** True if checkpoints signed by this key are believed (M3). With an empty log, that depends on their entries. */
+/** True if this key's checkpoints are trusted (M3). With an empty log, `onCheckpoint` also requires their entries to list it as a voter. */
 export function trustsCheckpointBy(s: ReplicaState, by: PeerKey): boolean {
   if (s.membership.former.has(by) || s.mail.divergedSigners.has(by)) return false;
   return s.log.voterSets.length === 0 || voterIdOf(s, by) !== null;
@@ -85,8 +85,8 @@ function onCheckpoint(s: ReplicaState, checkpoint: Checkpoint): void {
     return;
   }
   if (s.attempt?.kind === 'synchronising') return;
-  if (segment !== null && !holds(s, seq, hash)) adoptSegment(s, checkpoint, segment.entries);
-  if (holds(s, seq, hash)) commitCheckpoint(s, seq);
+  if (segment !== null && !hasHashAt(s, seq, hash)) adoptSegment(s, checkpoint, segment.entries);
+  if (hasHashAt(s, seq, hash)) commitCheckpoint(s, seq);
   else
     (s.mail as ReplicaMailState).checkpointsAhead.set(
       by,
@@ -102,7 +102,7 @@ function hasVoter(entries: readonly Entry[], key: PeerKey): boolean {
 }
 
 /** True if the log has this chain hash at `seq`, in memory. */
-function holds({ log }: ReplicaState, seq: Seq, hash: Uint8Array): boolean {
+function hasHashAt({ log }: ReplicaState, seq: Seq, hash: Uint8Array): boolean {
   const own = log.hashAt(seq);
   return own !== undefined && bytesEqual(own, hash);
 }
@@ -128,7 +128,7 @@ function adoptSegment(s: ReplicaState, { seq, hash }: Checkpoint, entries: reado
  * epoch twice, and log matching, which compares only epochs, would keep its entries.
  */
 function dropReusedPositions(s: ReplicaState, final: readonly Entry[]): void {
-  const first = final.find(({ seq, hash }) => !holds(s, seq, hash));
+  const first = final.find(({ seq, hash }) => !hasHashAt(s, seq, hash));
   const own = first === undefined ? undefined : s.log.at(first.seq);
   if (first === undefined || own === undefined || compareEpochs(own.epoch, first.epoch) !== 0)
     return;
@@ -147,7 +147,7 @@ function commitCheckpoint(s: ReplicaState, seq: Seq): void {
 function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {
   const { seq, hash } = checkpoint;
   if (s.log.hashAt(seq) !== undefined) {
-    if (!holds(s, seq, hash)) onContradiction(s, checkpoint);
+    if (!hasHashAt(s, seq, hash)) onContradiction(s, checkpoint);
   } else if (seq > 0) {
     const request = nextRequest(s);
     (s.mail as ReplicaMailState).checkpointReads.set(request, { ...checkpoint, segment: null });

@@ -5,7 +5,7 @@
  */
 import type { MessageId, PeerId } from '../types.ts';
 
-interface Asked {
+interface PeerRequests {
   /** In the order of the offer. */
   readonly ids: Set<MessageId>;
   /** Ids in the outstanding WANT; empty if there is none. */
@@ -18,7 +18,7 @@ const NOTHING: ReadonlySet<MessageId> = new Set();
 
 /** Missing messages, grouped by the peer from which they are requested. */
 export class MissingMessages {
-  readonly #peers = new Map<PeerId, Asked>();
+  readonly #peers = new Map<PeerId, PeerRequests>();
   /** The ids requested from any peer. */
   readonly #all = new Set<MessageId>();
 
@@ -35,14 +35,14 @@ export class MissingMessages {
     now: number,
     most = Number.POSITIVE_INFINITY,
   ): readonly MessageId[] {
-    const asked = this.#peers.get(peer) ?? { ids: new Set(), asking: NOTHING, since: now };
-    this.#peers.set(peer, asked);
+    const requests = this.#peers.get(peer) ?? { ids: new Set(), asking: NOTHING, since: now };
+    this.#peers.set(peer, requests);
     const added: MessageId[] = [];
     for (const id of ids) {
-      if (asked.ids.size >= most) break;
+      if (requests.ids.size >= most) break;
       if (this.#all.has(id)) continue;
       this.#all.add(id);
-      asked.ids.add(id);
+      requests.ids.add(id);
       added.push(id);
     }
     return added;
@@ -50,15 +50,15 @@ export class MissingMessages {
 
   /** The next ids to request from `peer`, at most `count`; none while a request is outstanding. */
   next(peer: PeerId, count: number, now: number): readonly MessageId[] {
-    const asked = this.#peers.get(peer);
-    if (asked === undefined || asked.asking.size > 0) return [];
+    const requests = this.#peers.get(peer);
+    if (requests === undefined || requests.asking.size > 0) return [];
     const ids: MessageId[] = [];
-    for (const id of asked.ids) {
+    for (const id of requests.ids) {
       if (ids.length === count) break;
       ids.push(id);
     }
-    asked.asking = new Set(ids);
-    asked.since = now;
+    requests.asking = new Set(ids);
+    requests.since = now;
     return ids;
   }
 
@@ -68,25 +68,25 @@ export class MissingMessages {
    * the peer do not count as a reply.
    */
   received(peer: PeerId, ids: readonly MessageId[]): void {
-    const asked = this.#peers.get(peer);
-    if (asked === undefined) return;
-    const last = ids.findLast((id) => asked.asking.has(id));
+    const requests = this.#peers.get(peer);
+    if (requests === undefined) return;
+    const last = ids.findLast((id) => requests.asking.has(id));
     if (last === undefined) {
-      for (const id of ids) this.#remove(asked, id);
+      for (const id of ids) this.#remove(requests, id);
       return;
     }
-    asked.asking = NOTHING;
+    requests.asking = NOTHING;
     // One pass: repeatedly iterating a Set from its start is slow, because it must skip the deleted slots.
-    for (const id of asked.ids) {
-      this.#remove(asked, id);
+    for (const id of requests.ids) {
+      this.#remove(requests, id);
       if (id === last) break;
     }
   }
 
   /** Drops ids that have arrived or are no longer needed. */
   forget(peer: PeerId, ids: readonly MessageId[]): void {
-    const asked = this.#peers.get(peer);
-    if (asked !== undefined) for (const id of ids) this.#remove(asked, id);
+    const requests = this.#peers.get(peer);
+    if (requests !== undefined) for (const id of ids) this.#remove(requests, id);
   }
 
   /** Drops the peers that have not replied since `before`, so that their ids can be requested elsewhere. */
@@ -110,7 +110,7 @@ export class MissingMessages {
     this.#all.clear();
   }
 
-  #remove(asked: Asked, id: MessageId): void {
-    if (asked.ids.delete(id)) this.#all.delete(id);
+  #remove(requests: PeerRequests, id: MessageId): void {
+    if (requests.ids.delete(id)) this.#all.delete(id);
   }
 }

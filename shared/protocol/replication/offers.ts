@@ -63,7 +63,7 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: PendingOffer): voi
   // requested messages.
   s.missingMessages.dropIfSilent(from, s.now - s.config.resubmitMs);
   if (role.kind === 'following-provisionally') {
-    // The provisional leader sends messages together with their positions.
+    // Request even messages that are already here if they lack a position: the provisional leader sends both together.
     const lacks = (id: MessageId): boolean => !s.ordering.positions.has(id) && !isFinal(s, id);
     if (role.leader === from) ask(s, from, offer.ids.filter(lacks));
     return;
@@ -124,8 +124,8 @@ export function sendWant(s: ReplicaState, to: PeerId): void {
  */
 export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
   const run = s.role.kind === 'leading-provisionally' ? s.role.run : null;
-  const isUnknownThere = s.peers.get(from)?.heartbeat?.knowsYou === false;
-  const aboveSeq = isUnknownThere ? 0 : s.commitIndex;
+  const isStrangerToRequester = s.peers.get(from)?.heartbeat?.knowsYou === false;
+  const aboveSeq = isStrangerToRequester ? 0 : s.commitIndex;
   const messages: Message[] = [];
   let bytes = 0;
   let first: number | null = null;
@@ -142,7 +142,8 @@ export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
   }
   const [oldest] = want.ids;
   if (messages.length === 0) {
-    if (isUnknownThere && oldest !== undefined && s.log.first > 1) readMessage(s, oldest, from);
+    if (isStrangerToRequester && oldest !== undefined && s.log.first > 1)
+      readMessage(s, oldest, from);
     return;
   }
   if (run === null || first === null) send(s, from, { kind: 'submit', messages });

@@ -153,21 +153,23 @@ export function onTentative(s: ReplicaState, from: PeerId, tentative: Tentative)
 
 /** Continues with the result of a `find-ids` disk read. */
 export function onIdsFound(s: ReplicaState, request: number, found: readonly MessageId[]): void {
-  const question = takeIdLookup(s, request);
-  if (question === undefined) return;
+  const lookup = takeIdLookup(s, request);
+  if (lookup === undefined) return;
   const inLog = new Set(found);
-  if (question.kind === 'offer') {
-    const here = question.ids.filter((id) => inLog.has(id) || s.log.has(id) || s.pending.has(id));
-    s.missingMessages.forget(question.from, here);
-    sendWant(s, question.from);
+  if (lookup.kind === 'offer') {
+    const alreadyHeld = lookup.ids.filter(
+      (id) => inLog.has(id) || s.log.has(id) || s.pending.has(id),
+    );
+    s.missingMessages.forget(lookup.from, alreadyHeld);
+    sendWant(s, lookup.from);
     return;
   }
-  if (question.kind === 'mail') {
-    const detached = attachMailed(s, question.messages, inLog);
+  if (lookup.kind === 'mail') {
+    const detached = attachMailed(s, lookup.messages, inLog);
     if (detached.length > 0) emit(s, { kind: 'detached', messages: detached });
     return;
   }
-  for (const sub of question.submissions) {
+  for (const sub of lookup.submissions) {
     const { id, after } = sub.message;
     if (inLog.has(id) || s.log.has(id)) continue;
     const verdict = orderabilityOf(s, sub.message);

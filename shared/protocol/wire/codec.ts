@@ -1,6 +1,6 @@
 /**
- * Binary codec for the protocol messages. It is hand-written because that costs a fraction of a general format per
- * message, and gives each message exactly one encoding. The decoder treats input as untrusted: it rejects, with a
+ * Binary codec for the protocol's frames. It is hand-written because that costs a fraction of a general format per
+ * frame, and gives each frame exactly one encoding. The decoder treats input as untrusted: it rejects, with a
  * reason, anything that would not re-encode to the same bytes, except that it ignores trailing bytes. It never throws,
  * and never allocates from an unchecked length. Decoded messages do not alias the input, so a retained message does not
  * pin a socket buffer; the small fields of one frame share blocks of at most 8 KiB.
@@ -43,28 +43,28 @@ export {
 } from './entry-codec.ts';
 
 type Kind = ProtocolFrame['kind'];
-type MessageOf<K extends Kind> = Extract<ProtocolFrame, { kind: K }>;
+type FrameOf<K extends Kind> = Extract<ProtocolFrame, { kind: K }>;
 
-interface Codec<Message> {
+interface Codec<Frame> {
   /** The kind byte. Those from 0xe0 belong to ephemeral.ts, those from 0xf0 to connection-level frames. */
   readonly code: number;
-  readonly write: (w: ByteWriter, message: Message) => void;
-  readonly read: (r: ByteReader) => Message;
+  readonly write: (w: ByteWriter, frame: Frame) => void;
+  readonly read: (r: ByteReader) => Frame;
 }
 
-const CODECS: { readonly [K in Kind]: Codec<MessageOf<K>> } = {
+const CODECS: { readonly [K in Kind]: Codec<FrameOf<K>> } = {
   heartbeat: { code: 0x01, write: writeHeartbeat, read: readHeartbeat },
   election: {
     code: 0x02,
     write: (w, message) => {
       w.u53(message.round);
       writePosition(w, message.last);
-      writeElectorate(w, message.voterSet);
+      writeVoterIds(w, message.voterSet);
     },
     read: (r) => {
       const round = r.u53();
       const last = readPosition(r);
-      const voterSet = readElectorate(r);
+      const voterSet = readVoterIds(r);
       if (voterSet.length === 0 && last.seq > 0) r.fail('empty list of voters');
       return { kind: 'election', round, last, voterSet };
     },
@@ -78,9 +78,9 @@ const CODECS: { readonly [K in Kind]: Codec<MessageOf<K>> } = {
     code: 0x04,
     write: (w, message) => {
       w.u53(message.round);
-      writeLogView(w, message);
+      writeLogSummary(w, message);
     },
-    read: (r) => ({ kind: 'support', round: r.u53(), ...readLogView(r) }),
+    read: (r) => ({ kind: 'support', round: r.u53(), ...readLogSummary(r) }),
   },
   refuse: {
     code: 0x05,
@@ -99,9 +99,9 @@ const CODECS: { readonly [K in Kind]: Codec<MessageOf<K>> } = {
     code: 0x07,
     write: (w, message) => {
       writeEpoch(w, message.epoch);
-      writeLogView(w, message);
+      writeLogSummary(w, message);
     },
-    read: (r) => ({ kind: 'promise', epoch: readEpoch(r), ...readLogView(r) }),
+    read: (r) => ({ kind: 'promise', epoch: readEpoch(r), ...readLogSummary(r) }),
   },
   reject: {
     code: 0x08,
@@ -257,7 +257,7 @@ export const CONNECTION_KINDS_FROM = 0xf0;
 const shared = new ByteWriter();
 
 /**
- * The payload of one frame, with `headroom` zero bytes in front for the caller's own header. A message
+ * The payload of one frame, with `headroom` zero bytes in front for the caller's own header. A frame
  * that breaks the rules of the layout (ids, lengths, order of lists) is a bug and is asserted.
  */
 export function encodeProtocolFrame(frame: ProtocolFrame, headroom = 0): Uint8Array {
@@ -288,7 +288,7 @@ const SYNCHRONISING = 0x08;
 const HAS_ECHO = 0x10;
 const KNOWS_YOU = 0x20;
 
-function writeHeartbeat(w: ByteWriter, message: MessageOf<'heartbeat'>): void {
+function writeHeartbeat(w: ByteWriter, message: FrameOf<'heartbeat'>): void {
   const { run, synchronising, echo } = message;
   w.u8(
     (message.established ? ESTABLISHED : 0) |
@@ -332,7 +332,7 @@ function writeIds(w: ByteWriter, ids: readonly string[]): void {
   for (const id of ids) w.uuid(id);
 }
 
-function writeElectorate(w: ByteWriter, voterSet: VoterIds): void {
+function writeVoterIds(w: ByteWriter, voterSet: VoterIds): void {
   assert(voterSet.length <= VOTERS_MAX, 'too many voters');
   w.u16(voterSet.length);
   let before = 0;
@@ -344,18 +344,18 @@ function writeElectorate(w: ByteWriter, voterSet: VoterIds): void {
   }
 }
 
-function writeLogView(w: ByteWriter, view: LogSummary): void {
+function writeLogSummary(w: ByteWriter, view: LogSummary): void {
   writePosition(w, view.last);
   w.u53(view.commitIndex);
   assert(view.voterSets.length <= 2, 'more than two active voter sets');
   w.u8(view.voterSets.length);
   for (const voterSet of view.voterSets) {
     assert(voterSet.length > 0, 'empty list of voters');
-    writeElectorate(w, voterSet);
+    writeVoterIds(w, voterSet);
   }
 }
 
-function readHeartbeat(r: ByteReader): MessageOf<'heartbeat'> {
+function readHeartbeat(r: ByteReader): FrameOf<'heartbeat'> {
   const flags = r.u8();
   if (flags > 0x3f) r.fail('unknown flags of a heartbeat');
   const leader = r.peerOrZero();
@@ -402,21 +402,21 @@ function readHears(r: ByteReader): number[] {
 }
 
 /** A peer has no voter set while its log is empty, or just after it has followed a fork. */
-function readLogView(r: ByteReader): LogSummary {
+function readLogSummary(r: ByteReader): LogSummary {
   const last = readPosition(r);
   const commitIndex = r.u53();
   const count = r.u8();
   if (count > 2) r.fail('more than two active voter sets');
   const voterSets: VoterIds[] = [];
   for (let i = 0; i < count && r.error === null; i++) {
-    const voterSet = readElectorate(r);
+    const voterSet = readVoterIds(r);
     if (voterSet.length === 0) r.fail('empty list of voters');
     voterSets.push(voterSet);
   }
   return { last, commitIndex, voterSets };
 }
 
-function readElectorate(r: ByteReader): VoterIds {
+function readVoterIds(r: ByteReader): VoterIds {
   const count = r.count(r.u16(), 4 + KEY_BYTES);
   const voterSet: Pick<Member, 'id' | 'key'>[] = [];
   for (let i = 0; i < count; i++) voterSet.push({ id: r.peer(), key: r.key() });

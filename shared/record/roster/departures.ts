@@ -13,7 +13,7 @@ export class Departures {
     this.#hasValidSignature = hasValidSignature;
   }
 
-  /** Returns what the message's author has done by it; null if it is any other record, or is not valid. */
+  /** Returns whether the message's author has left or returned with it; null for any other record, or an invalid one. */
   apply(message: Message): 'left' | 'returned' | null {
     const { author, body } = message;
     const isReturn = recordTypeOf(body) === MEMBER_NAME && this.keys.has(author);

@@ -1,8 +1,8 @@
 /**
  * The rules of membership: what each membership record does to the members, their devices, the admins and the invites.
  *
- * A person is a branch in the tree of invites. A key that came with a device invite belongs to the person of that
- * invite's maker; any other key is a new person. A key's first valid admission counts, so no device changes its person.
+ * Devices are grouped into persons by the invites that admitted them. A key admitted with a device invite belongs to the person
+ * of that invite's maker; any other key is a new person. Only a key's first valid admission counts, so no device changes its person.
  */
 import {
   type DeviceOrPersonKey,
@@ -186,8 +186,8 @@ export class RosterState {
     this.#admins = null;
   }
 
-  #applyInvite({ author, sentAt }: Message, made: MadeInvite): void {
-    const { device, key, nonce, signature, until, uses } = made;
+  #applyInvite({ author, sentAt }: Message, recorded: MadeInvite): void {
+    const { device, key, nonce, signature, until, uses } = recorded;
     const known = this.invites.get(key);
     // Ignore a record that would overwrite a device invite, so that no member can take the invite over or undo its revocation.
     const isOwnUnrecorded = known?.nonce === null && known.maker === author && !known.isRevoked;

@@ -71,7 +71,7 @@ export class Roster {
   readonly #devices = new Map<PeerKey, DeviceSpan>();
   /** The seqs of departures whose person is still a member on another device. */
   readonly #deviceOnlyDepartures = new Set<Seq>();
-  /** By the final records alone, and by all records in their order of arrival. */
+  /** The devices that have left: `final` by the final records alone, `current` by all records in arrival order. */
   readonly #departures: { readonly final: Departures; readonly current: Departures };
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
@@ -254,16 +254,17 @@ export class Roster {
    */
   applyFinalElsewhere(message: Message): boolean {
     if (!isRemovalOrRetirement(message.body)) return false;
-    const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
+    const pendingVouchers = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
     );
-    const state = before.length === 0 ? this.#final : new RosterState(this.#final);
-    for (const voucher of before) this.#applyTo(state, voucher, null);
+    const state = pendingVouchers.length === 0 ? this.#final : new RosterState(this.#final);
+    for (const voucher of pendingVouchers) this.#applyTo(state, voucher, null);
     if (!excludes(state, message)) return false;
     if (!this.#checks.hasValidSignature(message)) return false;
     const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
     this.#pending.clear();
-    for (const record of [...before, message, ...pending]) this.#pending.set(record.id, record);
+    for (const record of [...pendingVouchers, message, ...pending])
+      this.#pending.set(record.id, record);
     this.#withPending = null;
     return true;
   }
