@@ -21,7 +21,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['direct-partner.ts'],
   ],
   'renderer/': [
-    ['bridge.ts', 'browser-kind.ts', 'resting-caret.ts'],
+    ['bridge.ts', 'browser-kind.ts', 'idle-caret.ts'],
     ['text/'],
     ['store/'],
     ['hooks/'],

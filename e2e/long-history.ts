@@ -18,7 +18,7 @@ import {
   secureRandomBytes,
   sha256,
 } from '../main/peer/keys/identity.ts';
-import { admissionFromTicket } from '../main/peer/keys/invite.ts';
+import { admissionFromBearerInvite } from '../main/peer/keys/invite.ts';
 import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
 import { chainHash } from '../main/peer/record/verification.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
@@ -175,9 +175,9 @@ function* history(messages: number): Generator<Entry[]> {
   const voters = authors.map(({ publicKey: key }, i) => {
     return { id: i + 1, key, name: PEOPLE[i] ?? '', address: `127.0.0.1:${6001 + i}` };
   });
-  const ticket = ticketBy(founder);
+  const bearerInvite = ticketBy(founder);
   const admissions = authors.slice(1).map(({ publicKey }): RecordRequest => {
-    const content = encodeAdmission(admissionFromTicket(ticket, publicKey));
+    const content = encodeAdmission(admissionFromBearerInvite(bearerInvite, publicKey));
     return { sentAt: BEGUN_AT, type: ADMISSION, content };
   });
   let entries = [

@@ -37,7 +37,7 @@ import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { handleInviteLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
-import { PhonePages } from './app/phone-pages.ts';
+import { WebClientHosting } from './app/web-client-hosting.ts';
 import {
   denyDownloads,
   denyHosts,
@@ -186,7 +186,7 @@ async function exitBeforeReady(code: number): Promise<void> {
 function openerFor(
   { bootstrap, leadAfterMs }: AppCommandLine,
   hostServices: Pick<PeerOptions, 'mailbox' | 'nearby' | 'quota' | 'webRtc'>,
-  pages: PhonePages,
+  pages: WebClientHosting,
 ): typeof openPeer {
   const overrides = {
     ...(bootstrap.length > 0 && { bootstrap }),
@@ -331,7 +331,7 @@ function openGroups(
     onChanged: () => manager.notifyChanged(),
   });
   const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
-  const pages: PhonePages = openPages(settingsStore, () => manager);
+  const pages: WebClientHosting = openPages(settingsStore, () => manager);
   const mailServerProvider = mailServerProviderFor(line, settingsStore.folder);
   const hostServices = {
     nearby: discovery,
@@ -402,11 +402,11 @@ function openGroups(
 }
 
 /** The HTTP server that serves the web client to phones. It does not start until it is needed. */
-function openPages(settingsStore: SettingsStore, manager: () => GroupManager): PhonePages {
+function openPages(settingsStore: SettingsStore, manager: () => GroupManager): WebClientHosting {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
     manager().get(group)?.peerHandle?.status().members ?? [];
-  return new PhonePages({ host, settingsStore, membersOf, logger });
+  return new WebClientHosting({ host, settingsStore, membersOf, logger });
 }
 
 /** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `MailServerProvider`. */

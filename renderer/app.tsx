@@ -25,7 +25,7 @@ import { type Sidebars, useSidebars } from './ui/use-sidebars.ts';
 import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
 import { saveDrafts } from './store/before-unload.ts';
-import { earlyChatId } from './store/direct.ts';
+import { chatAwaitingAdmissionId } from './store/direct.ts';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
@@ -65,7 +65,8 @@ function Layout() {
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');
   const hasHeader =
-    useChat((state) => state.phase.kind === 'joining' || earlyChatId(state) !== null) || isOpen;
+    useChat((state) => state.phase.kind === 'joining' || chatAwaitingAdmissionId(state) !== null) ||
+    isOpen;
   const [attempt, setAttempt] = useState(1);
   return (
     <div className="app">
@@ -100,7 +101,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const [typed, setTyped] = useState<Partial<StartFormValues>>(
     location.hash === START_GROUP_FRAGMENT ? { mode: 'start' } : {},
   );
-  const earlyChat = useChat(earlyChatId);
+  const earlyChat = useChat(chatAwaitingAdmissionId);
   const isLinking = useChat(({ app }) => (app.devices?.request ?? null) !== null);
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;

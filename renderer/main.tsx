@@ -7,7 +7,7 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../shared/util/assert.ts';
 import { App } from './app.tsx';
 import { findBridge } from './bridge.ts';
-import { stopCaretWhenIdle } from './resting-caret.ts';
+import { stopCaretWhenIdle } from './idle-caret.ts';
 import { createChatStore } from './store/chat-store.ts';
 import { ChatProvider } from './store/store-context.tsx';
 

@@ -35,7 +35,7 @@ function lonely(
 const offer: ForkAnnouncement = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
 
 test.each<[string, ForkAnnouncement, ForkObservations, string]>([
-  ['it was with them, and nobody else is here', offer, lonely(), 'come-along'],
+  ['it was with them, and nobody else is here', offer, lonely(), 'follow'],
   ['there is a quorum', offer, lonely({ withoutQuorumSince: null }), 'ask'],
   [
     'there is a quorum, and it has just heard of it',
@@ -53,7 +53,7 @@ test.each<[string, ForkAnnouncement, ForkObservations, string]>([
     'the quorum has been gone for 15 seconds',
     offer,
     lonely({ withoutQuorumSince: NOW - 15_000 }),
-    'come-along',
+    'follow',
   ],
   ['with the one who went on there would be a quorum', offer, lonely({ connected: [3] }), 'ask'],
   ['it was not with them', offer, lonely({ partedAt: null }), 'ask'],

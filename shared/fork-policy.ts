@@ -42,10 +42,10 @@ export interface ForkObservations {
 }
 
 /**
- * `wait`: decide later; `ask`: the user decides; `come-along`: follow automatically; `forget`: the announcement has
+ * `wait`: decide later; `ask`: the user decides; `follow`: follow automatically; `forget`: the announcement has
  * expired.
  */
-export type ForkReaction = 'wait' | 'forget' | 'ask' | 'come-along';
+export type ForkReaction = 'wait' | 'forget' | 'ask' | 'follow';
 
 export function reactionToFork(
   announcement: ForkAnnouncement,
@@ -54,14 +54,16 @@ export function reactionToFork(
   const { now, withoutQuorumSince } = observed;
   if (now - announcement.heardAt > ANNOUNCEMENT_EXPIRY_MS) return 'forget';
   if (now - (withoutQuorumSince ?? announcement.since) < MISSING_MS) return 'wait';
-  return withoutQuorumSince !== null && comesAlong(announcement, observed) ? 'come-along' : 'ask';
+  return withoutQuorumSince !== null && followsAutomatically(announcement, observed)
+    ? 'follow'
+    : 'ask';
 }
 
 /**
  * Whether to follow the fork automatically. True if this peer was recently connected to the forking voter, the connected voters would be no
  * quorum even with that voter, and the fork changes none of this peer's final entries.
  */
-function comesAlong(
+function followsAutomatically(
   { by, from }: ForkAnnouncement,
   { now, partedAt, status }: ForkObservations,
 ): boolean {

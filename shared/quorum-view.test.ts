@@ -41,7 +41,7 @@ test('names exactly the voters that can help to complete the quorum', () => {
         expect([lists, here, view]).toMatchObject([
           lists,
           here,
-          { isQuorum: completes([]), wanted: view.absent.filter(helps), anyOneOf: alone },
+          { isQuorum: completes([]), couldHelp: view.absent.filter(helps), anyOneOf: alone },
         ]);
       }
     }
@@ -50,7 +50,7 @@ test('names exactly the voters that can help to complete the quorum', () => {
 
 test('a stale peer that would be a quorum by itself waits for another voter', () => {
   const alone = statusQuorumOf({ id: 2, voterSets: [[1, 2]], peers: [], stale: true });
-  expect(alone).toMatchObject({ isQuorum: false, anyOneOf: [1], wanted: [1] });
+  expect(alone).toMatchObject({ isQuorum: false, anyOneOf: [1], couldHelp: [1] });
   const peers = [{ id: 1, connected: true, suspected: false }];
   expect(statusQuorumOf({ id: 2, voterSets: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
 });

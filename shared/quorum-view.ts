@@ -8,7 +8,7 @@ import type { PeerStatus } from './status/peer.ts';
 
 export interface QuorumView {
   /** Ids of all voters in the active voter sets. */
-  readonly members: readonly PeerId[];
+  readonly voters: readonly PeerId[];
   /** The active voter sets, newest last; two during joint consensus. */
   readonly voterSets: readonly (readonly PeerId[])[];
   readonly connected: readonly PeerId[];
@@ -18,7 +18,7 @@ export interface QuorumView {
   /** Any one of these voters alone would complete the quorum. Empty when it is complete, or when one is not enough. */
   readonly anyOneOf: readonly PeerId[];
   /** Each of these voters could help to complete the quorum, alone or with others. Empty when it is complete. */
-  readonly wanted: readonly PeerId[];
+  readonly couldHelp: readonly PeerId[];
 }
 
 /** Whether these peers are a quorum of each voter set; false if there is none. */
@@ -40,21 +40,21 @@ interface QuorumStatus extends Pick<PeerStatus, 'id' | 'stale' | 'voterSets'> {
 export function statusQuorumOf(status: QuorumStatus): QuorumView {
   const { voterSets } = status;
   const heard = new Set(status.peers.filter(isLive).map((p) => p.id));
-  const members = ascending(new Set(voterSets.flat()));
-  const connected = members.filter((id) => id === status.id || heard.has(id));
-  const absent = members.filter((id) => !connected.includes(id));
+  const voters = ascending(new Set(voterSets.flat()));
+  const connected = voters.filter((id) => id === status.id || heard.has(id));
+  const absent = voters.filter((id) => !connected.includes(id));
   // A stale peer needs one other voter (S12). If it would otherwise be a quorum by itself, any voter will do.
   const lacksOther = status.stale === true && connected.every((id) => id === status.id);
   const suffices = isQuorumOfEach(connected, voterSets);
   const complete = suffices && !lacksOther;
   return {
-    members,
+    voters,
     voterSets,
     connected,
     absent,
     isQuorum: complete,
     anyOneOf: complete ? [] : absent.filter((id) => isQuorumOfEach([...connected, id], voterSets)),
-    wanted: complete ? [] : suffices ? absent : wantedOf({ connected, absent, voterSets }),
+    couldHelp: complete ? [] : suffices ? absent : wantedOf({ connected, absent, voterSets }),
   };
 }
 

@@ -129,8 +129,14 @@ function dropDatabase(when: 'between' | 'during' | 'for good'): void {
 /** Runs in the worker, and fails its writes as a full quota does. DevTools' own override has no effect on these. */
 function fillQuota(): void {
   if (isSecureContext) {
-    Reflect.get(globalThis, 'FileSystemSyncAccessHandle').prototype.write = () => {
-      throw new DOMException('No space', 'QuotaExceededError');
+    const { prototype } = Reflect.get(globalThis, 'FileSystemSyncAccessHandle');
+    const { write } = prototype;
+    let isFull = false;
+    // The quota runs out at the record of “refused”, not at its draft. An earlier write in the background would end the page too soon.
+    prototype.write = function (this: object, bytes: Uint8Array, ...args: unknown[]) {
+      isFull ||= /(?<!")refused/.test(new TextDecoder().decode(bytes));
+      if (isFull) throw new DOMException('No space', 'QuotaExceededError');
+      return write.call(this, bytes, ...args);
     };
     return;
   }

@@ -57,7 +57,7 @@ test.skipIf(!canPlay)(
     // Playwright emulates focus and visibility, even while the window is hidden.
     await app.page.getByRole('button', { name: t.common.newGroup, exact: true }).click();
     await closeWindow(app);
-    await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.goesOn.title} |`));
+    await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.stillRunning.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     ben.send({ cmd: 'send', text: 'Who <b>drives</b>?' });
@@ -109,7 +109,7 @@ test.skipIf(!canPlay)(
     await app.page.getByText(t.delivery.sending).waitFor();
     await app.saveScreenshots('waiting-at-the-door');
     await closeWindow(app);
-    await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.goesOn.title} |`));
+    await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.stillRunning.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     await cluster.startPeer(1);

@@ -94,7 +94,7 @@ async function inviteOfAnother(): Promise<string> {
 async function startAgain(data: string): Promise<number> {
   const settled = wait(settleMs);
   const app = await desk.openDetached(await freePort(), mailbox, {}, data);
-  // Electron 33 cannot stop the caret from blinking (renderer/resting-caret.ts), so blur the field.
+  // Electron 33 cannot stop the caret from blinking (renderer/idle-caret.ts), so blur the field.
   const leaveField = (): Promise<boolean> =>
     app.onPage(false, async (page) => {
       await page.locator('textarea:focus').blur();

@@ -83,8 +83,15 @@ test('the last screen shows and takes text before the worker runs, without a del
   expect(await cached()).not.toContain('regretted');
 
   await page.addInitScript(HOLD_WORKER);
-  await expect.poll(cached).toContain('stays');
-  await page.reload();
+  // Any event empties the file for a moment, also one just before the reload. The held worker then can't rewrite it.
+  const reloadWith = async (content: RegExp): Promise<void> => {
+    await expect.poll(cached).toMatch(content);
+    await page.reload();
+    if (content.test(await cached())) return;
+    await page.evaluate('releaseWorker()');
+    return reloadWith(content);
+  };
+  await reloadWith(/stays/);
   await expect.poll(() => shownTexts(phone)).toContain('stays');
   await phone.say('the page ends before this is accepted');
   await page.reload();
@@ -92,8 +99,7 @@ test('the last screen shows and takes text before the worker runs, without a del
   await expect.poll(() => composer.inputValue()).toBe('the page ends before this is accepted');
 
   await composer.fill('');
-  await expect.poll(cached).toMatch(/"draft":""/);
-  await page.reload();
+  await reloadWith(/"draft":""/);
   await phone.say('written early');
   await composer.fill('still typing');
   await phone.app.saveScreenshots('last-screen');

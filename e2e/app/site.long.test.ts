@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { CDPSession, Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatInvite } from '../../main/peer/keys/invite.ts';
-import { createInvite, ticketOf } from '../../main/peer/keys/invite.ts';
+import { createInvite, bearerInviteOf } from '../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../main/peer/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
@@ -24,7 +24,7 @@ const BYTES_MAX = 300_000;
 const LAPTOP_HEIGHT = 650;
 const folder = join(launcher.folder, 'site');
 const link = formatInvite({
-  ...{ groupId: testGroup.id, ticket: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
+  ...{ groupId: testGroup.id, bearerInvite: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
   ...{ name: '<b>Lake</b> weekend', by: 'Ada' },
 });
 
@@ -173,7 +173,7 @@ test('a phone is asked for no name and offered no download if its link is cut or
   const linkUntil = (until: number): string =>
     formatInvite({
       ...{ groupId: testGroup.id, name: 'Lake', seeds: [], relays: ['wss://relay.test'] },
-      ticket: ticketOf(founder, createInvite(founder, { until, uses: 0 })),
+      bearerInvite: bearerInviteOf(founder, createInvite(founder, { until, uses: 0 })),
     });
   const { damaged, expired, get, name } = siteEnglish.invitation;
   const phone = { system: 'Linux; Android 14; Mobile', width: 360 };

@@ -18,13 +18,16 @@ import {
   sha256,
   recordSignedBytes,
 } from '../../main/peer/keys/identity.ts';
-import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
+import { parseInvite, admissionFromBearerInvite } from '../../main/peer/keys/invite.ts';
 import {
   type Credentials,
   decodeCredentials,
 } from '../../main/peer/network/connection/credentials.ts';
 import type { GroupRoots } from '../../main/peer/keys/group-id.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import {
+  FRAME_HEADER_BYTES,
+  writeFrameHeader,
+} from '../../main/peer/network/connection/frame-codec.ts';
 import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import { decodeProtocolFrame, encodeVoters } from '../../shared/protocol/wire/codec.ts';
@@ -65,9 +68,9 @@ export async function connectRaw(
   const { port } = await victim.event('ready');
   const parsed = parseInvite(await victim.invite());
   if (!parsed.ok) throw new Error(parsed.error);
-  const { groupId, ticket } = parsed.value;
+  const { groupId, bearerInvite } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
+    return { kind: 'invited', admission: admissionFromBearerInvite(bearerInvite, who) };
   };
   return RawPeer.dial({ ...who, port, groupId, credentials, ...(hello && { hello }) });
 }
@@ -81,10 +84,15 @@ export async function claimAdmission(
   const { port } = await victim.event('ready');
   const parsed = parseInvite(link);
   if (!parsed.ok) throw new Error(parsed.error);
-  const { groupId, ticket } = parsed.value;
+  const { groupId, bearerInvite } = parsed.value;
   const roots = await rootsShownTo(await connectRaw(victim, { id }));
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'member', roots, seq: 0, inviteChain: [admissionFromTicket(ticket, who)] };
+    return {
+      kind: 'member',
+      roots,
+      seq: 0,
+      inviteChain: [admissionFromBearerInvite(bearerInvite, who)],
+    };
   };
   const peer = await RawPeer.dial({ id, port, groupId, credentials });
   return { outcome: await peer.join(), peer };
@@ -118,7 +126,7 @@ export async function connectAttacker(
  * it. Returns a stop function.
  */
 export function startSlowloris(links: readonly RawPeer[]): () => void {
-  const frame = sealFrame(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX));
+  const frame = writeFrameHeader(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX));
   for (const link of links) link.write(frame.subarray(0, frame.length / 2));
   let next: NodeJS.Immediate;
   const turn = (): void => {

@@ -4,7 +4,10 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { createIdentity } from '../../main/peer/keys/identity.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import {
+  FRAME_HEADER_BYTES,
+  writeFrameHeader,
+} from '../../main/peer/network/connection/frame-codec.ts';
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { encodeEphemeral } from '../../shared/protocol/ephemeral.ts';
@@ -141,7 +144,7 @@ describe('with an old invite', () => {
       closing.push(() => link.destroy());
       await group.final([1], group.send(1, 1));
       for (let i = 0; i < 10; i++) {
-        link.write(sealFrame(encodeEphemeral({ kind: 'dial-back' }, FRAME_HEADER_BYTES)));
+        link.write(writeFrameHeader(encodeEphemeral({ kind: 'dial-back' }, FRAME_HEADER_BYTES)));
         await pause(50);
       }
       await hasRead(link);

@@ -3,7 +3,10 @@
  * commit messages and agree on one history.
  */
 import { describe, expect, test } from 'vitest';
-import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import {
+  FRAME_HEADER_BYTES,
+  writeFrameHeader,
+} from '../../main/peer/network/connection/frame-codec.ts';
 import { encodeProtocolFrame } from '../../shared/protocol/wire/codec.ts';
 import type { Entry, Epoch } from '../../shared/protocol/types.ts';
 import { appendForgedText, forgedText, hasRead, heartbeat, connectAttacker } from './attacker.ts';
@@ -24,7 +27,7 @@ import {
 /** A decrypted ACK frame. */
 function ackOf(epoch: Epoch): Buffer {
   return Buffer.from(
-    sealFrame(encodeProtocolFrame({ kind: 'ack', epoch, seq: 1 }, FRAME_HEADER_BYTES)),
+    writeFrameHeader(encodeProtocolFrame({ kind: 'ack', epoch, seq: 1 }, FRAME_HEADER_BYTES)),
   );
 }
 

@@ -11,7 +11,7 @@ import { plainNetwork, withTrial } from './trial.ts';
 /** The memory of a small virtual server, MB. */
 const MEMORY_MAX = 256;
 const NEWCOMERS = 20;
-const CALLS_A_SECOND = 500;
+const CALLS_PER_SECOND = 500;
 
 test('a peer with little memory serves its group under all floods at once', async () => {
   await withTrial({ ids: [1, 2, 3], wiring: plainNetwork }, async (group) => {
@@ -22,7 +22,7 @@ test('a peer with little memory serves its group under all floods at once', asyn
       for (let n = 0; n < NEWCOMERS; n++)
         links.push(await connectAttacker(victim, { id: 100 + n }));
       ends.push(
-        startConnectionFlood(group.cluster.portOf(3), CALLS_A_SECOND),
+        startConnectionFlood(group.cluster.portOf(3), CALLS_PER_SECOND),
         startSlowloris(links),
       );
       const flood = group.send(1, 100, 'x'.repeat(48_000));

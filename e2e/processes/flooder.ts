@@ -4,10 +4,13 @@
  */
 import { connect } from 'node:net';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
-import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
+import { parseInvite, admissionFromBearerInvite } from '../../main/peer/keys/invite.ts';
 import { secureRandomBytes, sha256 } from '../../main/peer/keys/identity.ts';
 import type { Credentials } from '../../main/peer/network/connection/credentials.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import {
+  FRAME_HEADER_BYTES,
+  writeFrameHeader,
+} from '../../main/peer/network/connection/frame-codec.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { encodeProtocolFrame } from '../../shared/protocol/wire/codec.ts';
 import type { ProtocolFrame } from '../../shared/protocol/frames.ts';
@@ -27,7 +30,7 @@ import type { Flood } from './trials/floods.ts';
 let sent = 0;
 
 /** Unauthenticated connections per second, across all victims. */
-const CALLS_A_SECOND = 500;
+const CALLS_PER_SECOND = 500;
 /** Maximum bytes buffered for a slow victim. */
 const WAITING_BYTES_MAX = 256 * 1024;
 /** Small frames are batched to the TLS record size, which is cheapest for the attacker. */
@@ -85,9 +88,9 @@ function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolFr
 async function pour(kind: Flood, invite: string, port: number): Promise<void> {
   const parsed = parseInvite(invite);
   if (!parsed.ok) throw new Error(parsed.error);
-  const { groupId, ticket } = parsed.value;
+  const { groupId, bearerInvite } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
+    return { kind: 'invited', admission: admissionFromBearerInvite(bearerInvite, who) };
   };
   for (let id = 1_000; ; id++) {
     const peer = await RawPeer.dial({ id, port, groupId, credentials }).catch(() => null);
@@ -101,7 +104,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
         if (peer.waitingBytes < WAITING_BYTES_MAX) {
           const piece: Uint8Array[] = [];
           for (let bytes = 0; bytes < PIECE_BYTES; sent++) {
-            const frame = sealFrame(encodeProtocolFrame(next(), FRAME_HEADER_BYTES));
+            const frame = writeFrameHeader(encodeProtocolFrame(next(), FRAME_HEADER_BYTES));
             piece.push(frame);
             bytes += frame.length;
           }
@@ -130,7 +133,7 @@ function knock(kind: Flood, ports: readonly number[]): void {
   const began = performance.now();
   let calls = 0;
   setInterval(() => {
-    const due = ((performance.now() - began) / 1_000) * CALLS_A_SECOND;
+    const due = ((performance.now() - began) / 1_000) * CALLS_PER_SECOND;
     for (; calls < due; calls++, sent++) {
       const from =
         kind === 'calls' ? '127.0.0.77' : `127.0.${1 + (calls % 200)}.${1 + (calls % 7)}`;

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseInvite, admissionFromTicket } from '../../main/peer/keys/invite.ts';
+import { parseInvite, admissionFromBearerInvite } from '../../main/peer/keys/invite.ts';
 import { FRAME } from '../../main/peer/network/connection/handshake.ts';
 import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { PeerProcess } from './peer-process.ts';
@@ -27,13 +27,16 @@ test('the holder of an expired invite learns neither the listener’s identity n
   await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const parsed = parseInvite(await group.peer(1).invite({ hours: 1e-6 }));
     if (!parsed.ok) throw new Error(parsed.error);
-    const { groupId: id, ticket } = parsed.value;
+    const { groupId: id, bearerInvite } = parsed.value;
     const { port } = await group.peer(1).event('ready');
     const stranger = await RawPeer.dial({
       id: 9,
       port,
       groupId: id,
-      credentials: (who) => ({ kind: 'invited', admission: admissionFromTicket(ticket, who) }),
+      credentials: (who) => ({
+        kind: 'invited',
+        admission: admissionFromBearerInvite(bearerInvite, who),
+      }),
     });
     closing.push(() => stranger.destroy());
     await stranger.introduce();

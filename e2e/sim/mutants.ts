@@ -108,6 +108,8 @@ export async function scriptFailure(
     });
     return null;
   } catch (error) {
+    // An edit that names something that no longer exists breaks no rule: it only crashes.
+    if (error instanceof ReferenceError) throw error;
     return String(error);
   }
 }

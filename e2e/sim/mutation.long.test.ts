@@ -7,7 +7,7 @@ import { mutants } from '../../shared/sim/mutants/index.ts';
 import { runUntilKilled } from './mutants.ts';
 
 const hunted = mutants.flatMap((each) =>
-  each.within === null ? [] : [[each.name, each.within, each] as const],
+  each.scheduleBudget === null ? [] : [[each.name, each.scheduleBudget, each] as const],
 );
 
 /** Milliseconds; a thousand schedules take seconds, and more on a machine that is busy with other tests. */

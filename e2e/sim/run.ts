@@ -198,11 +198,11 @@ function runMany(first: number): number {
     events: 0,
     failed: 0,
   };
-  const goesOn = (): boolean => tally.failed === 0 || flags['keep-going'];
-  for (const seed of regressionSeeds) if (goesOn()) runSeed(seed, tally);
+  const shouldContinue = (): boolean => tally.failed === 0 || flags['keep-going'];
+  for (const seed of regressionSeeds) if (shouldContinue()) runSeed(seed, tally);
   const before = tally.done;
   let reportAt = tally.startedAt + 60_000;
-  for (let seed = first; goesOn(); seed++) {
+  for (let seed = first; shouldContinue(); seed++) {
     const now = performance.now();
     if (
       minutes === null ? tally.done - before >= runs : now - tally.startedAt >= minutes * 60_000
@@ -245,17 +245,17 @@ async function runVariants(): Promise<number> {
   let hunted = 0;
   let missed = 0;
   for (const variant of mutants) {
-    const { name, script, within } = variant;
-    if (within === null) {
+    const { name, script, scheduleBudget } = variant;
+    if (scheduleBudget === null) {
       console.log(`${name.padEnd(42)} by its script alone: ${script}`);
       continue;
     }
     hunted++;
-    const caught = await runUntilKilled(variant, within);
+    const caught = await runUntilKilled(variant, scheduleBudget);
     if (caught === null) missed++;
     const what =
       caught === null
-        ? `NOT CAUGHT within ${within}`
+        ? `NOT CAUGHT within ${scheduleBudget}`
         : `schedule ${caught.schedules}: ${caught.failure.rule}`;
     console.log(`${name.padEnd(42)} ${what}`);
   }

@@ -441,7 +441,11 @@ describe('joining', () => {
   test.each([form.seed, `7:${'a'.repeat(64)}.dht.alt:1`])(
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
-      const to = { groupId: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
+      const to = {
+        groupId: new Uint8Array(16).fill(1),
+        name: 'Lake',
+        bearerInvite: ticketBy(founder),
+      };
       await controller.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(fakePeer.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
@@ -451,7 +455,7 @@ describe('joining', () => {
   test('lists the group under the name in the invite', async () => {
     const group = new Uint8Array(16).fill(1);
     const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
-    const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
+    const invite = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const card = { name: 'Old friends', crossDeviceId: '01'.repeat(16), problem: null };
     expect(controller.view().groups).toMatchObject([card]);
@@ -459,7 +463,7 @@ describe('joining', () => {
 
   test('shows the inviter, and notifies on admission', async () => {
     const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
-    const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
+    const invite = formatInvite({ ...to, seeds: [form.seed], bearerInvite: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', hint: null, invited });
@@ -486,7 +490,7 @@ describe('joining', () => {
 
   test('keeps the name in the invite while the log has members but no name yet', async () => {
     const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
-    const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
+    const invite = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
     fakePeer.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
@@ -526,7 +530,12 @@ describe('joining', () => {
 
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
-    const to = { groupId: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
+    const to = {
+      groupId: new Uint8Array(16).fill(1),
+      name: '',
+      seeds,
+      bearerInvite: ticketBy(founder),
+    };
     await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'own-address' } as const;
     fakePeer.emit({ kind: 'error', error });
@@ -613,7 +622,7 @@ describe('joining', () => {
     const invited = {
       ...form,
       seed: '',
-      invite: formatInvite({ ...to, ticket: ticketBy(founder) }),
+      invite: formatInvite({ ...to, bearerInvite: ticketBy(founder) }),
     };
 
     function filesWith(text: string): readonly string[] {
@@ -663,7 +672,7 @@ describe('joining', () => {
   test('resumes only the newest invite to a group', async () => {
     const to = { groupId: Buffer.alloc(16, 0xaa), name: '' };
     const [old, newer] = ['old:1', 'new:1'].map((seed) =>
-      formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
+      formatInvite({ ...to, seeds: [seed], bearerInvite: ticketBy(founder) }),
     );
     for (const invite of [old, newer])
       await controller.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
@@ -702,7 +711,7 @@ describe('joining', () => {
 
   test("an invite to one of the user's groups selects it, unless the membership has ended", async () => {
     const to = { groupId: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
-    const link = formatInvite({ ...to, ticket: ticketBy(founder) });
+    const link = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     const group = 'aa'.repeat(16);
     know({ origin: group });
     fakePeer.startupEvents = [{ ...ready, origin: group }];
@@ -789,13 +798,13 @@ describe('an open group', () => {
     ).toMatchObject([{ seq: 1 }, { seq: 2 }]);
   });
 
-  test('a message is reported as accepted, and stays pending until its row exists', async () => {
+  test('a message is reported as durable, and stays pending until its row exists', async () => {
     const ref = await openGroup();
     await controller.getSnapshot({ group: ref });
     sent.length = 0;
     const { id, author, sentAt } = entryAt(2);
     const payload = { kind: 'text', text: 'text 2' } as const;
-    const waiting = { id, author, payload, sentAt, provisionalSeq: null };
+    const waiting = { id, author, payload, sentAt, writtenAt: sentAt, provisionalSeq: null };
     fakePeer.finalise([entryAt(1)]);
     fakePeer.emit({ kind: 'durable', message: waiting });
     expect((await controller.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);

@@ -251,8 +251,8 @@ async function dispatchInRenderer(
 
 /** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
 async function notifyStillRunning(store: SettingsStore): Promise<void> {
-  if (store.joins().length > 0) await showNotification(t.joining.goesOn);
-  else await explainClosingOnce(store, t.notifications.goesOn);
+  if (store.joins().length > 0) await showNotification(t.joining.stillRunning);
+  else await explainClosingOnce(store, t.notifications.stillRunning);
 }
 
 /**

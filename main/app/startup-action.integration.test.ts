@@ -170,7 +170,7 @@ test('a group that the user has selected meanwhile stays selected', async () => 
 describe('an invite on the clipboard', () => {
   const invitation = formatInvite({
     groupId: new Uint8Array(16).fill(1),
-    ticket: ticketBy(founder),
+    bearerInvite: ticketBy(founder),
     name: 'Lake weekend',
     seeds: ['1:10.0.0.1:6001'],
   });

@@ -19,14 +19,14 @@ import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../groups/group-drafts/draft-files.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
-import type { PhonePages } from './phone-pages.ts';
+import type { WebClientHosting } from './web-client-hosting.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
 import { groupTitleOf } from '../groups/group-title.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly controller: Pick<WindowController, 'startScreen'>;
   readonly settingsStore: SettingsStore;
-  readonly pages: Pick<PhonePages, 'serve'>;
+  readonly pages: Pick<WebClientHosting, 'serve'>;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
   /** Applies changed settings. */

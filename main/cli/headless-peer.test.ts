@@ -113,7 +113,7 @@ beforeEach(() => {
     verify: false,
     findsNearby: false,
     quiet: false,
-    facts: false,
+    emitsTraceEvents: false,
     id: 1,
     host: null,
     port: null,

@@ -98,7 +98,7 @@ export class HeadlessPeer {
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(fork?: ForkRequest): Promise<PeerError | null> {
     const { logger, onOpened, services } = this.#deps;
-    const { facts, pages: _address, ...options } = this.#deps.options;
+    const { emitsTraceEvents, pages: _address, ...options } = this.#deps.options;
     // After a fork, keep the stored name: the user may have changed it since the start.
     const peerOptions = { ...options, ...(fork && { fork, name: null }) };
     const opened = await openPeer({ ...peerOptions, ...services, logger }, (event) =>
@@ -110,7 +110,8 @@ export class HeadlessPeer {
     }
     this.#peer = opened.value;
     onOpened?.(this.#peer);
-    if (facts) this.#peer.setTraceListener((events) => this.#interface?.showTraceEvents?.(events));
+    if (emitsTraceEvents)
+      this.#peer.setTraceListener((events) => this.#interface?.showTraceEvents?.(events));
     return null;
   }
 

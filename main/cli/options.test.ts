@@ -16,7 +16,7 @@ describe('parseCommandLine', () => {
         verify: false,
         findsNearby: false,
         quiet: false,
-        facts: false,
+        emitsTraceEvents: false,
         id: 7,
         host: '[::1]',
         port: 0,

@@ -25,7 +25,7 @@ export interface CommandLine {
   /** Report whether each final message is signed by its author. */
   readonly verify: boolean;
   /** Emit trace events: the protocol's inputs and decisions. */
-  readonly facts: boolean;
+  readonly emitsTraceEvents: boolean;
   readonly id: PeerId | null;
   readonly host: string | null;
   readonly port: number | null;
@@ -214,7 +214,7 @@ function parseOrThrow(
     findsNearby: values.nearby === true,
     quiet: values.quiet === true,
     verify: values.verify === true,
-    facts: values.facts === true,
+    emitsTraceEvents: values.facts === true,
     id,
     host: host ?? null,
     port: integer('--port', values.port, { min: 0, max: 65_535 }),

@@ -34,13 +34,17 @@ export async function* plainTextOf(source: ExportSource): AsyncGenerator<string>
   }
 }
 
-function linesOf(row: Row, { answered }: ExportRowBatch, { names, topics }: ExportSource): string {
+function linesOf(
+  row: Row,
+  { replyTargets }: ExportRowBatch,
+  { names, topics }: ExportSource,
+): string {
   const { day, time } = localDayAndTime(row.writtenAt);
   const start = `#${row.seq === NO_SEQ ? '?' : row.seq} ${day} ${time} `;
   const words = exportedRowText(row, names).replaceAll(LINE_BREAKS, '\n    ');
   if (!isExportedMessage(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
-  const parent = text?.replyTo === undefined ? undefined : answered.get(text.replyTo);
+  const parent = text?.replyTo === undefined ? undefined : replyTargets.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);
   const parentLabel =
     parent?.seq === NO_SEQ ? exportedName(names, parent.author) : `#${parent?.seq}`;

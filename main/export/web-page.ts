@@ -72,7 +72,7 @@ export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
   yield sanitizeExportText(await infoHtmlOf(source));
   const writer = new PageWriter(source, pictures);
   for await (const batch of readExportRows(source)) {
-    yield sanitizeExportText(batch.rows.map((row) => writer.add(row, batch.answered)).join(''));
+    yield sanitizeExportText(batch.rows.map((row) => writer.add(row, batch.replyTargets)).join(''));
   }
   yield '</section>\n</html>\n';
 }
@@ -93,7 +93,7 @@ class PageWriter {
     this.#topics = topics;
   }
 
-  add(row: Row, answered: ExportRowBatch['answered']): string {
+  add(row: Row, answered: ExportRowBatch['replyTargets']): string {
     const { day } = localDayAndTime(row.writtenAt);
     // A message may become final days after it was written, so day headings only move forwards.
     const beginsDay = this.#previous === null || (day > this.#day && day <= this.#today);
@@ -136,7 +136,7 @@ class PageWriter {
     return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
-  #body(row: Row, answered: ExportRowBatch['answered']): string {
+  #body(row: Row, answered: ExportRowBatch['replyTargets']): string {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
     const parent = row.replyTo === undefined ? undefined : answered.get(row.replyTo);
     const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');

@@ -2,7 +2,7 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
-import { groupEndingText } from '../../shared/i18n/fatal-error-text.ts';
+import { fatalErrorTextOf } from '../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
 import { PINS_MAX } from '../../shared/record/group-info-limits.ts';
@@ -115,6 +115,6 @@ export function versionErrorText(error: PeerError): string {
 
 /** The text for an error that keeps a group from opening. */
 export function fatalErrorText(error: PeerError): string {
-  const { title, body } = groupEndingText(error);
+  const { title, body } = fatalErrorTextOf(error);
   return `${title}. ${body}`;
 }

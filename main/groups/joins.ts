@@ -43,9 +43,9 @@ function isOwnMailJoin(join: StoredJoin): boolean {
 
 /** The unfinished join whose request with this route's invite may be in the mailbox; null if there is none. */
 export function mailJoinWith(settingsStore: SettingsStore, route: JoinRoute): GroupRef | null {
-  const key = route.link?.ticket.invite.key;
+  const key = route.link?.bearerInvite.invite.key;
   const hasSameInvite = (join: StoredJoin): boolean =>
-    joinRouteOf(join).link?.ticket.invite.key === key;
+    joinRouteOf(join).link?.bearerInvite.invite.key === key;
   return settingsStore.joins().filter(isOwnMailJoin).find(hasSameInvite)?.ref ?? null;
 }
 

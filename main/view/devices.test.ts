@@ -5,7 +5,7 @@ import { EDIT, RETIREMENT, TEXT } from '../../shared/record/record-types.ts';
 import { Roster } from '../../shared/record/roster/roster.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { createIdentity, verifySignature } from '../peer/keys/identity.ts';
-import { admissionFor, createInvite, ticketOf } from '../peer/keys/invite.ts';
+import { admissionFor, createInvite, bearerInviteOf } from '../peer/keys/invite.ts';
 import { Author, logOf } from '../peer/storage/testing/conversation.ts';
 import { ViewDatabase } from './view-database.ts';
 import { expect, onTestFinished, test } from 'vitest';
@@ -16,7 +16,7 @@ test('a linked device writes and edits as its person until an admin retires it, 
   const [ada, ben, phone] = identities.map((one) => new Author(group, one));
   const admits = (maker: number, who: number, device?: 'link') => {
     const invite = createInvite(identities[maker], { until: 0, uses: 1, device });
-    const admission = admissionFor(ticketOf(identities[maker], invite), identities[who]);
+    const admission = admissionFor(bearerInviteOf(identities[maker], invite), identities[who]);
     return ada.write(admissionTypeOf(admission), encodeAdmission(admission));
   };
   const text = ben.write(TEXT, Buffer.from('typo'));

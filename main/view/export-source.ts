@@ -92,7 +92,7 @@ export async function* readExportEntries(source: ExportSource): AsyncGenerator<r
 /** A batch of rows in order, and the rows that they reply to. */
 export interface ExportRowBatch {
   readonly rows: readonly Row[];
-  readonly answered: ReadonlyMap<MessageId, Row>;
+  readonly replyTargets: ReadonlyMap<MessageId, Row>;
 }
 
 /** All visible rows. Throws {@link ExportInterrupted}. */
@@ -105,7 +105,7 @@ export async function* readExportRows(source: ExportSource): AsyncGenerator<Expo
     ];
     const found = wanted.length === 0 ? [] : await findRows(wanted);
     const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];
-    return { rows, answered: new Map(parents.map((row) => [row.id, row])) };
+    return { rows, replyTargets: new Map(parents.map((row) => [row.id, row])) };
   };
   for (let next = 1; next <= rowCount;) {
     const read = await readRows(next, Math.min(ROWS, rowCount - next + 1));

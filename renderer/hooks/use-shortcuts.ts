@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { shortcutsOf, UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { chordOf, keyLabelsOf, type KeyPress } from '../text/keys.ts';
+import { chordOf, keyLabelsOf, type KeyPress } from '../text/keyboard.ts';
 import { isFormField, suppressImeKeys } from './input-method.ts';
 import { useCapabilities } from './use-capabilities.ts';
 import { useListener } from './use-listener.ts';

@@ -19,7 +19,7 @@ export function shownDirectChat({ app }: ChatState): DirectChatView | undefined 
 }
 
 /** The id of the direct chat on screen while the user awaits admission to it; otherwise null. A refused join has its own screen. */
-export function earlyChatId({ app, phase }: ChatState): string | null {
+export function chatAwaitingAdmissionId({ app, phase }: ChatState): string | null {
   if (app.shownInvitation !== undefined) return app.shownInvitation;
   const card = selectedGroup(app);
   if (card?.isDirect !== true) return null;
@@ -31,7 +31,7 @@ export function earlyChatId({ app, phase }: ChatState): string | null {
 }
 
 /** The URL of a person's picture in the group where the chat began; null without one. */
-export function pictureAddressOf(
+export function pictureUrlOf(
   chat: DirectChatView | undefined,
   profile: ChatProfile | undefined = chat,
 ): string | null {

@@ -20,7 +20,7 @@ const DETAILS_QUERY = '(min-width: 1080px)';
 export interface SidebarState {
   readonly shown: boolean;
   /** The sidebar is an overlay when open. */
-  readonly over: boolean;
+  readonly isOverlay: boolean;
   readonly toggle: () => void;
 }
 
@@ -80,12 +80,12 @@ export function useSidebars(): Sidebars {
     isStacked: isTile && !isWide,
     groups: {
       shown: groupsFit || overlay === 'groups',
-      over: !groupsFit,
+      isOverlay: !groupsFit,
       toggle: () => setOverlay(overlay === 'groups' ? null : 'groups'),
     },
     details: {
       shown: detailsFit ? settings.statusPanel : overlay === 'details',
-      over: !detailsFit,
+      isOverlay: !detailsFit,
       toggle: () => {
         if (detailsFit) changeSettings({ statusPanel: !settings.statusPanel });
         else setOverlay(overlay === 'details' ? null : 'details');

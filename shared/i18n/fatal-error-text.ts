@@ -4,7 +4,7 @@ import { t } from './texts.ts';
 
 type Ending = typeof t.endings.other;
 
-export function groupEndingText(error: PeerError | null): Ending {
+export function fatalErrorTextOf(error: PeerError | null): Ending {
   if (error?.isGone === true) return t.endings.gone;
   const endings: Partial<Record<string, Ending>> = t.endings;
   return (error === null ? undefined : endings[error.code]) ?? t.endings.other;

@@ -39,12 +39,12 @@ export interface BlobSection {
   readonly has: readonly number[];
   /** The files that the sender is trying to download, and that no server has. */
   readonly wants: readonly number[];
-  /** The last history pointer that the sender has loaded or given up, by {@link offerIdOf}; 0 if none. */
+  /** The last history pointer that the sender has loaded or given up, by {@link historyPointerIdOf}; 0 if none. */
   readonly triedOffer: number;
   readonly offer: HistoryPointer | null;
 }
 
-export function offerIdOf({ parts: [first = '0'] }: HistoryPointer): number {
+export function historyPointerIdOf({ parts: [first = '0'] }: HistoryPointer): number {
   return shortIdOf(first);
 }
 

@@ -63,7 +63,7 @@ export class Cursors {
   }
 
   /** The time from which to request an author's or a tag's events. The relay counts as unread until {@link synced}. */
-  ask(relay: string, key: string, wall: number): number {
+  beginRead(relay: string, key: string, wall: number): number {
     const reading = this.#reading(relay);
     reading.syncedAt = null;
     const cursor = this.#state.cursors[relay];
@@ -79,7 +79,7 @@ export class Cursors {
     return Math.min(byOwnClock, (cursor.newest[keyPrefix(key)] ?? -skipMs) + skipMs);
   }
 
-  served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
+  trackServed(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
     // Don't advance the cursor to a far-future timestamp: once the author's clock is corrected, its new events would be skipped.
     if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
     const { newest } = this.#reading(relay);
@@ -103,7 +103,7 @@ export class Cursors {
   }
 
   /** Advances the cursors of the synced relays. Call it only while no complete letter waits to be applied. */
-  save(): void {
+  advance(): void {
     const { relays } = this.#watch;
     if (relays.every((relay) => this.isSynced(relay))) this.#dropAbandoned();
     this.#state.cursors = Object.fromEntries(

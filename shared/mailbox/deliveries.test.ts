@@ -9,7 +9,7 @@ const ben = keyOf(2);
 function threeSent() {
   const deliveries = new Deliveries([]);
   for (const n of [1, 2, 3])
-    deliveries.accepted({ ...messageOf(n, 1), body: unsignedText(new Uint8Array(1)) });
+    deliveries.trackDurable({ ...messageOf(n, 1), body: unsignedText(new Uint8Array(1)) });
   return deliveries;
 }
 
@@ -20,8 +20,8 @@ test.each([
   ['a head that was never sent', 0, { first: null, last: idOf(9) }, []],
 ])('a receipt delivers exactly what %s covers', (_, commit, head, delivered) => {
   const deliveries = threeSent();
-  deliveries.committed({ id: idOf(1), seq: 5 } as Entry);
-  deliveries.received(ben, commit, head && { author: keyOf(1), ...head });
+  deliveries.trackCommitted({ id: idOf(1), seq: 5 } as Entry);
+  deliveries.applyReceipt(ben, commit, head && { author: keyOf(1), ...head });
   const reported = deliveries
     .report([ben], { leftFor: () => [], isStranded: () => false, hasExpired: () => false })
     .filter(({ deliveredTo }) => deliveredTo.length > 0);
@@ -32,9 +32,9 @@ test('restored messages are tracked once and in the order of sending, whatever t
   const [saved, lost, durable, notYet] = [4, 3, 1, 2].map((n) => messageOf(n, 1));
   const records = [];
   const deliveries = new Deliveries(records);
-  deliveries.accepted(saved);
-  deliveries.accepted(durable);
+  deliveries.trackDurable(saved);
+  deliveries.trackDurable(durable);
   deliveries.restore([saved, lost, durable, notYet]);
-  deliveries.accepted(notYet);
+  deliveries.trackDurable(notYet);
   expect(records.map(({ id }) => id)).toEqual([4, 3, 1, 2].map(idOf));
 });

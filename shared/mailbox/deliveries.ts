@@ -27,7 +27,7 @@ export class Deliveries {
   }
 
   /** Appends a record that has become durable. If {@link restore} has already added it, it is moved to the end to keep the order. */
-  accepted(message: Message): void {
+  trackDurable(message: Message): void {
     const at = this.#records.findIndex(({ id }) => id === message.id);
     this.#records.push(...(at < 0 ? [ownRecordOf(message)] : this.#records.splice(at, 1)));
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
@@ -45,13 +45,13 @@ export class Deliveries {
     records.splice(0, records.length - RECORDS_MAX);
   }
 
-  committed({ id, seq }: Entry): void {
+  trackCommitted({ id, seq }: Entry): void {
     const record = this.#records.findLast((own) => own.id === id);
     if (record !== undefined) record.seq = seq;
   }
 
   /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in the range `head`. */
-  received(member: PeerKey, commit: Seq, head: AckRange | null): void {
+  applyReceipt(member: PeerKey, commit: Seq, head: AckRange | null): void {
     const indexOf = (id: MessageId): number => this.#records.findIndex((own) => own.id === id);
     const to = head === null ? -1 : indexOf(head.last);
     // If `head.first` is not among the tracked records, it is older than all of them.

@@ -65,7 +65,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors
   };
   const write = () => {
     pending.push(text(pending.length + 1));
-    machine.deliveries.accepted(pending.at(-1));
+    machine.deliveries.trackDurable(pending.at(-1));
   };
   const hear = (part, events = []) =>
     machine.onLetter(letterOf(ben, { sentAt: state.clock + 1, ...part }), events, Infinity, now);

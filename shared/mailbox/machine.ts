@@ -160,7 +160,7 @@ export class MailMachine {
   /** Call it for each event that a relay serves, whether or not this device can decrypt the event. */
   onServed(relay: string, event: StoredEvent, now: Now): void {
     const { author, createdAt, id, tag } = event;
-    this.cursors.served(relay, event, now.wall);
+    this.cursors.trackServed(relay, event, now.wall);
     const device = this.#group.devices.find(({ nostr }) => nostr === author);
     if (device === undefined) return;
     this.#deposits.trackServed(relay, id, createdAt, now);
@@ -258,7 +258,7 @@ export class MailMachine {
       : Math.min(sentAt, state.clock) - LETTER_MISSED_AFTER_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
     const ownRange = ackRanges.find(({ author }) => author === this.#group.self);
-    this.deliveries.received(sender.key, commit, ownRange ?? null);
+    this.deliveries.applyReceipt(sender.key, commit, ownRange ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       // Don't acknowledge a refill request while this device also awaits expired mail: each receipt would trigger the same retransmission

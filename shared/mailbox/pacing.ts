@@ -48,7 +48,7 @@ export class Pacing {
 
   /**
    * The earliest time at which a due task may run, if it must first stay due for `delayMs`. The first call starts that wait, and
-   * {@link notDue} resets it.
+   * {@link clearDue} resets it.
    */
   readyAt(task: MailTask, delayMs: number, now: number): number {
     const since = this.#dueSince.get(task) ?? now;
@@ -65,7 +65,7 @@ export class Pacing {
     );
   }
 
-  notDue(task: MailTask): void {
+  clearDue(task: MailTask): void {
     this.#dueSince.delete(task);
   }
 

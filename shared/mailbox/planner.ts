@@ -221,7 +221,7 @@ export class Planner {
       (need) => need.kind === 'under-replicated',
     );
     if (underReplicated.length === 0) {
-      this.#parts.pacing.notDue('copy');
+      this.#parts.pacing.clearDue('copy');
       return null;
     }
     this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
@@ -273,7 +273,7 @@ export class Planner {
   #isReady(task: MailTask, isDue: boolean, delayMs: number): boolean {
     const { isFlushing, now } = this.#situation;
     if (!isDue) {
-      this.#parts.pacing.notDue(task);
+      this.#parts.pacing.clearDue(task);
       return false;
     }
     const at = this.#parts.pacing.readyAt(task, delayMs, now.monotonic);

@@ -149,7 +149,7 @@ function letIn(
   promised = EPOCH_ZERO,
 ): void {
   const peer = { ...memberOf(id), promised, nonce: 1 };
-  for (const at of to) stage.input(stage.host(at), { kind: 'link-up', peer });
+  for (const at of to) stage.input(stage.host(at), { kind: 'connected', peer });
 }
 
 test('without a quorum a voter does not follow a non-voter, which could withhold its messages', () => {
@@ -194,7 +194,7 @@ test('a peer that keeps changing its identity leaves bounded state', () => {
   const before = kept();
   for (let id = 100; id < 1_100; id++) {
     letIn(stage, id, [3]);
-    stage.input(leader, { kind: 'link-down', peer: id, refused: true });
+    stage.input(leader, { kind: 'disconnected', peer: id, refused: true });
   }
   stage.run(1_000);
   expect(kept() - before).toBe(256);

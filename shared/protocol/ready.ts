@@ -70,13 +70,13 @@ export type Input =
   /** Time passed; `wall` is the wall clock in milliseconds since 1970, for `sentAt` of own entries only. */
   | { readonly kind: 'tick'; readonly wall: number }
   /** An authenticated connection is open; a second one to the same peer replaces the first. */
-  | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
+  | { readonly kind: 'connected'; readonly peer: ConnectedPeer }
   /** The connection closed. `refused`: a redial was refused too, so the peer is no longer listening. */
-  | { readonly kind: 'link-down'; readonly peer: PeerId; readonly refused: boolean }
+  | { readonly kind: 'disconnected'; readonly peer: PeerId; readonly refused: boolean }
   /** A dial to this peer has failed at each of its addresses. */
   | { readonly kind: 'dial-failed'; readonly peer: PeerId }
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
-  | { readonly kind: 'bytes'; readonly from: PeerId }
+  | { readonly kind: 'activity'; readonly from: PeerId }
   | { readonly kind: 'frame'; readonly from: PeerId; readonly frame: ProtocolFrame }
   | { readonly kind: 'mail'; readonly mail: Mail }
   /** Every write up to this number is durable. */

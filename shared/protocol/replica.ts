@@ -27,7 +27,7 @@ import { hearsOfEstablished, yields } from './election/flap-damping.ts';
 import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
 import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
-import { onUnreached } from './election/start-up.ts';
+import { onDialFailed } from './election/start-up.ts';
 import { addressesToDial, onAddresses } from './membership/addresses.ts';
 import {
   resetAfterPause,
@@ -243,17 +243,17 @@ function dispatch(s: ReplicaState, input: Input): void {
       (s as Clock).tickedAt = s.now;
       onTick(s);
       break;
-    case 'link-up':
+    case 'connected':
       onPeerConnected(s, input.peer);
       break;
-    case 'link-down':
+    case 'disconnected':
       onPeerDisconnected(s, input.peer, input.refused);
       checkAttempt(s);
       break;
     case 'dial-failed':
-      onUnreached(s, input.peer);
+      onDialFailed(s, input.peer);
       break;
-    case 'bytes':
+    case 'activity':
       s.peers.get(input.from)?.detector.onBytesReceived(s.now);
       break;
     case 'frame': {
@@ -399,8 +399,8 @@ function onTick(s: ReplicaState): void {
 function affectsRole(input: Input): boolean {
   switch (input.kind) {
     case 'tick':
-    case 'link-up':
-    case 'link-down':
+    case 'connected':
+    case 'disconnected':
     case 'dial-failed':
     case 'leave':
     case 'rename':

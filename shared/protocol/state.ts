@@ -19,7 +19,7 @@ import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
 import type { CatchUp } from './replication/catch-up.ts';
 import type { ReplicaMailState } from './replication/mail.ts';
 import { MissingMessages } from './replication/missing-messages.ts';
-import { type Ordering, allowanceForStrangers } from './replication/ordering-state.ts';
+import { type Ordering, createStrangerBucket } from './replication/ordering-state.ts';
 import { PendingQueue } from './replication/pending.ts';
 import type { ElectionAttempt, RoleState } from './roles.ts';
 import {
@@ -138,7 +138,7 @@ export class ReplicaState {
     deferredBytes: 0,
     lookups: new Map(),
     messageReads: new Map(),
-    strangerBucket: allowanceForStrangers(),
+    strangerBucket: createStrangerBucket(),
     resubmitAt: 0,
   };
   readonly catchUp: ReadonlyPart<CatchUp> = {

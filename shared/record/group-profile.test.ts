@@ -48,7 +48,7 @@ test('a name dates from the voter set or rename that introduced it; a member fro
   state.trackVoters(5, [{ key: ben }]);
   state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ben'));
   state.applyFinal(saying(8, 1, MEMBER_NAME, 'Ben'));
-  expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);
+  expect([state.nameSeqOf(ada), state.nameSeqOf(ben)]).toEqual([7, 4]);
   expect([state.joinSeqOf(ada), state.joinSeqOf(ben)]).toEqual([1, 4]);
 });
 
@@ -61,7 +61,7 @@ test('a member has the same join seq whether names or voter sets are read first'
   state.trackVoters(1, [{ key: ada }]);
   state.trackVoters(4, [{ key: ada }, { key: ben }]);
   expect([state.joinSeqOf(ada), state.joinSeqOf(ben)]).toEqual([1, 4]);
-  expect(state.sinceOf(ada)).toBe(7);
+  expect(state.nameSeqOf(ada)).toBe(7);
 });
 
 test('a member cannot rename another member', () => {

@@ -43,7 +43,7 @@ export class GroupProfile {
   readonly #persons: () => Persons;
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
-  /** See {@link sinceOf} and {@link joinSeqOf}. */
+  /** See {@link nameSeqOf} and {@link joinSeqOf}. */
   readonly #nameSeqs = new Map<DeviceOrPersonKey, Seq>();
   readonly #joinSeqs = new Map<PeerKey, Seq>();
 
@@ -110,7 +110,7 @@ export class GroupProfile {
   }
 
   /** The seq of the member's join or latest rename; null until that is final. */
-  sinceOf(key: DeviceOrPersonKey): Seq | null {
+  nameSeqOf(key: DeviceOrPersonKey): Seq | null {
     return this.#nameSeqs.get(key) ?? null;
   }
 
@@ -118,7 +118,7 @@ export class GroupProfile {
   seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'nameSeq'> {
     const { seq = null, record = null } =
       this.#persons().admittedDevices.get(firstDeviceOf(person)) ?? {};
-    const nameSeq = this.sinceOf(person) ?? seq;
+    const nameSeq = this.nameSeqOf(person) ?? seq;
     if (nameSeq !== null) return { nameSeq };
     return record === null ? {} : { admittedAt: record.sentAt };
   }

@@ -18,7 +18,7 @@ export const LIST_STYLES = ['poll', 'task', 'list', 'queue'] as const;
 export type ListStyle = (typeof LIST_STYLES)[number];
 
 /** Defaults for each style. Without `hasLabels` a list has a single, unlabelled option. */
-export const PRESETS = {
+export const LIST_PRESETS = {
   poll: { isSingle: true, seats: 0, hasLabels: true },
   task: { isSingle: true, seats: 1, hasLabels: false },
   list: { isSingle: false, seats: 1, hasLabels: true },

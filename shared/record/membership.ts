@@ -55,7 +55,7 @@ export interface Admission {
 }
 
 /** An invite as its maker records it. */
-export type MadeInvite = Omit<Invite, 'maker'> & {
+export type RecordedInvite = Omit<Invite, 'maker'> & {
   /** Random bytes from which the maker derives the invite's private key: see `keys/invite.ts`. */
   readonly nonce: Uint8Array;
 };
@@ -135,7 +135,7 @@ export function admissionTypeOf({ invite }: Admission): number {
   return invite.device === undefined ? ADMISSION : DEVICE_ADMISSION;
 }
 
-export function encodeInvite(invite: MadeInvite): Uint8Array {
+export function encodeInvite(invite: RecordedInvite): Uint8Array {
   writer.reset();
   writeTerms(writer, invite);
   writer.bytes(invite.nonce);
@@ -144,7 +144,7 @@ export function encodeInvite(invite: MadeInvite): Uint8Array {
 }
 
 /** Null if malformed. */
-export function decodeInvite(content: Uint8Array): MadeInvite | null {
+export function decodeInvite(content: Uint8Array): RecordedInvite | null {
   return decodeWhole(content, (r) => ({
     ...readTerms(r),
     nonce: r.bytes(INVITE_NONCE_BYTES),

@@ -74,7 +74,7 @@ import {
   decodeAppointment,
   decodeInvite,
   decodeKey,
-  type MadeInvite,
+  type RecordedInvite,
 } from './membership.ts';
 import * as types from './record-types.ts';
 import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
@@ -144,7 +144,7 @@ export type Payload =
   /** The author has left the group permanently. */
   | { readonly kind: 'departure' }
   /** The author has created an invite. */
-  | ({ readonly kind: 'invite' } & MadeInvite)
+  | ({ readonly kind: 'invite' } & RecordedInvite)
   /** The author has admitted a joining peer. */
   | ({ readonly kind: 'admission' } & Admission)
   /** Revokes the invite with this key. */
@@ -283,7 +283,7 @@ function decodePayload(bytes: Uint8Array): Payload {
 /** The records about the group and its members. */
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   // Older apps know only INVITE and ADMISSION, so a record of those types must never link a device.
-  const matchesType = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
+  const matchesType = ({ device }: Pick<RecordedInvite, 'device'>): boolean =>
     (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION);
   switch (type) {
     case types.INVITE:

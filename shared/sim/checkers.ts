@@ -35,7 +35,7 @@ export interface SubmittedMessage {
   readonly index: number;
   readonly body: Uint8Array;
   /** The core has reported the message as durable. */
-  accepted: boolean;
+  isDurable: boolean;
   /** The author's data folder was discarded, so no guarantee covers the message any more. */
   void: boolean;
 }
@@ -146,7 +146,7 @@ export class Checkers {
       process: host.process,
       index: this.submissions.size,
       body: message.body,
-      accepted: false,
+      isDurable: false,
       void: host.folder !== 'own' || host.liar !== null,
     });
   }
@@ -158,11 +158,11 @@ export class Checkers {
     if (submission.process !== host.process) {
       violated('integrity', `accepted ${message.id} of another process`);
     }
-    if (submission.accepted) violated('integrity', `accepted ${message.id} twice`);
+    if (submission.isDurable) violated('integrity', `accepted ${message.id} twice`);
     if (!host.disk.holds(message.id)) {
       violated('validity', `accepted ${message.id} before it was on disk`);
     }
-    submission.accepted = true;
+    submission.isDurable = true;
     if (!submission.void && !this.finalIds.has(message.id)) this.open.set(message.id, submission);
   }
 
@@ -458,10 +458,10 @@ export class Checkers {
    */
   onFollowFork(host: Host, from: Seq): void {
     if (host.replica?.status().established === true) {
-      violated('coming-along', `host ${host.name} leaves a group that has a quorum`);
+      violated('fork-following', `host ${host.name} leaves a group that has a quorum`);
     }
     if (from <= host.delivered) {
-      violated('coming-along', `host ${host.name} gives up what is final from ${from} on`);
+      violated('fork-following', `host ${host.name} gives up what is final from ${from} on`);
     }
   }
 
@@ -487,10 +487,10 @@ export class Checkers {
   checkConverged(hosts: readonly Host[]): void {
     const living = new Set(hosts.map(({ process }) => process));
     for (const submission of this.submissions.values()) {
-      if (!submission.accepted && living.has(submission.process)) {
+      if (!submission.isDurable && living.has(submission.process)) {
         violated('never-blocks', `${submission.id} was written and never accepted`);
       }
-      if (submission.accepted && !submission.void && !this.finalIds.has(submission.id)) {
+      if (submission.isDurable && !submission.void && !this.finalIds.has(submission.id)) {
         violated('validity', `accepted message ${submission.id} is not final`);
       }
     }

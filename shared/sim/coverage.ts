@@ -33,15 +33,15 @@ export class Coverage {
   /** False refusals by Byzantine peers. */
   falseRefusals = 0;
   /** Runs in which an honest peer followed a Byzantine peer's fork. */
-  tookAlong = 0;
+  followedByzantineFork = 0;
   /** Times that a Byzantine peer returned under a new identity. */
-  cameAgain = 0;
+  sybilRejoins = 0;
   /** Envelopes read, envelopes forged, and messages from the mail that lacked their predecessors. */
   mail = 0;
   forgedMail = 0;
   detached = 0;
   /** Runs in which a host got every final entry without a connection. */
-  neverMet = 0;
+  convergedByMailOnly = 0;
   /** Learners that joined, froze and were erased. */
   learners = 0;
   frozen = 0;

@@ -16,9 +16,9 @@ export function describeInput(input: Input): string {
   switch (input.kind) {
     case 'frame':
       return `<- ${input.from} ${describeFrame(input.frame)}`;
-    case 'link-up':
+    case 'connected':
       return `link with ${input.peer.id}, promised ${describeEpoch(input.peer.promised)}, nonce ${input.peer.nonce}`;
-    case 'link-down':
+    case 'disconnected':
       return `lost the link with ${input.peer}${input.refused ? ', which is gone' : ''}`;
     case 'dial-failed':
       return `does not reach ${input.peer}`;
@@ -32,7 +32,7 @@ export function describeInput(input: Input): string {
       return `found ${input.found.length} ids for ${input.request}`;
     case 'entries-read':
       return `read ${describeEntries(input.entries)} for ${input.request}`;
-    case 'bytes':
+    case 'activity':
       return `bytes from ${input.from}`;
     case 'tick':
     case 'leave':

@@ -243,7 +243,7 @@ export class FaultInjector {
     if (host.state !== 'up' || host.liar === null) return;
     sim.crash(host);
     if (sim.hosts.length >= HOSTS_MAX) return;
-    sim.coverage.cameAgain++;
+    sim.coverage.sybilRejoins++;
     host.folder = 'moved';
     const next = sim.addHost(1 + Math.max(...idsOf(sim.hosts)));
     next.disk = host.disk.clone();
@@ -255,7 +255,7 @@ export class FaultInjector {
     if (host.state !== 'up') return;
     const name = host.self.name.endsWith('!') ? `peer ${host.id}` : `${host.self.name}!`;
     host.self = { ...host.self, name };
-    this.#sim.give(host, { kind: 'rename', name });
+    this.#sim.stepReplica(host, { kind: 'rename', name });
     this.#sim.drain(host);
   }
 

@@ -57,6 +57,6 @@ export class ForkDetector {
     });
     // A simulated user who is asked always stays.
     if (reaction !== 'wait') this.#announcement = null;
-    return reaction === 'come-along' ? announcement : null;
+    return reaction === 'follow' ? announcement : null;
   }
 }

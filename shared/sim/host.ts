@@ -172,9 +172,9 @@ export type RefusalReason =
 /** An item delivered to a host over a connection. */
 export type NetworkItem =
   | ProtocolFrame
-  | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
+  | { readonly kind: 'connected'; readonly peer: ConnectedPeer }
   | {
-      readonly kind: 'link-down';
+      readonly kind: 'disconnected';
       readonly reason: RefusalReason | null;
       /** Raised by the receiver's own timer, so it arrives even if the network is blocked. */
       readonly local: boolean;

@@ -24,7 +24,7 @@ const PLAYGROUND_OPTIONS: Partial<SimOptions> = {
   readMs: 2,
   turnMs: 0,
   redialMs: 60,
-  verdictMs: 0,
+  closeReportDelayMs: 0,
   drift: 0,
   drop: 0,
   duplicate: 0,

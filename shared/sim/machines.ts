@@ -268,7 +268,7 @@ export abstract class SimCluster {
 
   #reportLearners(host: Host): void {
     const learners = this.learners.changedLearnersFor(host, this);
-    if (learners !== null) this.give(host, { kind: 'learners', learners });
+    if (learners !== null) this.stepReplica(host, { kind: 'learners', learners });
   }
 
   /** Starts a process from its host's disk. */
@@ -315,10 +315,10 @@ export abstract class SimCluster {
     if (host.departures.length > 0) this.#applyDepartures(host);
     if (host.replica === null) return;
     this.#reportLearners(host);
-    this.give(host, { kind: 'tick', wall: this.wall(host) });
+    this.stepReplica(host, { kind: 'tick', wall: this.wall(host) });
     // If a machine is up but its process is not running, a dial to it is refused at once.
     for (const { id, machineUp, running } of this.hosts) {
-      if (machineUp && !running) this.give(host, { kind: 'dial-failed', peer: id });
+      if (machineUp && !running) this.stepReplica(host, { kind: 'dial-failed', peer: id });
     }
     this.drain(host);
   }
@@ -381,14 +381,14 @@ export abstract class SimCluster {
       this.departures.track(message.id, departure);
       this.hear(host, [message]);
     }
-    this.give(host, { kind: 'submit', sentAt: this.wall(host), ...message });
+    this.stepReplica(host, { kind: 'submit', sentAt: this.wall(host), ...message });
   }
 
   /** Starts a graceful leave; the process exits when it completes or times out. */
   leave(host: Host, patienceMs = LEAVE_MS): void {
     if (host.state !== 'up' || host.timers.leave.slot >= 0) return;
     this.queue.schedule(host.timers.leave, this.now + patienceMs);
-    this.give(host, { kind: 'leave' });
+    this.stepReplica(host, { kind: 'leave' });
     this.drain(host);
   }
 
@@ -409,11 +409,11 @@ export abstract class SimCluster {
     for (const pair of this.network.pairsOf(host)) {
       if (isRemoved(host, pair.otherEnd(host).self.key)) this.network.refuse(pair, host, 'REMOVED');
     }
-    this.give(host, { kind: 'former-members', keys: formerMembersAt(host) });
+    this.stepReplica(host, { kind: 'former-members', keys: formerMembersAt(host) });
   }
 
   /** Steps the replica with one input, without processing its output. */
-  give(host: Host, input: Input): void {
+  stepReplica(host: Host, input: Input): void {
     this.steps++;
     this.hooks.log?.(`${this.#stamp(host)} ${describeInput(input)}`);
     if (this.#isTraced) this.#trace(host, traceInput(input, readText));
@@ -502,7 +502,7 @@ export abstract class SimCluster {
       this.scheduleTick(host);
       return;
     }
-    this.give(host, { kind: 'tick', wall: this.wall(host) });
+    this.stepReplica(host, { kind: 'tick', wall: this.wall(host) });
     this.scheduleTurn(host);
   }
 
@@ -552,7 +552,7 @@ export abstract class SimCluster {
     }
     const upTo = queue.commit();
     this.kickDisk(host, queue);
-    this.give(host, { kind: 'persisted', upTo });
+    this.stepReplica(host, { kind: 'persisted', upTo });
     this.scheduleTurn(host);
   }
 
@@ -561,7 +561,7 @@ export abstract class SimCluster {
     if (queue === null) return;
     const answers = queue.endReads();
     this.kickDisk(host, queue);
-    for (const answer of answers) this.give(host, answer);
+    for (const answer of answers) this.stepReplica(host, answer);
     this.coverage.reads += answers.length;
     this.scheduleTurn(host);
   }
@@ -576,20 +576,20 @@ export abstract class SimCluster {
     const isReplaced = isReplacedAt(direction);
     let hasReportedBytes = false;
     for (const item of items) {
-      if (item.kind === 'link-down') {
+      if (item.kind === 'disconnected') {
         this.#linkDown(direction, item.reason);
         if (to.replica === null) return;
       } else if (isRemoved(to, from.self.key)) {
         // Frames that the sender sent before it was refused are discarded.
         continue;
-      } else if (item.kind === 'link-up') {
-        this.give(to, { kind: 'link-up', peer: item.peer });
+      } else if (item.kind === 'connected') {
+        this.stepReplica(to, { kind: 'connected', peer: item.peer });
       } else if (!isReplaced) {
-        if (!hasReportedBytes) this.give(to, { kind: 'bytes', from: from.id });
+        if (!hasReportedBytes) this.stepReplica(to, { kind: 'activity', from: from.id });
         hasReportedBytes = true;
         this.hear(to, messagesIn(item));
         if (to.replica === null) return;
-        this.give(to, { kind: 'frame', from: from.id, frame: item });
+        this.stepReplica(to, { kind: 'frame', from: from.id, frame: item });
       }
     }
     this.scheduleTurn(to);
@@ -607,7 +607,7 @@ export abstract class SimCluster {
     if (reason === 'DIVERGED') this.reportDiverged(to, from.id);
     const cut = pair.ab.blocked || pair.ba.blocked;
     const refused = !from.running && from.machineUp && !cut;
-    this.give(to, { kind: 'link-down', peer: from.id, refused });
+    this.stepReplica(to, { kind: 'disconnected', peer: from.id, refused });
   }
 
   /** Closes a connection that the replica has refused. */
@@ -627,7 +627,7 @@ export abstract class SimCluster {
 
   /** Reports that a peer closed the connection because the histories diverged. */
   protected reportDiverged(host: Host, by: PeerId): void {
-    this.give(host, { kind: 'refused-as-diverged', by });
+    this.stepReplica(host, { kind: 'refused-as-diverged', by });
     this.scheduleTurn(host);
   }
 

@@ -21,9 +21,9 @@ class World {
   now = 0;
   #sent = 0;
 
-  constructor(seed: number, verdictMs = 0) {
+  constructor(seed: number, closeReportDelayMs = 0) {
     const drawn = drawOptions(seed, 100);
-    const options = { ...drawn, drop: 0, duplicate: 0, wire: false, verdictMs };
+    const options = { ...drawn, drop: 0, duplicate: 0, wire: false, closeReportDelayMs };
     this.network = new SimNetwork(this.queue, options, {
       now: () => this.now,
       receive: (direction, items) => {
@@ -85,7 +85,7 @@ describe('a connection', () => {
     world.run(1_000);
     for (let i = 0; i < 50; i++) world.send();
     world.run(3_000);
-    expect(world.arrived).toEqual(['link-up', ...Array.from({ length: 50 }, (_, i) => i + 1)]);
+    expect(world.arrived).toEqual(['connected', ...Array.from({ length: 50 }, (_, i) => i + 1)]);
   });
 
   test('holds back frames sent while it is blocked, and delivers those already in flight', () => {
@@ -95,10 +95,10 @@ describe('a connection', () => {
     world.network.block(world.pair.ab, { now: false, breaks: false });
     world.send();
     world.run(5_000);
-    expect(world.arrived).toEqual(['link-up', 1]);
+    expect(world.arrived).toEqual(['connected', 1]);
     world.network.unblock(world.pair.ab);
     world.run(6_000);
-    expect(world.arrived).toEqual(['link-up', 1, 2]);
+    expect(world.arrived).toEqual(['connected', 1, 2]);
   });
 
   test('closes once for each time it opened, and loses only a suffix, under any faults', () => {
@@ -115,7 +115,7 @@ describe('a connection', () => {
     for (let seed = 0; seed < 50; seed++) {
       const world = new World(seed, 300);
       disturbOften(world, seed);
-      expect(broken(world.arrived)).toBeOneOf([null, 'link-up twice']);
+      expect(broken(world.arrived)).toBeOneOf([null, 'connected twice']);
       if (broken(world.arrived) !== null) replaced++;
       expect(world.pair.up).toBe(true);
     }
@@ -161,8 +161,8 @@ function broken(arrived: readonly (string | number)[]): string | null {
   let up = false;
   let last = 0;
   for (const item of arrived) {
-    if (item === 'link-up' || item === 'link-down') {
-      if (up === (item === 'link-up')) return `${item} twice`;
+    if (item === 'connected' || item === 'disconnected') {
+      if (up === (item === 'connected')) return `${item} twice`;
       up = !up;
     } else if (!up) return `frame ${item} without a link`;
     else if (Number(item) <= last) return `frame ${item} after ${last}`;

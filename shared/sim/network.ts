@@ -206,7 +206,7 @@ export class SimNetwork {
       const out = pair.directionFrom(host);
       const head = out.inFlight[0];
       if (head !== undefined && isLocalClose(head.item) && !out.blocked) {
-        const noticed = this.#hooks.now() + this.#delay(host) + this.#options.verdictMs;
+        const noticed = this.#hooks.now() + this.#delay(host) + this.#options.closeReportDelayMs;
         head.at = Math.min(head.at, noticed);
         out.lastAt = head.at;
         this.#schedule(out);
@@ -344,20 +344,20 @@ export class SimNetwork {
     // A peer that receives a refusal reason has received everything before it.
     this.#truncate(direction, ending.reason === null ? survivors : inFlight.length);
     const learnsOfConnection =
-      direction.isReportedOpen || inFlight.some(({ item }) => item.kind === 'link-up');
+      direction.isReportedOpen || inFlight.some(({ item }) => item.kind === 'connected');
     if (!to.running || !learnsOfConnection) {
       this.#clear(direction);
       this.#dialSoon(direction.pair);
       return;
     }
     const { reason, local } = ending;
-    const verdictMs = reason === null ? this.#options.verdictMs : 0;
-    const at = Math.max(direction.lastAt, this.#hooks.now() + ending.afterMs + verdictMs);
+    const closeReportDelayMs = reason === null ? this.#options.closeReportDelayMs : 0;
+    const at = Math.max(direction.lastAt, this.#hooks.now() + ending.afterMs + closeReportDelayMs);
     direction.lastAt = at;
     const order = this.#queue.nextOrder();
-    inFlight.push({ item: { kind: 'link-down', reason, local }, at, order });
+    inFlight.push({ item: { kind: 'disconnected', reason, local }, at, order });
     this.#schedule(direction);
-    if (verdictMs > 0) this.#dialSoon(direction.pair);
+    if (closeReportDelayMs > 0) this.#dialSoon(direction.pair);
   }
 
   #arrive(direction: NetworkDirection): void {
@@ -387,18 +387,18 @@ export class SimNetwork {
   /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
   #isDrained(direction: NetworkDirection): boolean {
     if (direction.inFlight.length === 0) return !direction.isReportedOpen;
-    return this.#options.verdictMs > 0 && hasOnlyUnreportedClose(direction);
+    return this.#options.closeReportDelayMs > 0 && hasOnlyUnreportedClose(direction);
   }
 
   #track(direction: NetworkDirection, item: NetworkItem): void {
     const { pair, from, to } = direction;
-    if (item.kind === 'link-up') {
+    if (item.kind === 'connected') {
       direction.isReportedOpen = true;
       const older = to.links.get(from.id);
       to.links.set(from.id, pair.directionFrom(to));
       // Two hosts share an id: the connection to the other one closes and is redialled later.
       if (older !== undefined && older.pair !== pair) this.breakConnection(older.pair);
-    } else if (item.kind === 'link-down') {
+    } else if (item.kind === 'disconnected') {
       direction.isReportedOpen = false;
       if (to.links.get(from.id)?.pair === pair) to.links.delete(from.id);
       this.#dialSoon(pair);
@@ -429,23 +429,23 @@ export class SimNetwork {
     for (const direction of both) if (direction.inFlight.length > 0) this.#clear(direction);
     for (const [i, direction] of both.entries()) {
       const peer = this.#hooks.hello(direction.from);
-      this.#push(direction, { kind: 'link-up', peer }, afterMs[i] as number);
+      this.#push(direction, { kind: 'connected', peer }, afterMs[i] as number);
     }
   }
 }
 
 function isFrame(item: NetworkItem): item is ProtocolFrame {
-  return item.kind !== 'link-up' && item.kind !== 'link-down';
+  return item.kind !== 'connected' && item.kind !== 'disconnected';
 }
 
 /** True if only an unreported close is queued, which a new connection makes unnecessary. */
 function hasOnlyUnreportedClose({ inFlight }: NetworkDirection): boolean {
   const item = inFlight[0]?.item;
-  return inFlight.length === 1 && item?.kind === 'link-down' && item.reason === null;
+  return inFlight.length === 1 && item?.kind === 'disconnected' && item.reason === null;
 }
 
 function isLocalClose(item: NetworkItem): boolean {
-  return item.kind === 'link-down' && item.local;
+  return item.kind === 'disconnected' && item.local;
 }
 
 function isWanted({ a, b }: HostPair): boolean {

@@ -49,11 +49,11 @@ export interface ByzantineOptions {
   /** True for an initial voter; false for the holder of an old invite, which never becomes one. */
   readonly isVoter: boolean;
   /** That invite is expired or used up: members admit its holder only while they have no quorum. */
-  readonly isOutside: boolean;
+  readonly hasInvalidInvite: boolean;
   /** Mean time between injected frames, milliseconds. */
   readonly gapMs: number;
   /** The peer keeps injecting frames after all other faults are healed. */
-  readonly goesOn: boolean;
+  readonly staysActiveAfterHeal: boolean;
 }
 
 /** Options of the mailbox; see absence/mailbox.ts. */
@@ -115,7 +115,7 @@ export interface SimOptions {
   readonly gapMs: number;
   readonly redialMs: number;
   /** Delay before a closed connection is reported, milliseconds; a new one may be open by then. */
-  readonly verdictMs: number;
+  readonly closeReportDelayMs: number;
   /** Maximum clock drift, relative to real time. */
   readonly drift: number;
   /** Probability that a single frame is dropped or duplicated. TCP does neither, but safety must hold anyway. */
@@ -191,7 +191,7 @@ export function drawOptions(seed: number, steps: number): SimOptions {
     turnMs: extra.pick([0, 0, 0, 1, 10]),
     gapMs: random.pick([20, 40, 80, 150]),
     redialMs: random.pick([5, 30, 150]),
-    verdictMs: extra.pick([0, 0, 300]),
+    closeReportDelayMs: extra.pick([0, 0, 300]),
     drift: random.pick([0, 0.001, 0.05]),
     drop: lossy ? random.pick([0.005, 0.03]) : 0,
     duplicate: lossy ? random.pick([0, 0.02]) : 0,
@@ -219,7 +219,12 @@ export function withByzantinePeer(options: SimOptions): SimOptions {
   const id = random.pick(ids);
   // The protocol does not tolerate a voter being alone with an admitted Byzantine peer and trusting it.
   const aloneMs = isVoter ? options.config.aloneMs : NEVER_MS;
-  const liar = { id, isVoter, gapMs: random.pick([3, 20, 60]), goesOn: random.chance(0.5) };
+  const liar = {
+    id,
+    isVoter,
+    gapMs: random.pick([3, 20, 60]),
+    staysActiveAfterHeal: random.chance(0.5),
+  };
   return {
     ...options,
     config: { ...options.config, aloneMs },
@@ -229,7 +234,7 @@ export function withByzantinePeer(options: SimOptions): SimOptions {
     deadLink: false,
     leaveAtEnd: false,
     visitors: 0,
-    liar: { ...liar, isOutside: !isVoter && random.chance(0.5) },
+    liar: { ...liar, hasInvalidInvite: !isVoter && random.chance(0.5) },
     weights: { ...options.weights, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 },
   };
 }

@@ -40,7 +40,7 @@ const SCRIPT_OPTIONS: SimOptions = {
   mixed: false,
   delayMs: [1, 0],
   redialMs: Infinity,
-  verdictMs: 0,
+  closeReportDelayMs: 0,
   turnMs: 0,
   drift: 0,
   wire: true,
@@ -220,14 +220,14 @@ export class ScriptedCluster extends SimCluster {
   /** Gives a process one input and processes its output. */
   input(host: Host, input: Input): void {
     assert(host.state === 'up', `peer ${host.id} is ${host.state}`);
-    this.give(host, input);
+    this.stepReplica(host, input);
     this.drain(host);
   }
 
-  override give(host: Host, input: Input): void {
+  override stepReplica(host: Host, input: Input): void {
     if (input.kind === 'frame')
       this.transcript.onFrame({ from: input.from, to: host.id, message: input.frame });
-    super.give(host, input);
+    super.stepReplica(host, input);
   }
 
   protected override afterTurn(host: Host, ready: Ready, inspection: Inspection): void {

@@ -124,7 +124,7 @@ export class Simulation extends SimCluster {
    * Filters inputs. A Byzantine peer receives no votes, so it never wins an election. A peer without an admission in
    * the log never becomes a voter, because the node withholds its JOIN from the core.
    */
-  override give(host: Host, input: Input): void {
+  override stepReplica(host: Host, input: Input): void {
     if (host.liar === null && input.kind === 'frame' && input.frame.kind === 'join') {
       if (this.hosts.some((other) => other.id === input.from && this.#isStranger(other))) return;
     }
@@ -133,7 +133,7 @@ export class Simulation extends SimCluster {
       host.liar.hear({ from, message });
       if (message.kind === 'support' || message.kind === 'promise') return;
     }
-    this.#attempt(host, () => super.give(host, input));
+    this.#attempt(host, () => super.stepReplica(host, input));
   }
 
   override drain(host: Host): void {
@@ -167,10 +167,10 @@ export class Simulation extends SimCluster {
     const offer = replica && forkDetector.forkToFollow(this.now, () => replica.status());
     if (offer !== null) {
       this.checkers.onFollowFork(host, offer.from);
-      this.coverage.tookAlong++;
+      this.coverage.followedByzantineFork++;
       this.isDivided = true;
     }
-    if (liar.isOutside && forkDetector.isSettled(this.now)) this.#disconnectUnadmitted(host);
+    if (liar.hasInvalidInvite && forkDetector.isSettled(this.now)) this.#disconnectUnadmitted(host);
   }
 
   /** Disconnects the peers that have no admission in the log. */
@@ -215,8 +215,9 @@ export class Simulation extends SimCluster {
       return false;
     }
     // Without a quorum a member cannot tell that the invite is no longer valid.
-    const isOutside = this.options.liar?.isOutside === true && this.#isStranger(other);
-    if (isOutside && host.replica?.status().established === true) {
+    const hasInvalidInvite =
+      this.options.liar?.hasInvalidInvite === true && this.#isStranger(other);
+    if (hasInvalidInvite && host.replica?.status().established === true) {
       this.network.refuse(pair, host, 'WAIT');
       this.network.redial(host);
       return false;

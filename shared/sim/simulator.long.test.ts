@@ -34,8 +34,8 @@ describe('a run', () => {
       addCoverage(sum, coverage);
     }
     expect(failures).toEqual([]);
-    const { detached, erased, forgedMail, frozen, neverMet } = sum;
-    expect(Math.min(detached, erased, forgedMail, frozen, neverMet)).toBeGreaterThan(0);
+    const { detached, erased, forgedMail, frozen, convergedByMailOnly } = sum;
+    expect(Math.min(detached, erased, forgedMail, frozen, convergedByMailOnly)).toBeGreaterThan(0);
   });
 
   test('keeps every guarantee for honest peers with one Byzantine peer, for a hundred seeds', () => {

@@ -22,7 +22,7 @@ export type ViolationKind =
   | 'refusal'
   | 'divergence-alarm'
   /** A host wrongly followed an announced fork. */
-  | 'coming-along'
+  | 'fork-following'
   | 'provisional-order'
   /** An invariant of a single replica. */
   | 'invariant'

@@ -129,7 +129,7 @@ export class Workload implements OperationSource {
   heal(): void {
     this.#followUps.length = 0;
     this.#drawAt = Infinity;
-    if (this.#options.liar?.goesOn !== true) this.#lieAt = Infinity;
+    if (this.#options.liar?.staysActiveAfterHeal !== true) this.#lieAt = Infinity;
   }
 
   #lieGap(): number {
@@ -137,7 +137,7 @@ export class Workload implements OperationSource {
   }
 
   /** The Byzantine peer's next action; it is restarted if it has no connections left. */
-  #lie(hosts: readonly Host[], { gapMs, isOutside, isVoter }: ByzantineOptions): SimAction {
+  #lie(hosts: readonly Host[], { gapMs, hasInvalidInvite, isVoter }: ByzantineOptions): SimAction {
     const random = this.#byzantineRandom;
     const host = must(
       hosts.findLast(({ liar }) => liar !== null),
@@ -146,7 +146,7 @@ export class Workload implements OperationSource {
     const { liar, replica, self, index, state, links } = host;
     if (state === 'down' || state === 'refused') return { kind: 'start', host: index };
     const isLockedOut = links.size === 0 && random.chance(gapMs / LOCKED_OUT_MS);
-    if (isLockedOut && isOutside) return { kind: 'come-again', host: index };
+    if (isLockedOut && hasInvalidInvite) return { kind: 'come-again', host: index };
     if (replica === null || liar === null || isLockedOut) {
       return { kind: 'crash', host: index, power: false, survivors: 1_000 };
     }

@@ -43,9 +43,9 @@ export function traceInput(input: Input, read: PayloadTextReader): PeerTraceEven
   switch (input.kind) {
     case 'submit':
       return { kind: 'writes', id: input.id, text: read(input.body) };
-    case 'link-up':
+    case 'connected':
       return { kind: 'link-up', with: input.peer.id };
-    case 'link-down':
+    case 'disconnected':
       return { kind: 'link-down', with: input.peer, refused: input.refused };
     case 'persisted':
       return { kind: 'stores', upTo: input.upTo };

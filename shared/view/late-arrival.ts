@@ -1,6 +1,6 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
 import type { MessageId, PersonKey, Seq } from '../model.ts';
-import { type Clocks, type Written, correctedTimeOf } from './written-at.ts';
+import { type Clocks, type TimestampedMessage, correctedTimeOf } from './written-at.ts';
 
 /** A message delayed by more than this is late. */
 const LATE_MS = 15 * 60_000;
@@ -15,14 +15,14 @@ export interface ArrivalInfo {
 }
 
 /** The current time if a message that arrives now is late; otherwise undefined. */
-export function lateArrival(message: Written, clocks: Clocks): number | undefined {
+export function lateArrival(message: TimestampedMessage, clocks: Clocks): number | undefined {
   const { now } = clocks;
   return Number.isFinite(now) && now - correctedTimeOf(message, clocks) > LATE_MS ? now : undefined;
 }
 
 /** The arrival time of a message that has just become final, if it was late; otherwise undefined. */
 export function finalArrival(
-  entry: Written & { readonly id: MessageId; readonly seq: Seq },
+  entry: TimestampedMessage & { readonly id: MessageId; readonly seq: Seq },
   author: PersonKey,
   clocks: Clocks,
   arrivals: ArrivalInfo | undefined,

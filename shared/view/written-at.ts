@@ -2,7 +2,7 @@
 import { type DeviceOrPersonKey, type PeerKey, signerOf } from '../model.ts';
 
 /** A message, as an entry or decoded. */
-export interface Written {
+export interface TimestampedMessage {
   readonly author: DeviceOrPersonKey;
   readonly device?: PeerKey;
   readonly sentAt: number;
@@ -23,7 +23,7 @@ export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 const SKEW_ERROR_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
-export function correctedTimeOf(message: Written, { ahead, now }: Clocks): number {
+export function correctedTimeOf(message: TimestampedMessage, { ahead, now }: Clocks): number {
   const { sentAt } = message;
   const offset = ahead[signerOf(message)];
   if (offset === undefined) return sentAt;

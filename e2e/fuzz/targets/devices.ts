@@ -55,8 +55,8 @@ const invite = {
   maker: laptop.publicKey,
   signature: laptop.sign(inviteSignedBytes(terms)),
 };
-const ticket: BearerInvite = { invite, privateKey: secret.privateKey };
-const admission = admissionFor(ticket, phone);
+const bearerInvite: BearerInvite = { invite, privateKey: secret.privateKey };
+const admission = admissionFor(bearerInvite, phone);
 
 function written(by: Identity, type: number, content: Uint8Array): Message {
   const [record] = new RecordWriter(group, by, null).write([
@@ -83,7 +83,13 @@ export function devices(): FuzzTarget {
     must(erase(sha256, text, deletion), 'the phone can delete the text'),
     encodeCredentials({ kind: 'invited', admission, person }),
     Buffer.from(
-      formatInvite({ groupId: group, ticket, person, name: 'Käse', seeds: ['1:127.0.0.1:6001'] }),
+      formatInvite({
+        groupId: group,
+        bearerInvite,
+        person,
+        name: 'Käse',
+        seeds: ['1:127.0.0.1:6001'],
+      }),
     ),
   ].map((bytes) => [bytes]);
   return { draw: mutatedInputs({ valid }), check, shortRuns: 3_000, limitMs: 50 };
@@ -109,11 +115,11 @@ function check(input: FuzzInput): void {
     checkAdmission(credentials.value.admission);
   const [asDevice, asInvite] = [parseDeviceLink(textOf(input)), parseInvite(textOf(input))];
   assertInvariant(
-    !asInvite.ok || asInvite.value.ticket.invite.device === undefined,
+    !asInvite.ok || asInvite.value.bearerInvite.invite.device === undefined,
     'an invitation links a device',
   );
   assertInvariant(
-    !asDevice.ok || asDevice.value.ticket.invite.device !== undefined,
+    !asDevice.ok || asDevice.value.bearerInvite.invite.device !== undefined,
     'a device link makes a person',
   );
 }

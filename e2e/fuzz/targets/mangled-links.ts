@@ -71,7 +71,7 @@ function invitationOf(input: FuzzInput[number]): ParsedInviteLink {
   const [a = 0, b = 0, c = 0, name = 0] = bytes.subarray(112);
   return {
     groupId: group,
-    ticket: { invite: { ...invite, signature }, privateKey },
+    bearerInvite: { invite: { ...invite, signature }, privateKey },
     name: ['', 'Käse & Wein', "Ada's (old) *friends*!", '100 % =3D'][name % 4] ?? '',
     seeds: [`${a + 1}:10.${b}.${c}.1:${6000 + a}`, `1:[fd00::${c + 1}]:6001`],
   };

@@ -53,13 +53,13 @@ class Original extends ScriptedCluster {
     this.run(4_000);
   }
 
-  override give(host: Host, input: Happening): void {
+  override stepReplica(host: Host, input: Happening): void {
     if (input.kind === 'frame') {
       const { frame } = input;
       const alike = this.messages.get(frame.kind) ?? [];
       this.messages.set(frame.kind, [...alike, frame]);
     }
-    super.give(host, input);
+    super.stepReplica(host, input);
   }
 }
 
@@ -130,7 +130,7 @@ function playOut(original: Original, input: FuzzInput): void {
   const others = IDS.filter((id) => id !== Number(honest));
   for (const id of others) {
     const { self, promised } = original.host(id);
-    peer.step({ kind: 'link-up', peer: { ...self, promised, nonce: id } });
+    peer.step({ kind: 'connected', peer: { ...self, promised, nonce: id } });
   }
   peer.step({ kind: 'submit', id: idOf(0xffff), sentAt: 1, body: new Uint8Array([65]) });
   for (const [i, frame] of input.slice(1).entries()) {

@@ -10,7 +10,7 @@ import {
 } from '../../../main/peer/network/connection/connection.ts';
 import {
   FRAME_HEADER_BYTES,
-  sealFrame,
+  writeFrameHeader,
 } from '../../../main/peer/network/connection/frame-codec.ts';
 import {
   credentialsFrame,
@@ -27,7 +27,7 @@ import {
   CONFIRM_FRAME,
 } from '../../../main/peer/network/connection/handshake.ts';
 import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
-import { admissionFromTicket } from '../../../main/peer/keys/invite.ts';
+import { admissionFromBearerInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import type { Credentials } from '../../../main/peer/network/connection/credentials.ts';
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
@@ -55,7 +55,7 @@ const proof = proofFrame(identity, {
   hello: helloBytes.subarray(FRAME_HEADER_BYTES),
 });
 
-const admission = admissionFromTicket(ticketBy(founder), identity.publicKey);
+const admission = admissionFromBearerInvite(ticketBy(founder), identity.publicKey);
 const credentials: Credentials = {
   kind: 'member',
   roots: testGroup.roots,
@@ -144,14 +144,14 @@ export function damagedFrames(): (random: Random) => FuzzInput {
 }
 
 function framed(payload: Uint8Array): Uint8Array {
-  return sealFrame(Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), payload]));
+  return writeFrameHeader(Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), payload]));
 }
 
 /** Most mutated frames get a correct length prefix, since the decoder rejects everything after a wrong one. */
 function perhapsSealed(random: Random, frame: Uint8Array): Uint8Array {
   const fits =
     frame.length > FRAME_HEADER_BYTES && frame.length <= FRAME_HEADER_BYTES + FRAME_BYTES_MAX;
-  return fits && random.below(8) > 0 ? sealFrame(frame.slice()) : frame;
+  return fits && random.below(8) > 0 ? writeFrameHeader(frame.slice()) : frame;
 }
 
 /** Splits the parts into reads that ignore frame boundaries. */

@@ -1,7 +1,7 @@
 /** The renderer's restrictions, tested through the handlers registered with a fake Electron. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { takePress } from './user-activation.ts';
+import { takeActivation } from './user-activation.ts';
 import {
   confineRenderer,
   denyDownloads,
@@ -66,7 +66,7 @@ beforeEach(() => {
   asked.links.length = 0;
   asked.answers.length = 0;
   // Consumes clicks left over from other tests.
-  takePress(contents);
+  takeActivation(contents);
 });
 
 /** The result of a permission request. */

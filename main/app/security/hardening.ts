@@ -22,7 +22,7 @@ import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../util/logger.ts';
 import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
-import { trackUserActivation, takeClick, takePress } from './user-activation.ts';
+import { trackUserActivation, takeClick, takeActivation } from './user-activation.ts';
 import { serveAttachment, type FindFile } from '../files/file-protocol.ts';
 
 const SCHEME = 'lockstep-app';
@@ -152,7 +152,7 @@ async function isGranted(
   if (permission === 'fullscreen') return true;
   if (permission !== 'media' || mediaTypes?.join() !== 'audio') return false;
   const { agree, question } = t.voice;
-  if (!takePress(page) && !(await confirm({ agree, question }))) return false;
+  if (!takeActivation(page) && !(await confirm({ agree, question }))) return false;
   // Windows and Linux have no per-app microphone prompt.
   return process.platform !== 'darwin' || systemPreferences.askForMediaAccess('microphone');
 }

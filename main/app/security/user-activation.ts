@@ -42,7 +42,7 @@ export function takeClick(page: WebContents): boolean {
 }
 
 /** Consumes a recent click, space key or held mouse button; false if there is none. */
-export function takePress(page: WebContents): boolean {
+export function takeActivation(page: WebContents): boolean {
   if (takeFrom(mouseDownAt, page)) {
     consumedPresses.add(page);
     return true;

@@ -1,6 +1,11 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
 import type { PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
-import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
+import {
+  type List,
+  type ListStyle,
+  type NewOption,
+  LIST_PRESETS,
+} from '../../../shared/record/list.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
 import { NO_LIST } from '../../peer/commands/list-commands.ts';
@@ -41,7 +46,7 @@ export class TerminalListsAndTopics {
   /** Runs a list or topic command; null for any other command. */
   runCommand(peer: Peer, name: string, argument: string): Promise<Lines> | null {
     const style = name.slice(1);
-    if (Object.hasOwn(PRESETS, style))
+    if (Object.hasOwn(LIST_PRESETS, style))
       return report(this.#sendList(peer, style as ListStyle, argument));
     if (MESSAGE_COMMANDS.includes(name)) return this.#runMessageCommand(peer, name, argument);
     return TOPIC_COMMANDS.includes(name) ? this.#runTopicCommand(peer, name, argument) : null;
@@ -53,7 +58,7 @@ export class TerminalListsAndTopics {
   }
 
   async #sendList({ messages }: Peer, style: ListStyle, argument: string): Promise<SendOutcome> {
-    const { hasLabels, isSingle, seats } = PRESETS[style];
+    const { hasLabels, isSingle, seats } = LIST_PRESETS[style];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
       : [argument, ''];

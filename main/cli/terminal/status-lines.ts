@@ -78,12 +78,12 @@ function quorumOf(status: PeerStatus): string {
 }
 
 /** "peer 2 or 3 is back", or "enough of peers 2, 3 and 4 are back" if one is not enough. */
-function neededPeers({ anyOneOf, wanted }: QuorumView): string {
+function neededPeers({ anyOneOf, couldHelp }: QuorumView): string {
   const list = (ids: readonly PeerId[], type: 'conjunction' | 'disjunction'): string =>
     new Intl.ListFormat('en-GB', { type }).format(ids.map(String));
   return anyOneOf.length > 0
     ? `peer ${list(anyOneOf, 'disjunction')} is back`
-    : `enough of peers ${list(wanted, 'conjunction')} are back`;
+    : `enough of peers ${list(couldHelp, 'conjunction')} are back`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { ok } from '../../../shared/util/result.ts';
-import { createInvite, formatInvite, ticketOf } from '../../peer/keys/invite.ts';
+import { createInvite, formatInvite, bearerInviteOf } from '../../peer/keys/invite.ts';
 import { founder, testGroup } from '../../peer/keys/testing/groups.ts';
 import { makeCopiedLink, offersIn } from './copied-links.ts';
 import { expect, test } from 'vitest';
@@ -19,15 +19,18 @@ test('a copy revokes this device’s earlier ones while they still admit, also b
     devices: { invites: () => invites, makeInvite: async () => ok({ link: 'x?a&group=g' }) },
     membership: { revokeInvite: async ({ invite }) => revoked.push(invite) },
   };
-  await makeCopiedLink({ peer, state: { offeredBy: [] }, status: { key: 'self' } });
+  await makeCopiedLink({ peer, syncState: { offeredBy: [] }, status: { key: 'self' } });
   expect(revoked).toEqual(['open', 'in its grace']);
 });
 
 test('of the devices that a pasted link names, the last 16 are kept', () => {
-  const ticket = ticketOf(founder, createInvite(founder, { until: 1, uses: 1, device: 'link' }));
+  const bearerInvite = bearerInviteOf(
+    founder,
+    createInvite(founder, { until: 1, uses: 1, device: 'link' }),
+  );
   const link = formatInvite({
     groupId: testGroup.id,
-    ticket,
+    bearerInvite,
     person: founder.publicKey,
     name: '',
     seeds: ['1:127.0.0.1:6001'],

@@ -21,7 +21,7 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
  * group refuses.
  */
 export async function makeCopiedLink(membership: SyncedGroup): Promise<string | null> {
-  const { peer, state, status } = membership;
+  const { peer, syncState, status } = membership;
   await revokeDeviceInvites(membership, (invite) => {
     const isCopied = invite.device === 'link' && invite.until > 0;
     return isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow());
@@ -29,7 +29,7 @@ export async function makeCopiedLink(membership: SyncedGroup): Promise<string | 
   const until = wallNow() + VALID_MS;
   const made = await peer.devices.makeInvite({ kind: 'link', until, uses: 1 });
   if (!made.ok) return null;
-  const via = state.offeredBy.length === 0 ? '' : `&via=${state.offeredBy.join()}`;
+  const via = syncState.offeredBy.length === 0 ? '' : `&via=${syncState.offeredBy.join()}`;
   return made.value.link.replace('&group=', `${via}&group=`);
 }
 
@@ -54,5 +54,5 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
 /** Only copied links expire; those in notes and recovery files don't. */
 export function isCopiedLink(text: string): boolean {
   const link = parseDeviceLink(text);
-  return link.ok && link.value.ticket.invite.until > 0;
+  return link.ok && link.value.bearerInvite.invite.until > 0;
 }

@@ -22,7 +22,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
     const known = state.devices[id];
     const profile = id === state.self.id ? state.self : known;
     const entries = all.flatMap((membership) =>
-      membership.own
+      membership.ownDevices
         .filter((member) => member.device === id && !hasLeftOrWasRemoved(member))
         .map((member) => ({ ...membership, member })),
     );
@@ -47,35 +47,35 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
 
 /** The devices that this device has invited to the group, and that are not members yet. */
 export function invitedDevicesIn(
-  { own, peer, state }: SyncedGroup,
+  { ownDevices, peer, syncState }: SyncedGroup,
   now: number,
 ): readonly DeviceId[] {
-  if (Object.keys(state.issued).length === 0) return [];
+  if (Object.keys(syncState.issued).length === 0) return [];
   const usedOrUsable = peer.devices
     .invites()
     .filter((invite) => invite.used > 0 || isInviteUsable(invite, now));
-  const ids = new Set(usedOrUsable.flatMap(({ key }) => state.issued[key] ?? []));
-  return [...ids].filter((id) => !own.some(({ device }) => device === id));
+  const ids = new Set(usedOrUsable.flatMap(({ key }) => syncState.issued[key] ?? []));
+  return [...ids].filter((id) => !ownDevices.some(({ device }) => device === id));
 }
 
 /**
  * This device, the device that linked it, the one that linked that, and so on. Empty unless the user has requested the group on this
  * device, with a link or a recovery file.
  */
-function ancestorsIn({ own, state, status }: SyncedGroup): readonly DeviceId[] {
-  if (state.offeredBy.length > 0) return [];
+function ancestorsIn({ ownDevices, syncState, status }: SyncedGroup): readonly DeviceId[] {
+  if (syncState.offeredBy.length > 0) return [];
   const lineage = new Set([status.key]);
   for (const linked of lineage)
-    lineage.add(own.find(({ key }) => key === linked)?.linkedBy ?? linked);
-  return own.filter(({ key }) => lineage.has(key)).map(({ device }) => device);
+    lineage.add(ownDevices.find(({ key }) => key === linked)?.linkedBy ?? linked);
+  return ownDevices.filter(({ key }) => lineage.has(key)).map(({ device }) => device);
 }
 
 /** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
 function descendantsOf(id: DeviceId, all: readonly SyncedGroup[]): readonly DeviceId[] {
   const found = new Set([id]);
   for (const maker of found) {
-    for (const { own, siblings } of all) {
-      const keys = own.filter(({ device }) => device === maker).map(({ key }) => key);
+    for (const { ownDevices, siblings } of all) {
+      const keys = ownDevices.filter(({ device }) => device === maker).map(({ key }) => key);
       for (const { device, linkedBy = '' } of siblings)
         if (keys.includes(linkedBy)) found.add(device);
     }

@@ -71,7 +71,7 @@ export type GroupOffer = Inferred<typeof groupOfferSchema>;
 /** The key of the invite in a device link; null if the link is malformed. */
 export function inviteKeyOf(deviceLink: string): string | null {
   const parsed = parseDeviceLink(deviceLink);
-  return parsed.ok ? parsed.value.ticket.invite.key : null;
+  return parsed.ok ? parsed.value.bearerInvite.invite.key : null;
 }
 
 /** Caps the length of `offeredBy`. Otherwise the thief of a device could pad it until the offer exceeds the size limit of a note. */

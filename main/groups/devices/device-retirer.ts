@@ -58,9 +58,9 @@ export class DeviceRetirer {
   }
 
   async #enforceIn(membership: SyncedGroup, retired: ReadonlySet<DeviceId>): Promise<boolean> {
-    const { session, own, peer, ref, status } = membership;
+    const { session, ownDevices, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
-    const toRetire = own.filter(
+    const toRetire = ownDevices.filter(
       ({ device, key, removed }) =>
         retired.has(device) && key !== status.key && removed !== true && !this.#handled.has(key),
     );
@@ -79,7 +79,7 @@ export class DeviceRetirer {
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
   async handOver(all: readonly SyncedGroup[]): Promise<void> {
     for (const membership of all) {
-      const { session, peer, stored, ref, siblings } = membership;
+      const { session, peer, settings, ref, siblings } = membership;
       const { commit, peers } = peer.status();
       if (!this.#handOverTargets.has(ref)) {
         this.#handOverTargets.set(ref, commit);
@@ -87,7 +87,7 @@ export class DeviceRetirer {
       }
       const storedTo = (key: string): Seq =>
         peers.find((remote) => remote.key === key && remote.connected)?.commit ??
-        stored.people[key]?.storedTo ??
+        settings.people[key]?.storedTo ??
         0;
       const target = this.#handOverTargets.get(ref) ?? commit;
       // A browser (learner) can't be the successor, because its storage may be erased at any time.
@@ -110,11 +110,11 @@ export class DeviceRetirer {
  * copy of their data folder could rejoin, and the user can't retire them because *My devices* no longer lists them.
  */
 export function abandonedKeysIn(
-  { own, status }: SyncedGroup,
+  { ownDevices, status }: SyncedGroup,
   all: readonly SyncedGroup[],
 ): readonly PeerKey[] {
   const voters = status.voterSets.flat();
-  return own
+  return ownDevices
     .filter(
       ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
     )
@@ -127,7 +127,7 @@ async function revokeHeldRecoveryInvites(
   membership: SyncedGroup,
   ids: readonly DeviceId[],
 ): Promise<void> {
-  const lost = membership.own.filter(({ device }) => ids.includes(device));
+  const lost = membership.ownDevices.filter(({ device }) => ids.includes(device));
   if (lost.length === 0) return;
   await revokeDeviceInvites(membership, (invite) => {
     const isHeld = lost.some(
@@ -141,10 +141,10 @@ async function revokeHeldRecoveryInvites(
  * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
  * future messages count as read.
  */
-function rewindForgedMarks({ session, own, stored, status }: SyncedGroup): void {
+function rewindForgedMarks({ session, ownDevices, settings, status }: SyncedGroup): void {
   const isCaughtUp = status.established && status.progress === null;
-  if (!isCaughtUp || !own.some(({ retired }) => retired === true)) return;
-  const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
+  if (!isCaughtUp || !ownDevices.some(({ retired }) => retired === true)) return;
+  const highest = Math.max(settings.readTo ?? 0, ...Object.values(settings.readIn ?? {}));
   if (highest > status.commit + MARK_AHEAD_MAX) session.readTracker.state.rewindTo(status.commit);
 }
 
@@ -160,9 +160,9 @@ function revokeLinks(membership: SyncedGroup): Promise<void> {
  * decide to fork.
  */
 function mustFork(membership: SyncedGroup): boolean {
-  const { own, siblings, status } = membership;
+  const { ownDevices, siblings, status } = membership;
   const voters = new Set(status.voterSets.flat());
-  const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
+  const isVoteLost = ownDevices.some(({ id, retired }) => retired === true && voters.has(id));
   if (!isVoteLost || personCountOf(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
   if (statusQuorumOf({ id: status.id, voterSets: status.voterSets, peers }).isQuorum) return false;

@@ -202,7 +202,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     if (targets.length === 0) return [];
     const blocked = shared.flatMap((membership) =>
       targets
-        .filter(({ id }) => !membership.own.some(({ device }) => device === id))
+        .filter(({ id }) => !membership.ownDevices.some(({ device }) => device === id))
         .flatMap((device) => joinObstacleFor(device, membership) ?? [])
         .slice(0, 1),
     );

@@ -93,7 +93,7 @@ export class DeviceSync {
     const deps = this.#deps;
     const { deviceStore, manager, syncedGroups } = deps;
     if (manager.isShutDown) return;
-    await this.#notes.listen(syncedGroups.all().filter(({ own }) => own.length > 1));
+    await this.#notes.listen(syncedGroups.all().filter(({ ownDevices }) => ownDevices.length > 1));
     await this.#retireAbandoned(syncedGroups.all());
     await this.#leaveGroupsLeftElsewhere();
     await this.#retirer.enforce(syncedGroups.allIncludingUnshared());
@@ -117,9 +117,9 @@ export class DeviceSync {
     const { deviceStore, manager, syncedGroups } = this.#deps;
     const membership = syncedGroups.get(ref);
     if (membership === null) return 'later';
-    const { own, status } = membership;
+    const { ownDevices, status } = membership;
     // Accept notes only from the user's devices, departed ones included, because any member can seal a note for this device.
-    const author = own.find((member) => member.key === key && member.removed !== true);
+    const author = ownDevices.find((member) => member.key === key && member.removed !== true);
     if (author === undefined)
       return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';

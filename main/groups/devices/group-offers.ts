@@ -43,15 +43,15 @@ export async function makeOffers(
     groups
       .filter((membership) => joinObstacleFor(device, membership) === null)
       .map(async (membership): Promise<GroupOffer[]> => {
-        const { peer, stored, state, status } = membership;
+        const { peer, settings, syncState, status } = membership;
         const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
         if (!made.ok) return [];
-        deps.deviceStore.updateGroup(state, {
-          issued: { ...state.issued, [made.value.key]: device.id },
+        deps.deviceStore.updateGroup(syncState, {
+          issued: { ...syncState.issued, [made.value.key]: device.id },
         });
-        const keys = { ...state.keys, [status.key]: ownDeviceProofIn(deps, membership) };
-        const { origin, name } = stored;
-        const { offeredBy } = state;
+        const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
+        const { origin, name } = settings;
+        const { offeredBy } = syncState;
         const current = marksAndMutesIn(deps, membership);
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
@@ -77,7 +77,7 @@ export async function inviteMissingDevices(
     const missing = all.filter(
       (membership) =>
         (isMoving || isInviter(membership, device.id)) &&
-        !membership.own.some((member) => member.device === device.id) &&
+        !membership.ownDevices.some((member) => member.device === device.id) &&
         !invitedDevicesIn(membership, wallNow()).includes(device.id),
     );
     const offers = await makeOffers(deps, device, missing);
@@ -95,7 +95,9 @@ export async function revokeUnneededInvites(
   const { trusts } = deps.syncedGroups.trust(all);
   for (const membership of all) {
     const hasJoinedWithOther = (id: DeviceId, invite: string): boolean =>
-      membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
+      membership.ownDevices.some(
+        ({ device, invitedWith }) => device === id && invitedWith !== invite,
+      );
     await revokeIssued(
       membership,
       (id, invite) => !trusts(id) || hasJoinedWithOther(id, invite) || hasLeftAllGroups(id, all),
@@ -117,7 +119,7 @@ export async function announceLeaving(
   if (personCountOf(leftGroup) <= 1) return;
   const others = syncedGroups.all().filter((membership) => membership.ref !== ref);
   for (const { device, key } of leftGroup.siblings) {
-    const note: DeviceNote = { kind: 'left', group: leftGroup.stored.origin, keys: [key] };
+    const note: DeviceNote = { kind: 'left', group: leftGroup.settings.origin, keys: [key] };
     await sendToDevice(note, device, [leftGroup, ...carriersTo(device, others)]);
   }
 }
@@ -127,10 +129,10 @@ export async function revokeIssued(
   membership: SyncedGroup,
   shouldRevoke: (device: DeviceId, invite: string) => boolean,
 ): Promise<void> {
-  const { state } = membership;
-  if (Object.keys(state.issued).length === 0) return;
+  const { syncState } = membership;
+  if (Object.keys(syncState.issued).length === 0) return;
   await revokeDeviceInvites(membership, (invite) => {
-    const device = state.issued[invite.key];
+    const device = syncState.issued[invite.key];
     return (
       device !== undefined && isInviteUsable(invite, wallNow()) && shouldRevoke(device, invite.key)
     );
@@ -141,10 +143,10 @@ export async function revokeIssued(
  * Whether this device is responsible for inviting `device`. True if this device is the user's oldest in the group. Also true if it has
  * invited `device` before, because the oldest device may not know that `device` exists.
  */
-function isInviter({ own, state, status }: SyncedGroup, device: DeviceId): boolean {
+function isInviter({ ownDevices, syncState, status }: SyncedGroup, device: DeviceId): boolean {
   return (
-    own.find((member) => !hasLeftOrWasRemoved(member))?.key === status.key ||
-    Object.values(state.issued).includes(device)
+    ownDevices.find((member) => !hasLeftOrWasRemoved(member))?.key === status.key ||
+    Object.values(syncState.issued).includes(device)
   );
 }
 

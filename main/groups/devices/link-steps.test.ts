@@ -12,7 +12,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const link = {
   groupId: new Uint8Array(16),
-  ticket: ticketBy(founder),
+  bearerInvite: ticketBy(founder),
   name: '',
   seeds: ['1:127.0.0.1:6001'],
 };

@@ -26,9 +26,9 @@ export async function advanceOffers(
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
-    const memberships = all.filter(({ stored }) => stored.origin === offer.group);
+    const memberships = all.filter(({ settings }) => settings.origin === offer.group);
     if (link.ok && !(await advanceOffer(deps, offer, link.value, memberships))) continue;
-    if (link.ok) deviceStore.spendInvite(link.value.ticket.invite.key);
+    if (link.ok) deviceStore.spendInvite(link.value.bearerInvite.invite.key);
     deviceStore.dropOffer(offer);
     deviceStore.save();
   }
@@ -48,7 +48,7 @@ async function advanceOffer(
   if (membership !== undefined) {
     for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
       if (isValidDeviceProof(deviceProof, offer.group, key))
-        deviceStore.addDeviceProof(membership.state, key, deviceProof);
+        deviceStore.addDeviceProof(membership.syncState, key, deviceProof);
     if (!isTrusted) return true;
     adoptMarksAndMutes(deps, membership, offer);
     for (const earlier of memberships)
@@ -68,7 +68,7 @@ async function advanceOffer(
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: SyncedGroup): boolean =>
     firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
-  if (memberships.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))
+  if (memberships.some(isEarlier) || deviceStore.state.spent.includes(link.bearerInvite.invite.key))
     return true;
   await join(deps, offer, link);
   return false;
@@ -85,7 +85,7 @@ async function join(
   const route = joinRouteOf({ invite, isDevice: true });
   const start = storeJoin(deps, { ref, requested, route });
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
-  deviceStore.spendInvite(link.ticket.invite.key);
+  deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();
   if ((await start()).ok) onJoining(ref);
 }
@@ -96,9 +96,9 @@ async function leaveReplaced(
   earlier: SyncedGroup,
   person: PersonKey,
 ): Promise<void> {
-  const { session, own, peer } = earlier;
+  const { session, ownDevices, peer } = earlier;
   await revokeIssued(earlier, () => true);
-  if (own.some(({ admin }) => admin === true))
+  if (ownDevices.some(({ admin }) => admin === true))
     await peer.membership.setAdmin({ who: person, isAdmin: true });
   await deps.manager.leavePermanently(session);
 }

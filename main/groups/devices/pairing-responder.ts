@@ -110,7 +110,7 @@ export class PairingResponder {
   }
 
   get #initiatorKey(): PeerKey {
-    return this.#deps.links[0].ticket.invite.maker;
+    return this.#deps.links[0].bearerInvite.invite.maker;
   }
 
   #onEvent(event: PeerEvent, device: DeviceProfile): void {
@@ -145,7 +145,8 @@ export class PairingResponder {
   /** Handles the timeout for the confirmation number. Checks expiry locally, because an expired pairing is deleted and can't answer. */
   #onNumberTimeout(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
-    if (wallNow() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
+    if (wallNow() > this.#deps.links[0].bearerInvite.invite.until)
+      this.#fail(t.devices.request.expired);
     else this.#show({ ...this.#view, isSilent: true });
   }
 

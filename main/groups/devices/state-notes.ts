@@ -17,29 +17,29 @@ type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 /** This device's proof of its key in a group. */
 export function ownDeviceProofIn(
   deps: DeviceContext,
-  { stored, status }: SyncedGroup,
+  { settings, status }: SyncedGroup,
 ): DeviceProof {
-  return signDeviceProof(deps.deviceStore.state.secret, stored.origin, status.key);
+  return signDeviceProof(deps.deviceStore.state.secret, settings.origin, status.key);
 }
 
 /** This device's current read marks and mutes. As a side effect, stores changed mutes in `state.choices`, with a new timestamp. */
 export function marksAndMutesIn(
   deps: DeviceContext,
-  { stored, ref, state }: SyncedGroup,
+  { settings: stored, ref, syncState }: SyncedGroup,
 ): { marks: ReadMarks; choices: SyncedMutes } {
   const settings = deps.settingsStore.group(ref) ?? stored;
   const { readIn = {}, readPending } = settings;
   const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  deps.deviceStore.updateGroup(state, {
-    choices: withLocalMutes(state.choices, settings, wallNow()),
+  deps.deviceStore.updateGroup(syncState, {
+    choices: withLocalMutes(syncState.choices, settings, wallNow()),
   });
   const marks = {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
     ...(readPending && { readPending }),
   };
-  return { marks, choices: state.choices };
+  return { marks, choices: syncState.choices };
 }
 
 /**
@@ -47,16 +47,16 @@ export function marksAndMutesIn(
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
 export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup): boolean {
-  const { session, stored, siblings, state, status } = membership;
-  if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
+  const { session, settings, siblings, syncState, status } = membership;
+  if (siblings.length === 0 || settings.activeAt === syncState.told.activeAt) return false;
   const { marks } = marksAndMutesIn(deps, membership);
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
-    deps.deviceStore.updateGroup(state, {
-      told: { ...state.told, marks, activeAt: stored.activeAt },
+    deps.deviceStore.updateGroup(syncState, {
+      told: { ...syncState.told, marks, activeAt: settings.activeAt },
     });
-  return !isDeepEqual(marks, state.told.marks);
+  return !isDeepEqual(marks, syncState.told.marks);
 }
 
 /**
@@ -68,24 +68,24 @@ export async function sendStateIfDue(
   membership: SyncedGroup,
   includesReadMarks: boolean,
 ): Promise<boolean> {
-  const { session, peer, stored, siblings, state } = membership;
+  const { session, peer, settings, siblings, syncState } = membership;
   if (siblings.length === 0) return false;
   const device = deps.deviceStore.state.self;
   const { version = 0 } = device;
   const { choices, marks } = marksAndMutesIn(deps, membership);
-  const { told } = state;
+  const { told } = syncState;
   const isDue =
     siblings.some(({ key }) => !told.keys.includes(key)) ||
     version !== told.version ||
     !isDeepEqual(choices, told.choices) ||
     (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
-  const activeAt = session.isAllRead ? stored.activeAt : told.activeAt;
+  const activeAt = session.isAllRead ? settings.activeAt : told.activeAt;
   const { proof } = ownDeviceProofIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);
   if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
-  deps.deviceStore.updateGroup(state, { told: { keys, version, choices, marks, activeAt } });
+  deps.deviceStore.updateGroup(syncState, { told: { keys, version, choices, marks, activeAt } });
   deps.deviceStore.save();
   return true;
 }
@@ -93,13 +93,13 @@ export async function sendStateIfDue(
 /** Records which device owns the key that wrote a note. The first proof of a key with a valid signature wins. */
 export function trackDeviceProof(
   { deviceStore }: DeviceContext,
-  { stored, state }: SyncedGroup,
+  { settings, syncState }: SyncedGroup,
   key: PeerKey,
   { device, proof }: StateNote,
 ): void {
   const deviceProof = { id: device.id, proof };
-  if (!(key in state.keys) && isValidDeviceProof(deviceProof, stored.origin, key))
-    deviceStore.addDeviceProof(state, key, deviceProof);
+  if (!(key in syncState.keys) && isValidDeviceProof(deviceProof, settings.origin, key))
+    deviceStore.addDeviceProof(syncState, key, deviceProof);
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */
@@ -110,7 +110,7 @@ export function applyStateNote(
 ): void {
   const { devices, self } = deps.deviceStore.state;
   const { id, version = 0 } = note.device;
-  const isAuthorsProfile = membership.state.keys[key]?.id === id && id !== self.id;
+  const isAuthorsProfile = membership.syncState.keys[key]?.id === id && id !== self.id;
   const isIdTaken = membership.siblings.some(
     (sibling) => sibling.device === id && sibling.key !== key,
   );
@@ -131,16 +131,16 @@ export function adoptMarksAndMutes(
   membership: SyncedGroup,
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
 ): void {
-  const { session, ref, state } = membership;
+  const { session, ref, syncState } = membership;
   const { settingsStore } = deps;
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndMutesIn(deps, membership).choices;
-  deps.deviceStore.updateGroup(state, {
+  deps.deviceStore.updateGroup(syncState, {
     choices: mergeMutes(before, choices),
-    told: { ...state.told, choices: mergeMutes(state.told.choices, choices) },
+    told: { ...syncState.told, choices: mergeMutes(syncState.told.choices, choices) },
   });
-  const { mute, topics } = state.choices;
+  const { mute, topics } = syncState.choices;
   if (mute !== undefined && mute !== before.mute)
     session.setNotificationLevel({
       notificationLevel: mute.announced,

@@ -25,10 +25,10 @@ export interface OwnMember extends MemberDevice {
 
 export interface SyncedGroup extends ActiveMembership {
   readonly ref: GroupRef;
-  readonly stored: GroupSettings;
-  readonly state: GroupSyncState;
+  readonly settings: GroupSettings;
+  readonly syncState: GroupSyncState;
   /** This device and all others that the user has ever had in this group, oldest first. */
-  readonly own: readonly OwnMember[];
+  readonly ownDevices: readonly OwnMember[];
   /** The user's other devices that are members now. */
   readonly siblings: readonly OwnMember[];
 }
@@ -70,18 +70,18 @@ export class SyncedGroups {
   #find(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, settingsStore } = this.#deps;
     const session = manager.get(ref);
-    const [running, stored] = [
+    const [running, settings] = [
       activeMembershipOf(session, session?.lastStatus),
       settingsStore.group(ref),
     ];
-    if (running === null || stored === null) return null;
+    if (running === null || settings === null) return null;
     const { status } = running;
-    const state = deviceStore.group(ref);
-    const own = identifyDevices(status, state, deviceStore.state.self.id);
-    const siblings = own.filter(
+    const syncState = deviceStore.group(ref);
+    const ownDevices = identifyDevices(status, syncState, deviceStore.state.self.id);
+    const siblings = ownDevices.filter(
       (member) => member.key !== status.key && !hasLeftOrWasRemoved(member),
     );
-    return { ...running, ref, stored, state, own, siblings };
+    return { ...running, ref, settings, syncState, ownDevices, siblings };
   }
 
   trust(all: readonly SyncedGroup[] = this.all()): Trust {
@@ -114,7 +114,7 @@ function identifyDevices(
 
 /** Whether a device has left every group that it was in. */
 export function hasLeftAllGroups(id: DeviceId, all: readonly SyncedGroup[]): boolean {
-  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  const entries = all.flatMap(({ ownDevices }) => ownDevices.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }
 

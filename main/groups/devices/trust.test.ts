@@ -5,12 +5,16 @@ import { expect, test } from 'vitest';
 
 /** A name that begins with `-` is retired there. `a > b`: b has passed on the offer of a. */
 function group(offeredBy: string | undefined, ...names: string[]) {
-  const own = ['desktop', ...names].map((name) => {
+  const ownDevices = ['desktop', ...names].map((name) => {
     const device = name.replace('-', '');
     const isRetired = device !== name && { retired: true, removed: true, removedBy: 'ada' };
     return { device, key: `${device} in ${offeredBy}’s`, ...isRetired };
   });
-  return { own, state: { offeredBy: offeredBy?.split(' > ') ?? [] }, status: { key: 'ada' } };
+  return {
+    ownDevices,
+    syncState: { offeredBy: offeredBy?.split(' > ') ?? [] },
+    status: { key: 'ada' },
+  };
 }
 
 function judge(groups, vouched: string[] = []) {
@@ -26,8 +30,8 @@ test('devices that are known only from the groups of a retired one, or of each o
     group('thief', 'helper'),
     group('helper', 'thief'),
   ];
-  const own = [group(undefined, '-laptop', 'phone'), group('phone', 'tablet')];
-  expect(judge([...planted, ...own]).trusted).toEqual(['phone', 'tablet']);
+  const ownDevices = [group(undefined, '-laptop', 'phone'), group('phone', 'tablet')];
+  expect(judge([...planted, ...ownDevices]).trusted).toEqual(['phone', 'tablet']);
 });
 
 test('a group that a retired device has offered before it said who it is, is untrusted too', () => {
@@ -48,7 +52,7 @@ test('a group stays untrusted when another device passes it on, and does not ret
 
 test('after any retirement, the groups of a device that has moved away are untrusted', () => {
   const real = group(undefined, '-tablet', 'laptop');
-  Object.assign(real.own[2], { departed: true, retired: true, removed: true });
+  Object.assign(real.ownDevices[2], { departed: true, retired: true, removed: true });
   expect(judge([real, group('laptop', 'thief')], ['laptop']).trusted).toEqual([]);
 });
 

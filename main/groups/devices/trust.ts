@@ -25,33 +25,33 @@ export interface Trust {
 type KnownDevices = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
 interface GroupDevices {
-  readonly own: readonly (MemberDevice & { readonly device: DeviceId })[];
-  readonly state: Pick<GroupSyncState, 'offeredBy'>;
+  readonly ownDevices: readonly (MemberDevice & { readonly device: DeviceId })[];
+  readonly syncState: Pick<GroupSyncState, 'offeredBy'>;
   readonly status: PeerStatus;
 }
 
 export function trustOf(known: KnownDevices, all: readonly GroupDevices[]): Trust {
   // Accept the retirement of device D even from an untrusted group, if only D offered that group. Only D's thief could have forged the
   // group, and all that the thief gains is D's retirement.
-  const certainlyRetired = all.flatMap(({ state: { offeredBy }, ...group }) =>
+  const certainlyRetired = all.flatMap(({ syncState: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((offerer) => offerer === id)),
   );
   const provisional = trustGiven(new Set([...known.retired, ...certainlyRetired]), known, all);
   const retiredInTrustedGroups = all
-    .filter(({ state }) => state.offeredBy.every(provisional.trusts))
+    .filter(({ syncState }) => syncState.offeredBy.every(provisional.trusts))
     .flatMap(retiredIn);
   return trustGiven(new Set([...provisional.retired, ...retiredInTrustedGroups]), known, all);
 }
 
-function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly DeviceId[] {
-  return own
+function retiredIn({ ownDevices, status }: Omit<GroupDevices, 'syncState'>): readonly DeviceId[] {
+  return ownDevices
     .filter(({ departed, retired }) => retired === true && departed !== true)
     .flatMap(({ device, removedBy }) => (removedBy === personKeyOf(status) ? device : []));
 }
 
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
 function hasLeftEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
-  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  const entries = all.flatMap(({ ownDevices }) => ownDevices.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(hasLeftOrWasRemoved);
 }
 
@@ -68,10 +68,10 @@ function trustGiven(
   const trusts: Trust['trusts'] = (device) => trusted.has(device);
   for (let before = -1; before < trusted.size;) {
     before = trusted.size;
-    for (const { own, state } of all) {
-      for (const { device, key, removed } of own) {
+    for (const { ownDevices, syncState } of all) {
+      for (const { device, key, removed } of ownDevices) {
         if (removed === true || retired.has(device)) continue;
-        if (state.offeredBy.every(trusts) || trusts(device)) trusted.add(device).add(key);
+        if (syncState.offeredBy.every(trusts) || trusts(device)) trusted.add(device).add(key);
       }
     }
   }

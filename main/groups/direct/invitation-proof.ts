@@ -30,7 +30,7 @@ export function provenChatOf(
 ): string | null {
   const link = parseInvite(note.link);
   if (!link.ok) return null;
-  const founder = link.value.ticket.invite.maker;
+  const founder = link.value.bearerInvite.invite.maker;
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
   if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
   const chat = hexOf(link.value.groupId);

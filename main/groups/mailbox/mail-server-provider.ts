@@ -1,7 +1,7 @@
 /** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
 import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
-import { chooseWorkingServers } from '../../peer/mailbox/nostr/choose-relays.ts';
+import { chooseWorkingServers } from '../../peer/mailbox/nostr/choose-servers.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
 import type { FileServerOptions, MailboxOptions } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';

@@ -14,7 +14,7 @@ import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import type { SessionContext } from '../session-context.ts';
-import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
+import { probeCustomServers, FILE_SERVER_RULES, RELAY_RULES } from './custom-servers.ts';
 import type { MailServerProvider } from './mail-server-provider.ts';
 
 type Context = Pick<
@@ -55,7 +55,7 @@ export class MailboxSetup {
     const relays =
       customUrls === null
         ? ok(await provider.findRelays([]))
-        : await probeOwnServers(customUrls, RELAY_RULES, (url) => provider.probe(url));
+        : await probeCustomServers(customUrls, RELAY_RULES, (url) => provider.probe(url));
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#setRelays(relays.value);
@@ -80,7 +80,7 @@ export class MailboxSetup {
     const servers =
       customUrls === null
         ? ok(await provider.findFileServers())
-        : await probeOwnServers(customUrls, FILE_SERVER_RULES, (url) =>
+        : await probeCustomServers(customUrls, FILE_SERVER_RULES, (url) =>
             provider.probeFileServer(url),
           );
     if (!servers.ok) return notReady(servers.error);

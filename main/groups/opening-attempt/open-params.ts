@@ -116,12 +116,12 @@ export function prefillOf({ isIdUserTyped, profile, route }: OpenParams): Prefil
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
 export function inviteSummary({ link, text }: JoinRoute): NonNullable<JoiningPhase['invited']> {
   if (link === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, ticket } = link;
+  const { by = '', name, people, bearerInvite } = link;
   // The maker of a device link is the user.
   return {
     by: hasDeviceInvite(text) ? '' : by,
     to: name,
     ...(people && { people }),
-    until: ticket.invite.until,
+    until: bearerInvite.invite.until,
   };
 }

@@ -17,7 +17,7 @@ import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/e
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
-import type { Written } from '../../../shared/view/written-at.ts';
+import type { TimestampedMessage } from '../../../shared/view/written-at.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { LastKnownMember } from '../settings/settings-schema.ts';
@@ -170,7 +170,7 @@ export class PresenceTracker {
   }
 
   /** Marks the messages' authors as heard now, even though a message may have been relayed and its timestamp may be wrong. */
-  #trackAuthors(messages: readonly Written[]): void {
+  #trackAuthors(messages: readonly TimestampedMessage[]): void {
     const authors = new Set(messages.map(signerOf));
     const status = this.#context.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
@@ -178,7 +178,7 @@ export class PresenceTracker {
   }
 
   /** Updates each author's last-activity time from its newest record of any type, such as a message, a vote or a reaction. */
-  #trackActivity(records: readonly Written[]): void {
+  #trackActivity(records: readonly TimestampedMessage[]): void {
     const newest = new Map(records.map((record) => [signerOf(record), record.sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#context.lastStatus?.key)

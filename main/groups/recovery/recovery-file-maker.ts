@@ -34,7 +34,7 @@ export class RecoveryFileMaker {
     this.#devices = devices;
   }
 
-  /** Makes a file. Earlier files stay valid until {@link keep} is called. */
+  /** Makes a file. Earlier files stay valid until {@link confirmSaved} is called. */
   async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
@@ -56,7 +56,7 @@ export class RecoveryFileMaker {
   }
 
   /** Called once the user has saved the new file. Revokes all other files. */
-  async keep(all: readonly ActiveMembership[]): Promise<void> {
+  async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     this.#recoveryStore.data.file = draft;

@@ -97,7 +97,9 @@ export class RecoveryService {
   async finishRecoveryFile({ wasSaved }: Args<'finishRecoveryFile'>): Promise<null> {
     await this.#reconciler.command(async () => {
       const maker = await this.#maker();
-      await (wasSaved ? maker.keep(this.#joinedGroups()) : maker.discard(this.#joinedGroups()));
+      await (wasSaved
+        ? maker.confirmSaved(this.#joinedGroups())
+        : maker.discard(this.#joinedGroups()));
       this.#isMaking = false;
     });
     return null;

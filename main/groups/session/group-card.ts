@@ -1,5 +1,5 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
-import { groupEndingText } from '../../../shared/i18n/fatal-error-text.ts';
+import { fatalErrorTextOf } from '../../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
@@ -101,7 +101,7 @@ export function groupProblemOf(
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;
   if (phase.kind !== 'ended') return null;
-  return groupEndingText(phase.error).short;
+  return fatalErrorTextOf(phase.error).short;
 }
 
 /** The last message as its card shows it. */

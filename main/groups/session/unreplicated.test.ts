@@ -31,7 +31,7 @@ const known: ReplicationState = {
   status: { ...statusAt(10), members: [...statusAt(10).members, ben] },
   pending: [],
   rows: [],
-  people: [{ at: 100, storedTo: 10, readTo: 0 }],
+  lastKnownMembers: [{ at: 100, storedTo: 10, readTo: 0 }],
 };
 const here: RemotePeerStatus = {
   ...ben,
@@ -69,7 +69,7 @@ test.each<[string, Partial<ReplicationState>, number]>([
     { pending: [payload(101, keyOf(9))], status: { ...known.status, person: keyOf(9) } },
     1,
   ],
-  ['nobody was ever met', { pending: [payload(101)], people: [] }, 0],
+  ['nobody was ever met', { pending: [payload(101)], lastKnownMembers: [] }, 0],
 ])('%s', (_, part, count) => {
   expect(countUnreplicated({ ...known, ...part })).toBe(count);
 });

@@ -27,7 +27,7 @@ export interface ReplicationState {
   /** The newest final rows. In a group of two, one member can make messages final that the other one lacks. */
   readonly rows: readonly Row[];
   /** The other members' state when they were last online. */
-  readonly people: readonly LastKnownMember[];
+  readonly lastKnownMembers: readonly LastKnownMember[];
 }
 
 /** Whether any other member could still receive the user's messages. */
@@ -52,16 +52,23 @@ export function unreplicatedMessagesOf({
   if (hasMailRecipients(status))
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
-  const people = Object.values(groupSettings?.people ?? {});
-  return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
+  const lastKnownMembers = Object.values(groupSettings?.people ?? {});
+  return {
+    messages: countUnreplicated({ status, pending, rows: allTopics.rows, lastKnownMembers }),
+  };
 }
 
 /** Messages written while another peer was connected count as replicated. */
-export function countUnreplicated({ people, rows, status, pending }: ReplicationState): number {
+export function countUnreplicated({
+  lastKnownMembers,
+  rows,
+  status,
+  pending,
+}: ReplicationState): number {
   const { peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
-  const lastConnectedAt = Math.max(0, ...people.map(({ at }) => at));
-  const storedTo = Math.max(0, ...people.map((member) => member.storedTo));
+  const lastConnectedAt = Math.max(0, ...lastKnownMembers.map(({ at }) => at));
+  const storedTo = Math.max(0, ...lastKnownMembers.map((member) => member.storedTo));
   // This peer has never been connected to a member, so it cannot know what they have.
   if (lastConnectedAt === 0) return 0;
   const isNew = ({ author, writtenAt }: Pick<Row, 'author' | 'writtenAt'>): boolean =>

@@ -6,7 +6,12 @@ import { Roster } from '../../../shared/record/roster/roster.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import { createIdentity, type Identity, verifySignature } from '../keys/identity.ts';
-import { createInvite, type BearerInvite, ticketOf, admissionFromTicket } from '../keys/invite.ts';
+import {
+  createInvite,
+  type BearerInvite,
+  bearerInviteOf,
+  admissionFromBearerInvite,
+} from '../keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../keys/testing/groups.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { Refusal } from '../network/connections.ts';
@@ -40,10 +45,10 @@ function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster
 /** Authorises a peer that claims to have been admitted with this invite. */
 async function authoriseNewPeer(
   control: AdmissionControl,
-  { ticket, voucher, remoteGroupId = testGroup.id }: Claim,
+  { bearerInvite, voucher, remoteGroupId = testGroup.id }: Claim,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
-  const admission = admissionFromTicket(ticket, key);
+  const admission = admissionFromBearerInvite(bearerInvite, key);
   const { id: group, roots } = testGroup;
   const message = voucher?.(admission);
   const credentials = {
@@ -62,7 +67,7 @@ async function authoriseNewPeer(
 }
 
 interface Claim {
-  readonly ticket: BearerInvite;
+  readonly bearerInvite: BearerInvite;
   /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
   readonly remoteGroupId?: Uint8Array;
@@ -74,14 +79,14 @@ function admissionRecordOf(admission: Admission, sentAt: number): Message {
   return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
 }
 
-const expiredTicket = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
+const expiredTicket = bearerInviteOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
 
 test('without a quorum an unconfirmed admission is judged by its invite, until the log could have confirmed it', async () => {
   const now = { hasQuorum: false, isCatchingUp: false };
   const control = admissionControlIn(now);
   const [honest, late] = [
-    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
-    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
+    await authoriseNewPeer(control, { bearerInvite: ticketBy(founder) }),
+    await authoriseNewPeer(control, { bearerInvite: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
   expect(control.takeExpiredClaims(0)).toEqual([]);
@@ -97,7 +102,9 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
-    Array.from({ length: 300 }, () => authoriseNewPeer(control, { ticket: ticketBy(founder) })),
+    Array.from({ length: 300 }, () =>
+      authoriseNewPeer(control, { bearerInvite: ticketBy(founder) }),
+    ),
   );
   expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
 });
@@ -106,32 +113,38 @@ test('an expired invite admits only peers with a member’s admission record fro
   const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
   const codeOf = async (claim: Claim) =>
     (await authoriseNewPeer(control, claim)).refusal?.code ?? null;
-  expect(await codeOf({ ticket: expiredTicket })).toBe('INVITE_EXPIRED');
+  expect(await codeOf({ bearerInvite: expiredTicket })).toBe('INVITE_EXPIRED');
   expect(
-    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 999) }),
+    await codeOf({ bearerInvite: expiredTicket, voucher: (each) => admissionRecordOf(each, 999) }),
   ).toBeNull();
   expect(
-    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 1_001) }),
+    await codeOf({
+      bearerInvite: expiredTicket,
+      voucher: (each) => admissionRecordOf(each, 1_001),
+    }),
   ).toBe('INVITE_EXPIRED');
   const byNobody = (each: Admission): Message => {
     return { ...admissionRecordOf(each, 999), author: createIdentity().publicKey };
   };
-  expect(await codeOf({ ticket: expiredTicket, voucher: byNobody })).toBe('INVITE_EXPIRED');
+  expect(await codeOf({ bearerInvite: expiredTicket, voucher: byNobody })).toBe('INVITE_EXPIRED');
   const ofAnother = (): Message =>
-    admissionRecordOf(admissionFromTicket(expiredTicket, createIdentity().publicKey), 999);
-  expect(await codeOf({ ticket: expiredTicket, voucher: ofAnother })).toBe('INVITE_EXPIRED');
+    admissionRecordOf(admissionFromBearerInvite(expiredTicket, createIdentity().publicKey), 999);
+  expect(await codeOf({ bearerInvite: expiredTicket, voucher: ofAnother })).toBe('INVITE_EXPIRED');
 });
 
 test('a peer from before a fork learns of the fork only if it was admitted', async () => {
   const control = admissionControlIn({ hasQuorum: true, isCatchingUp: false });
   const remoteGroupId = new Uint8Array(16).fill(3);
-  const inTime = await authoriseNewPeer(control, { ticket: ticketBy(founder), remoteGroupId });
+  const inTime = await authoriseNewPeer(control, {
+    bearerInvite: ticketBy(founder),
+    remoteGroupId,
+  });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
   expect(control.roster.isAuthorised(inTime.admission.joiner)).toBe(false);
   const stranger = createIdentity();
   const { refusal } = await authoriseNewPeer(control, {
-    ticket: ticketBy(stranger),
+    bearerInvite: ticketBy(stranger),
     remoteGroupId,
   });
   expect(refusal?.code).toBe('NOT_INVITED');
@@ -142,24 +155,24 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   const forks = new ForkEvidence(testGroup, control);
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
-  const isBelieved = (ticket: BearerInvite): boolean => {
-    const inviteChain = [admissionFromTicket(ticket, newcomer)];
+  const isPlausible = (bearerInvite: BearerInvite): boolean => {
+    const inviteChain = [admissionFromBearerInvite(bearerInvite, newcomer)];
     const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
     return forks.isByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
   };
-  const ticket = ticketBy(founder);
-  expect(isBelieved(ticket)).toBe(true);
-  expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
+  const bearerInvite = ticketBy(founder);
+  expect(isPlausible(bearerInvite)).toBe(true);
+  expect(isPlausible(ticketBy(createIdentity()))).toBe(false);
   expect(forks.isByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
   control.roster.applyFinal({
-    ...admissionRecordOf(admissionFromTicket(ticket, other), 1),
+    ...admissionRecordOf(admissionFromBearerInvite(bearerInvite, other), 1),
     seq: 2,
   });
-  const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
+  const body = unsigned(REVOCATION, encodeKey(bearerInvite.invite.key));
   control.roster.applyFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
-  expect(isBelieved(ticket)).toBe(false);
+  expect(isPlausible(bearerInvite)).toBe(false);
 });
 
 test('a long invite chain is not verified', async () => {
@@ -167,7 +180,7 @@ test('a long invite chain is not verified', async () => {
   const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
   const way = members
     .slice(1)
-    .map((who, i) => admissionFromTicket(ticketBy(members[i] as Identity), who.publicKey));
+    .map((who, i) => admissionFromBearerInvite(ticketBy(members[i] as Identity), who.publicKey));
   const outcomeOf = async (length: number) => {
     const key = members[length]?.publicKey as string;
     const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };

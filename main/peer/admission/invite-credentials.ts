@@ -74,11 +74,11 @@ export class InviteCredentials {
     const invite =
       this.#given.inviteLink ??
       this.#localInvites.find(({ groupId }) => bytesEqual(groupId, knock));
-    const { ticket } = must(invite, 'an accepted key belongs to an invite');
+    const { bearerInvite } = must(invite, 'an accepted key belongs to an invite');
     const person = this.#given.inviteLink?.person;
     return {
       kind: 'invited',
-      admission: admissionFor(ticket, this.#identity),
+      admission: admissionFor(bearerInvite, this.#identity),
       ...(person && { person }),
     };
   }
@@ -111,10 +111,14 @@ export class InviteCredentials {
   ): boolean {
     const { inviteLink } = this.#given;
     if (inviteLink !== null && code === 'INVITE_EXPIRED') {
-      const { until } = inviteLink.ticket.invite;
+      const { until } = inviteLink.bearerInvite.invite;
       return until !== 0 && now > until;
     }
-    if (inviteLink !== null && code === 'NOT_INVITED' && !isSignedByMaker(inviteLink.ticket.invite))
+    if (
+      inviteLink !== null &&
+      code === 'NOT_INVITED' &&
+      !isSignedByMaker(inviteLink.bearerInvite.invite)
+    )
       return true;
     return (
       evidence !== undefined &&
@@ -131,7 +135,7 @@ export class InviteCredentials {
       return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
     }
     const invites = inviteLink === null ? this.#localInvites : [inviteLink];
-    return invites.map(({ groupId, ticket }) => ({ groupId, invite: ticket.invite }));
+    return invites.map(({ groupId, bearerInvite }) => ({ groupId, invite: bearerInvite.invite }));
   }
 }
 

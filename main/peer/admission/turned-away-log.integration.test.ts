@@ -24,8 +24,14 @@ test('the inviter learns whom her full invite has refused, unless the link is fo
   await finalAt(ada, ada.membership.revokeInvite({ invite: revoked.key }));
   await isRefused('Revoked', revoked.link);
   const real = valueOf(parseInvite(full));
-  const invite = { ...real.ticket.invite, signature: createIdentity().sign(Uint8Array.of(1)) };
-  await isRefused('Forged', formatInvite({ ...real, ticket: { ...real.ticket, invite } }));
+  const invite = {
+    ...real.bearerInvite.invite,
+    signature: createIdentity().sign(Uint8Array.of(1)),
+  };
+  await isRefused(
+    'Forged',
+    formatInvite({ ...real, bearerInvite: { ...real.bearerInvite, invite } }),
+  );
   await isRefused('Cleo', full);
   const told = () => events.findLast(({ kind }) => kind === 'status').status.turnedAway;
   await until(() => expect(told()).toMatchObject([{ name: 'Cleo', why: 'used' }]));

@@ -37,7 +37,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       onlinePeers.onConnected(peer, features);
       files.onConnected(peer);
       recentExchange.onConnected(peer, features);
-      runner.queueAndSchedule({ kind: 'link-up', peer });
+      runner.queueAndSchedule({ kind: 'connected', peer });
       clockMonitor.sendTime(peer.id);
       const receipt = deps.readReceipts.own;
       if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
@@ -50,10 +50,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
         forkAnnouncements.onDisconnected(key);
         clockMonitor.onDisconnected(key);
       }
-      runner.queueAndSchedule({ kind: 'link-down', peer, refused });
+      runner.queueAndSchedule({ kind: 'disconnected', peer, refused });
     },
     onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'dial-failed', peer }),
-    onActivity: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
+    onActivity: (from) => runner.queueAndSchedule({ kind: 'activity', from }),
     onProtocolFrame: (from, frame, key) => onProtocolFrame(deps, from, key, frame),
     onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
     onRefused: (refused) => onRefused(deps, refused),

@@ -316,7 +316,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
     hears = resolve;
   });
   const folder = temporaryFolder();
-  const options = { ...optionsOn({ folder }), id: 2, staysReadable: true };
+  const options = { ...optionsOn({ folder }), id: 2, staysOpenAfterRemoval: true };
   const eve = await openPeer({ ...options, invite }, (event) => {
     if (event.kind !== 'status') return;
     const self = event.status.members.find(({ key }) => key === event.status.key);

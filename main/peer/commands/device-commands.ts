@@ -18,7 +18,12 @@ import type { InviteState } from '../../../shared/record/roster/roster-state.ts'
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
-import { createInvite, createRecoveryInvite, type InviteLimits, ticketOf } from '../keys/invite.ts';
+import {
+  createInvite,
+  createRecoveryInvite,
+  type InviteLimits,
+  bearerInviteOf,
+} from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
 
@@ -80,10 +85,13 @@ export class DeviceCommands {
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
-    const { made, ticket } = this.#createInvite({ device, until, uses });
+    const { made, bearerInvite } = this.#createInvite({ device, until, uses });
     if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
-    const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
+    const [invite, link] = [
+      group.roster.invites.get(made.key),
+      membership.inviteLinkOf(bearerInvite),
+    ];
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.toInviteView(invite), link });
   }
@@ -92,7 +100,7 @@ export class DeviceCommands {
     const { identity } = this.#deps;
     if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
     const made = createInvite(identity, limits);
-    return { made, ticket: ticketOf(identity, made) };
+    return { made, bearerInvite: bearerInviteOf(identity, made) };
   }
 
   /** The device invites of all the user's devices, oldest first. */

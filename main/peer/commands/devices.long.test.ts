@@ -9,10 +9,10 @@ import type { Peer } from '../assembly/peer.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import {
   admissionFor,
-  admissionFromTicket,
+  admissionFromBearerInvite,
   createInvite,
   parseDeviceLink,
-  ticketOf,
+  bearerInviteOf,
 } from '../keys/invite.ts';
 import {
   DAY_MS,
@@ -125,7 +125,7 @@ test('a member who has seen a used device link erases nothing with it', async ()
   const message = await finalAt(before.peer, ada.peer.messages.sendText({ text: 'stays' }));
   await before.peer.close();
   const identity = await identityIn(before.data);
-  const path = [admissionFor(valueOf(parseDeviceLink(link)).ticket, identity)];
+  const path = [admissionFor(valueOf(parseDeviceLink(link)).bearerInvite, identity)];
   const outbox = await outboxOf((await startPeer(1, { data: before.data })).peer);
   await finalAt(
     ada.peer,
@@ -143,8 +143,8 @@ test('a device that a dishonest admitter has recorded as a person of its own end
   const waiting = await openTestPeer(1, { deviceLink: link });
   await waiting.peer.close();
   const { peer } = await startPeer(2, { data: before.data });
-  const admission = admissionFromTicket(
-    ticketOf(liar, createInvite(liar, { until: 0, uses: 1 })),
+  const admission = admissionFromBearerInvite(
+    bearerInviteOf(liar, createInvite(liar, { until: 0, uses: 1 })),
     keyOf(waiting),
   );
   await finalAt(peer, (await outboxOf(peer)).send(ADMISSION, encodeAdmission(admission)));

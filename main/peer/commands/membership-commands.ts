@@ -42,7 +42,7 @@ import {
   formatInvite,
   seedsFor,
   type BearerInvite,
-  ticketOf,
+  bearerInviteOf,
 } from '../keys/invite.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -99,7 +99,9 @@ export class MembershipCommands {
    */
   rejoinLink(): string | null {
     const { identity } = this.#deps;
-    return this.inviteLinkOf(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
+    return this.inviteLinkOf(
+      bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 1 })),
+    );
   }
 
   /** All members' invites for other people, oldest first. */
@@ -114,7 +116,9 @@ export class MembershipCommands {
     const { group, identity } = this.#deps;
     const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
     const canDeriveLink = maker === identity.publicKey && nonce !== null && device !== 'recovery';
-    const link = canDeriveLink ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
+    const link = canDeriveLink
+      ? this.inviteLinkOf(bearerInviteOf(identity, { ...invite, nonce }))
+      : null;
     const deviceFields = device && { device, makerDevice: maker };
     return {
       key,
@@ -227,7 +231,7 @@ export class MembershipCommands {
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
-  inviteLinkOf(ticket: BearerInvite): string | null {
+  inviteLinkOf(bearerInvite: BearerInvite): string | null {
     const [group, listening] = [this.#deps.group.knownGroup, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();
@@ -243,7 +247,7 @@ export class MembershipCommands {
     return formatInvite({
       groupId: group.id,
       origin: group.origin,
-      ticket,
+      bearerInvite,
       person: this.#deps.group.selfPerson,
       name,
       by,

@@ -251,13 +251,13 @@ export class MessageCommands {
   }
 
   /** Unlike a caption, a text must not be empty. */
-  #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
+  #nonEmptyText(text: string): Result<Omit<Text, 'replyTo'>, PeerError> {
     if (text !== '') return this.#checkedText(text);
     return badCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */
-  #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 're'>, PeerError> {
+  #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 'replyTo'>, PeerError> {
     const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;

@@ -6,7 +6,7 @@ import type { PeerError, PeerId, PersonKey } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
-import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
+import { admissionFor, createInvite, bearerInviteOf } from '../keys/invite.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { randomJoinerId } from './ids.ts';
@@ -30,10 +30,13 @@ export async function rekeyFolder(
     return badCommand('this folder belongs to no group');
   }
   const [copied, fresh] = [identityFromPrivateKey(metadata.privateKey), createIdentity()];
-  const ticket = ticketOf(copied, createInvite(copied, { until: 0, uses: 1, device: 'link' }));
+  const bearerInvite = bearerInviteOf(
+    copied,
+    createInvite(copied, { until: 0, uses: 1, device: 'link' }),
+  );
   const credentials = encodeCredentials({
     kind: 'invited',
-    admission: admissionFor(ticket, fresh),
+    admission: admissionFor(bearerInvite, fresh),
     person,
   });
   const selfId = randomJoinerId();

@@ -39,13 +39,13 @@ test('a partial download retains its valid chunks across a restart', async () =>
   // The last chunk arrives first, so the file has its full length with a hole in it.
   expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
-  expect([0, 1].map((chunkIndex) => store.holding(digest)?.hasChunk(chunkIndex))).toEqual([
+  expect([0, 1].map((chunkIndex) => store.presenceOf(digest)?.hasChunk(chunkIndex))).toEqual([
     false,
     true,
   ]);
   expect(await store.put(digest, 0, bytes.subarray(0, FILE_CHUNK_BYTES))).toBe('stored');
   store = await reopen();
-  expect(store.holding(digest)?.isWhole).toBe(true);
+  expect(store.presenceOf(digest)?.isWhole).toBe(true);
   expect(Buffer.compare(await store.read(digest, 0, bytes.length), bytes)).toBe(0);
   await store.remove(digest);
   expect(readdirSync(here)).toEqual([]);
@@ -57,7 +57,7 @@ test('startup does not read complete files', async () => {
   await file.write('x', 0);
   await file.close();
   const store = await BlobStore.open(folder, () => [bytes.length + 1, bytes.length]);
-  expect(store.holding(digest)?.isWhole).toBe(true);
+  expect(store.presenceOf(digest)?.isWhole).toBe(true);
 });
 
 test('a file that a virus scanner removes during its download must be downloaded again', async () => {
@@ -66,7 +66,7 @@ test('a file that a virus scanner removes during its download must be downloaded
   await store.begin(digest, bytes.length, list);
   rmSync(join(folder, 'b', digest));
   expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('refused');
-  expect(store.holding(digest)).toBe(null);
+  expect(store.presenceOf(digest)).toBe(null);
   expect(await store.begin(digest, bytes.length, list)).toBe('stored');
   expect(await store.put(digest, 1, bytes.subarray(FILE_CHUNK_BYTES))).toBe('stored');
 });
@@ -110,7 +110,7 @@ test('unrelated files and folders are left alone', async () => {
   writeFileSync(join(folder, 'Thumbs.db'), '');
   for (const sizes of [[], [bytes.length]]) {
     const store = await BlobStore.open(folder, () => sizes);
-    expect(store.holding('ab'.repeat(32))).toBe(null);
+    expect(store.presenceOf('ab'.repeat(32))).toBe(null);
     expect(readdirSync(folder).sort()).toEqual(names);
   }
 });

@@ -39,7 +39,7 @@ const RETRY_MS = 60_000;
 interface StoredBlob {
   readonly size: number;
   /** The manifest. For a complete blob it is loaded on the first read, and null until then. */
-  list: Uint8Array | null;
+  chunkDigests: Uint8Array | null;
   missing: Set<number>;
 }
 
@@ -118,7 +118,7 @@ export class BlobStore {
   async #registerComplete(digest: string, sizes: readonly number[]): Promise<void> {
     const [size] = sizes;
     if (size !== undefined && sizes.length === 1) {
-      this.#blobs.set(digest, { size, list: null, missing: new Set() });
+      this.#blobs.set(digest, { size, chunkDigests: null, missing: new Set() });
       return;
     }
     const manifest = await this.#readManifest(digest, sizes, COMPLETE_SUFFIX).catch(() => null);
@@ -151,21 +151,23 @@ export class BlobStore {
     suffix: string,
   ): Promise<Manifest | null> {
     const path = this.#pathOf(digest);
-    const list = await files.read(path + suffix).catch(() => NOTHING);
-    const matchingSize = sizes.find((size) => isManifestOf(digest, { size, list }));
-    if (matchingSize !== undefined) return { size: matchingSize, list };
+    const chunkDigests = await files.read(path + suffix).catch(() => NOTHING);
+    const matchingSize = sizes.find((size) => isManifestOf(digest, { size, chunkDigests }));
+    if (matchingSize !== undefined) return { size: matchingSize, chunkDigests };
     const { size } = await files.stat(path);
-    const rebuilt = sizes.includes(size) ? { size, list: await hashChunks(path, size) } : null;
+    const rebuilt = sizes.includes(size)
+      ? { size, chunkDigests: await hashChunks(path, size) }
+      : null;
     if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
       await this.#removeFiles(digest);
       return null;
     }
-    await files.write(path + suffix, rebuilt.list);
+    await files.write(path + suffix, rebuilt.chunkDigests);
     return rebuilt;
   }
 
   /** Which chunks of a blob are stored; null if the store has nothing of it. */
-  holding(digest: string): BlobPresence | null {
+  presenceOf(digest: string): BlobPresence | null {
     const blob = this.#blobs.get(digest);
     if (blob === undefined) return null;
     const { missing, size } = blob;
@@ -183,16 +185,17 @@ export class BlobStore {
   /** A blob's manifest; null if it is unavailable. */
   async manifestOf(digest: string): Promise<Uint8Array | null> {
     const blob = this.#blobs.get(digest);
-    if (blob === undefined || blob.list !== null) return blob?.list ?? null;
+    if (blob === undefined || blob.chunkDigests !== null) return blob?.chunkDigests ?? null;
     return this.#enqueue(digest, async () => {
-      if (this.#blobs.get(digest) !== blob || blob.list !== null) return blob.list;
+      if (this.#blobs.get(digest) !== blob || blob.chunkDigests !== null) return blob.chunkDigests;
       try {
-        blob.list = (await this.#readManifest(digest, [blob.size], COMPLETE_SUFFIX))?.list ?? null;
-        if (blob.list === null) this.#markMissing(digest);
+        blob.chunkDigests =
+          (await this.#readManifest(digest, [blob.size], COMPLETE_SUFFIX))?.chunkDigests ?? null;
+        if (blob.chunkDigests === null) this.#markMissing(digest);
       } catch (error) {
         this.#trackFailure(digest, error);
       }
-      return blob.list;
+      return blob.chunkDigests;
     });
   }
 
@@ -207,8 +210,8 @@ export class BlobStore {
   }
 
   /** Creates an empty blob for a download. Returns `wrong` if size and manifest do not match the digest. */
-  begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
-    if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
+  begin(digest: string, size: number, chunkDigests: Uint8Array): Promise<BlobWriteResult> {
+    if (!isManifestOf(digest, { size, chunkDigests })) return Promise.resolve('wrong');
     return this.#enqueue(digest, async () => {
       if (this.#blobs.has(digest)) return 'stored';
       const path = this.#pathOf(digest);
@@ -216,9 +219,9 @@ export class BlobStore {
         await this.#makeFolder();
         // A stale manifest of a vanished blob would make the new one look complete at the next start.
         await tryRemove(path + COMPLETE_SUFFIX);
-        await files.write(path + (size === 0 ? COMPLETE_SUFFIX : PARTIAL_SUFFIX), list);
+        await files.write(path + (size === 0 ? COMPLETE_SUFFIX : PARTIAL_SUFFIX), chunkDigests);
         await files.write(path, NOTHING);
-        this.#blobs.set(digest, { size, list, missing: allChunks(size) });
+        this.#blobs.set(digest, { size, chunkDigests, missing: allChunks(size) });
       });
     });
   }
@@ -226,8 +229,12 @@ export class BlobStore {
   /** Verifies and stores one chunk. */
   async put(digest: string, chunkIndex: number, bytes: Uint8Array): Promise<BlobWriteResult> {
     const blob = this.#blobs.get(digest);
-    if (blob === undefined || blob.list === null) return 'refused';
-    const isValid = isValidChunk({ size: blob.size, list: blob.list }, chunkIndex, bytes);
+    if (blob === undefined || blob.chunkDigests === null) return 'refused';
+    const isValid = isValidChunk(
+      { size: blob.size, chunkDigests: blob.chunkDigests },
+      chunkIndex,
+      bytes,
+    );
     return this.#enqueue(digest, async () => {
       if (!(await isValid)) return 'wrong';
       // Meanwhile the blob was removed, or replaced by an import.
@@ -291,11 +298,11 @@ export class BlobStore {
     chunkIndex: number,
     buffer?: Uint8Array,
   ): Promise<Uint8Array | null> {
-    const list = await this.manifestOf(digest);
+    const chunkDigests = await this.manifestOf(digest);
     const blob = this.#blobs.get(digest);
-    if (blob === undefined || list === null) return null;
-    if (this.holding(digest)?.hasChunk(chunkIndex) !== true) return null;
-    const manifest = { size: blob.size, list };
+    if (blob === undefined || chunkDigests === null) return null;
+    if (this.presenceOf(digest)?.hasChunk(chunkIndex) !== true) return null;
+    const manifest = { size: blob.size, chunkDigests };
     try {
       const bytes = await readChunkAt(this.#pathOf(digest), blob.size, chunkIndex, buffer);
       if (await isValidChunk(manifest, chunkIndex, bytes)) return bytes;
@@ -314,7 +321,7 @@ export class BlobStore {
     void this.#enqueue(digest, async () => {
       if (this.#blobs.get(digest) !== blob) return;
       await this.#tryWrite(digest, async () => {
-        await files.write(path + PARTIAL_SUFFIX, manifest.list);
+        await files.write(path + PARTIAL_SUFFIX, manifest.chunkDigests);
         await tryRemove(path + COMPLETE_SUFFIX);
         for (const bad of await badChunks(path, manifest)) blob.missing.add(bad);
       });
@@ -346,7 +353,7 @@ export class BlobStore {
         await this.#enqueue(digest, async () => {
           await files.write(this.#pathOf(digest) + COMPLETE_SUFFIX, list);
           await files.rename(path, this.#pathOf(digest));
-          this.#blobs.set(digest, { size, list, missing: new Set() });
+          this.#blobs.set(digest, { size, chunkDigests: list, missing: new Set() });
         });
         await onStored?.(digest);
         return digest;

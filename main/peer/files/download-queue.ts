@@ -70,7 +70,7 @@ export class DownloadQueue {
   /** Updates a file's share of the quota. */
   updateUsage(digest: string): void {
     const { exchange, knownFiles, blobs } = this.#deps;
-    const holding = blobs.holding(digest);
+    const holding = blobs.presenceOf(digest);
     const size = holding?.size ?? this.#admitted.get(digest);
     if (size === undefined || !knownFiles.has(digest)) {
       this.#usage.set(digest, NO_SHARE);
@@ -89,11 +89,11 @@ export class DownloadQueue {
   #sizeOf(digest: string): number {
     const { knownFiles, blobs } = this.#deps;
     const sizes = knownFiles.get(digest)?.sizesToFetch ?? [0];
-    return blobs.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
+    return blobs.presenceOf(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
   }
 
   #isDownloaded(digest: string): boolean {
-    return this.#deps.blobs.holding(digest)?.isWhole === true;
+    return this.#deps.blobs.presenceOf(digest)?.isWhole === true;
   }
 
   /** Starts an automatic download, if the quota has space or can free some. */
@@ -145,10 +145,10 @@ export class DownloadQueue {
   }
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
-  async begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
+  async begin(digest: string, size: number, chunkDigests: Uint8Array): Promise<BlobWriteResult> {
     const { knownFiles, quota, blobs, preferences } = this.#deps;
     const file = knownFiles.get(digest);
-    if (!isManifestOf(digest, { size, list })) return 'wrong';
+    if (!isManifestOf(digest, { size, chunkDigests })) return 'wrong';
     if (file === undefined) return 'refused';
     let reserved = 0;
     const reserve = (): void => {
@@ -158,7 +158,7 @@ export class DownloadQueue {
     };
     if (file.isDownloadRequested || this.#usage.of(digest).bytes > 0) reserve();
     else await quota.admit({ size: diskUsageOf(size), usedAt: file.usedAt }, reserve);
-    if (!this.#admitted.has(digest) && blobs.holding(digest) === null) {
+    if (!this.#admitted.has(digest) && blobs.presenceOf(digest) === null) {
       if (preferences.of(digest) === 'wanted') preferences.set(digest, null);
       this.stop(digest);
       return 'refused';
@@ -167,7 +167,7 @@ export class DownloadQueue {
     const hasRoom = await blobs.hasRoom(reserved);
     const mayBegin =
       hasRoom && !this.#isClosed && knownFiles.has(digest) && preferences.of(digest) !== 'refused';
-    const stored = mayBegin ? await blobs.begin(digest, size, list) : 'refused';
+    const stored = mayBegin ? await blobs.begin(digest, size, chunkDigests) : 'refused';
     this.#admitted.delete(digest);
     if (!hasRoom) this.stop(digest);
     this.updateUsage(digest);
@@ -211,7 +211,7 @@ export class DownloadQueue {
   /** On a full disk the download stops until the file is requested again. */
   async #findIfRoom(digest: string): Promise<void> {
     const { exchange, blobs } = this.#deps;
-    const missing = this.#sizeOf(digest) - (blobs.holding(digest)?.bytes ?? 0);
+    const missing = this.#sizeOf(digest) - (blobs.presenceOf(digest)?.bytes ?? 0);
     if (await blobs.hasRoom(missing)) exchange.find(digest);
     else this.stop(digest);
   }

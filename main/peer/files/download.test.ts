@@ -62,13 +62,13 @@ function take(wants: { readonly to: number; readonly want: Want }[], from: numbe
 
 test('data that one peer delivers too slowly is requested from another', async () => {
   const { answerByAda, digest, fetching, blobs } = await transfer([bytes.length]);
-  const isWhole = (): boolean => blobs.holding(digest)?.isWhole === true;
+  const isWhole = (): boolean => blobs.presenceOf(digest)?.isWhole === true;
   fetching.onHave(mallory, all);
   // Mallory first withholds the manifest, then a chunk.
   for (const hasList of [false, true]) {
     fetching.onHave(ada, all);
     await answerByAda();
-    expect([blobs.holding(digest) !== null, isWhole()]).toEqual([hasList, false]);
+    expect([blobs.presenceOf(digest) !== null, isWhole()]).toEqual([hasList, false]);
     now += 6_000;
   }
   fetching.onHave(ada, all);
@@ -81,10 +81,10 @@ test('records that claim a wrong size do not block the download', async () => {
   const { answerByAda, digest, fetching, blobs } = await transfer(sizes);
   fetching.onHave(ada, all);
   await answerByAda();
-  expect(blobs.holding(digest)).toBe(null);
+  expect(blobs.presenceOf(digest)).toBe(null);
   // The record with the correct size arrives.
   sizes.push(bytes.length);
   fetching.onHave(ada, all);
   await answerByAda();
-  expect(blobs.holding(digest)).toMatchObject({ size: bytes.length, isWhole: true });
+  expect(blobs.presenceOf(digest)).toMatchObject({ size: bytes.length, isWhole: true });
 });

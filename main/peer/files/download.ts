@@ -30,7 +30,7 @@ const SLOW_MS = 5_000;
 /** Backpressure: no new chunk is requested while this many are queued for the disk. */
 const UNSTORED_MAX = 8;
 
-/** No request is sent while fewer bytes of the flow window are free. */
+/** No request is sent while fewer bytes of the congestion window are free. */
 const PART_BYTES_MIN = 2 * 1024;
 
 /** A chunk, or the manifest, being requested from one peer. */
@@ -60,7 +60,7 @@ export interface DownloadConnections {
   readonly adjustInFlight: (from: PeerId, bytes: number) => void;
 }
 
-type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
+type FileStore = Pick<BlobStore, 'begin' | 'presenceOf' | 'put'>;
 
 interface DownloadOptions {
   readonly digest: string;
@@ -94,12 +94,12 @@ export class Download {
 
   /** The file's size; until the manifest arrives, the largest size that a record claims. */
   get size(): number {
-    return this.#blobs.holding(this.digest)?.size ?? largest(this.#file.sizesToFetch);
+    return this.#blobs.presenceOf(this.digest)?.size ?? largest(this.#file.sizesToFetch);
   }
 
   /** How many peers have a chunk that is missing here. */
   get sources(): number {
-    const holding = this.#blobs.holding(this.digest);
+    const holding = this.#blobs.presenceOf(this.digest);
     const isMissing = (chunkIndex: number): boolean => holding?.hasChunk(chunkIndex) !== true;
     const count = fileChunkCount(this.size);
     return [...this.#sources.values()].filter(({ bitmap }) =>
@@ -182,7 +182,7 @@ export class Download {
     };
     const { size } = this;
     const count = fileChunkCount(size);
-    const holding = this.#blobs.holding(this.digest);
+    const holding = this.#blobs.presenceOf(this.digest);
     if (holding === null) {
       if (begun.has(MANIFEST_INDEX) && !isOverdue(MANIFEST_INDEX)) return null;
       return addRequest(source, MANIFEST_INDEX, new Uint8Array(count * DIGEST_BYTES));

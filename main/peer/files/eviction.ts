@@ -13,13 +13,13 @@ export const RECENT_USE_MS = 3_600_000;
 /** The stored files, except recently used ones and those that this user sent. */
 export async function evictionCandidates(
   files: ReadonlyMap<string, KnownFile>,
-  blobs: Pick<BlobStore, 'holding' | 'usedAt'>,
+  blobs: Pick<BlobStore, 'presenceOf' | 'usedAt'>,
   self: PeerKey,
 ): Promise<readonly EvictionCandidate[]> {
   const before = wallNow() - RECENT_USE_MS;
   const candidates: EvictionCandidate[] = [];
   for (const [digest, file] of files) {
-    const holding = blobs.holding(digest);
+    const holding = blobs.presenceOf(digest);
     if (holding === null || file.viewedAt >= before || file.authors.has(self)) continue;
     if (holding.isWhole && !file.isUsedAtLoaded) {
       file.isUsedAtLoaded = true;

@@ -115,7 +115,7 @@ export class FileExchange {
   /** Registers a download. It requests chunks once a peer has sent HAVE. */
   fetch(digest: string, file: KnownFile): void {
     const { begin, firstChunk, blobs: disk } = this.#deps;
-    const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
+    const blobs = { begin, presenceOf: disk.presenceOf.bind(disk), put: disk.put.bind(disk) };
     const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
       room: (from: PeerId) => this.#flowControl.room(from),
@@ -233,7 +233,7 @@ export class FileExchange {
     const { blobs, findFile, onHolderReport, onProgress } = this.#deps;
     const file = findFile(digest);
     if (file === undefined) return;
-    const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
+    const count = fileChunkCount(blobs.presenceOf(digest)?.size ?? file.size);
     const theirCount = bitmapCount(bitmap, count);
     this.#copyCheck.onHave(from, digest, theirCount, theirCount === count);
     const key = this.#peers.get(from);

@@ -33,7 +33,7 @@ import { FileExchange } from './exchange.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
-import type { FileMailer, LocalFiles } from './mail-port.ts';
+import type { FileServerPort, LocalFiles } from './file-server-port.ts';
 import { MarkerFiles } from './marker-files.ts';
 
 /** The `.noindex` suffix makes the system's search indexer skip the folder. */
@@ -107,7 +107,7 @@ export class FileSharing implements QuotaTenant {
   #deferred: (() => void)[] | null = [];
   #endLoad: () => void = () => undefined;
   #isClosed = false;
-  #mailer: FileMailer | null = null;
+  #mailer: FileServerPort | null = null;
   #pictures: readonly PictureRecord[] = [];
 
   constructor(deps: FileSharingDeps) {
@@ -144,7 +144,7 @@ export class FileSharing implements QuotaTenant {
     const blobs = await BlobStore.open(folder, sizesOf, this.#onBlobChange);
     const markers = await MarkerFiles.open(folder);
     // Signatures are checked only for files that are still missing.
-    const missing = recent.filter(({ digest }) => blobs.holding(digest)?.isWhole !== true);
+    const missing = recent.filter(({ digest }) => blobs.presenceOf(digest)?.isWhole !== true);
     await this.#inSlices(missing, (record) => this.#index.enableAutoDownload(record));
     if (this.#hasEnded) {
       blobs.close();
@@ -161,7 +161,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Null detaches the mailbox. Resolves after the load; with null if the group is closed by then. */
-  async setMailer(mailer: FileMailer | null): Promise<LocalFiles | null> {
+  async setMailer(mailer: FileServerPort | null): Promise<LocalFiles | null> {
     this.#mailer = mailer;
     await this.loaded;
     return (
@@ -169,7 +169,8 @@ export class FileSharing implements QuotaTenant {
         ...this.#components,
         index: this.#index,
         onChunkStored: (digest) => void this.#onPartStored(digest, null),
-        mailChanged: (digest) => this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
+        onTransferStateChanged: (digest) =>
+          this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
       }
     );
   }
@@ -294,7 +295,7 @@ export class FileSharing implements QuotaTenant {
     const removed = this.#index.remove(id, by);
     if (removed === null) return;
     const { digest, known } = removed;
-    const size = this.#components?.blobs.holding(digest)?.size;
+    const size = this.#components?.blobs.presenceOf(digest)?.size;
     if (known.isReferenced && (size === undefined || known.sizes.includes(size))) return;
     if (!known.isReferenced) {
       if (this.#isPlayed(digest)) this.#components?.markers.change([digest + PLAYED], null);
@@ -372,7 +373,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   #isDownloaded(digest: string): boolean {
-    return this.#components?.blobs.holding(digest)?.isWhole === true;
+    return this.#components?.blobs.presenceOf(digest)?.isWhole === true;
   }
 
   #isPicture(digest: string): boolean {
@@ -394,7 +395,7 @@ export class FileSharing implements QuotaTenant {
     const { holders, markers, blobs } = this.#components;
     return blobs.startImport(async (digest) => {
       // An empty file is complete on every peer that has its record.
-      if (this.#index.files.has(digest) || blobs.holding(digest)?.size === 0) return;
+      if (this.#index.files.has(digest) || blobs.presenceOf(digest)?.size === 0) return;
       holders.markUndelivered(digest);
       await markers.written();
     });
@@ -408,7 +409,7 @@ export class FileSharing implements QuotaTenant {
 
   #stateOf(digest: string): FileState {
     const [components, known] = [this.#components, this.#index.files.get(digest)];
-    const holding = components?.blobs.holding(digest) ?? null;
+    const holding = components?.blobs.presenceOf(digest) ?? null;
     const lacksRoom =
       this.#quota.isFull &&
       (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;

@@ -40,7 +40,7 @@ export class FindResponder {
 
   /** Sends no reply if nothing of the file is stored. */
   answer(to: PeerId, digest: string): void {
-    const holding = this.#blobs.holding(digest);
+    const holding = this.#blobs.presenceOf(digest);
     const requesters = this.#requesters.get(digest);
     if (holding === null) return;
     if (!holding.isWhole) this.sendHave([to], digest);
@@ -50,7 +50,7 @@ export class FindResponder {
 
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
   sendHave(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
-    const holding = this.#blobs.holding(digest);
+    const holding = this.#blobs.presenceOf(digest);
     const isListed = (chunkIndex: number): boolean =>
       chunkIndex < end && holding?.hasChunk(chunkIndex) === true;
     const bitmap = chunkBitmapOf(fileChunkCount(holding?.size ?? 0), isListed);

@@ -1,5 +1,5 @@
 /** Flow control for downloads, per peer: enough bytes in flight to keep the connection busy, but not enough to delay chat messages. */
-import { CongestionWindow } from '../../../shared/files/flow-window.ts';
+import { CongestionWindow } from '../../../shared/files/congestion-window.ts';
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { sleep } from '../../util/clock.ts';

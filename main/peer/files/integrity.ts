@@ -16,20 +16,20 @@ import { sha256 } from '../keys/identity.ts';
 /** A file's size and its concatenated chunk digests. */
 export interface Manifest {
   readonly size: number;
-  readonly list: Uint8Array;
+  readonly chunkDigests: Uint8Array;
 }
 
-export function isManifestOf(digest: string, { list, size }: Manifest): boolean {
-  return hexOf(fileDigest(sha256, size, list)) === digest;
+export function isManifestOf(digest: string, { chunkDigests, size }: Manifest): boolean {
+  return hexOf(fileDigest(sha256, size, chunkDigests)) === digest;
 }
 
 export async function isValidChunk(
-  { list, size }: Manifest,
+  { chunkDigests, size }: Manifest,
   chunkIndex: number,
   bytes: Uint8Array,
 ): Promise<boolean> {
   if (bytes.length !== fileChunkLength(size, chunkIndex)) return false;
-  return bytesEqual(await crypto.sha256Async(bytes), chunkDigestIn(list, chunkIndex));
+  return bytesEqual(await crypto.sha256Async(bytes), chunkDigestIn(chunkDigests, chunkIndex));
 }
 
 function chunkDigestIn(list: Uint8Array, chunkIndex: number): Uint8Array {
@@ -70,11 +70,14 @@ export async function hashChunks(path: string, size: number): Promise<Uint8Array
 }
 
 /** The chunks that are missing or damaged on disk. */
-export async function badChunks(path: string, { list, size }: Manifest): Promise<Set<number>> {
+export async function badChunks(
+  path: string,
+  { chunkDigests, size }: Manifest,
+): Promise<Set<number>> {
   const found = await hashChunks(path, size);
   const bad = allChunks(size);
   for (const chunkIndex of bad) {
-    if (bytesEqual(chunkDigestIn(found, chunkIndex), chunkDigestIn(list, chunkIndex)))
+    if (bytesEqual(chunkDigestIn(found, chunkIndex), chunkDigestIn(chunkDigests, chunkIndex)))
       bad.delete(chunkIndex);
   }
   return bad;

@@ -6,7 +6,7 @@ test.each([
   ['many bytes', 64 * 1024],
   ['a few bytes', 1],
 ])('rejects a peer that keeps requesting %s without reading', (_, length) => {
-  const shelf = { holding: () => null } as unknown as BlobStore;
+  const shelf = { presenceOf: () => null } as unknown as BlobStore;
   const giving = new Uploader(shelf, () => new Promise(() => undefined));
   const ask = (): boolean =>
     giving.enqueue(9, { kind: 'want', digest: 'ab', chunkIndex: 0, from: 0, length });

@@ -98,7 +98,7 @@ class ChunkReader {
 
   /** Empty if the chunk is damaged or gone. The bytes are valid until the next call. */
   async read(digest: string, chunkIndex: number): Promise<Uint8Array> {
-    const holding = this.#blobs.holding(digest);
+    const holding = this.#blobs.presenceOf(digest);
     if (holding === null) return NOTHING;
     if (chunkIndex === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
     if (!holding.hasChunk(chunkIndex)) return NOTHING;

@@ -22,7 +22,7 @@ import {
 } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
-import { createInvite, ticketOf } from '../keys/invite.ts';
+import { createInvite, bearerInviteOf } from '../keys/invite.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -244,8 +244,8 @@ export class GroupState {
   /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
   async saveLocalInvite({ id, origin }: GroupIdentity): Promise<void> {
     const { identity, inviteStore, logger } = this.#deps;
-    const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
-    const saved = await inviteStore.put({ groupId: id, origin, ticket });
+    const bearerInvite = bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 0 }));
+    const saved = await inviteStore.put({ groupId: id, origin, bearerInvite });
     if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
   }
 

@@ -96,7 +96,7 @@ export class MemberDescriber {
       ?.invite.maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
     const isUninvited =
-      device === undefined && this.#deps.directories.profile.sinceOf(key) !== null;
+      device === undefined && this.#deps.directories.profile.nameSeqOf(key) !== null;
     return {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),

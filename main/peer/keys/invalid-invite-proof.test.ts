@@ -12,14 +12,14 @@ import {
   type HeldInvite,
   verifyInvalidInviteProof,
 } from './invalid-invite-proof.ts';
-import { createInvite, ticketOf, admissionFromTicket } from './invite.ts';
+import { createInvite, bearerInviteOf, admissionFromBearerInvite } from './invite.ts';
 import { founder, testGroup } from './testing/groups.ts';
 import { expect, test } from 'vitest';
 
 const maker = createIdentity();
 const admin = createIdentity().publicKey;
-const ticket = ticketOf(maker, createInvite(maker, { until: 0, uses: 2 }));
-const held: HeldInvite = { groupId: testGroup.id, invite: ticket.invite };
+const bearerInvite = bearerInviteOf(maker, createInvite(maker, { until: 0, uses: 2 }));
+const held: HeldInvite = { groupId: testGroup.id, invite: bearerInvite.invite };
 
 function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };
@@ -33,7 +33,8 @@ function verifies(
   return verifyInvalidInviteProof(held, encodeInvalidInviteProof(whole), hasValidSignature);
 }
 
-const revocationBy = (author: string) => act(author, REVOCATION, encodeKey(ticket.invite.key));
+const revocationBy = (author: string) =>
+  act(author, REVOCATION, encodeKey(bearerInvite.invite.key));
 const removalBy = (author: string) => act(author, REMOVAL, encodeKey(maker.publicKey));
 const appointment = act(
   founder.publicKey,
@@ -58,7 +59,7 @@ test.each<[string, readonly Message[], boolean]>([
 });
 
 test('an invite is exhausted by as many distinct, signed uses as it allows', () => {
-  const [one, two] = [1, 2].map((id) => admissionFromTicket(ticket, keyOf(id)));
+  const [one, two] = [1, 2].map((id) => admissionFromBearerInvite(bearerInvite, keyOf(id)));
   if (one === undefined || two === undefined) throw new Error('nobody has come');
   expect(verifies({ uses: [one, two] })).toBe(true);
   expect(verifies({ uses: [one, one] })).toBe(false);

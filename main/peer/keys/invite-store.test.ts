@@ -12,12 +12,17 @@ let folder = '';
 
 /** An invite to a new group. */
 function inviteTo(group = secureRandomBytes(16), origin = group) {
-  return { groupId: group, origin, ticket: ticketBy(founder) };
+  return { groupId: group, origin, bearerInvite: ticketBy(founder) };
 }
 
 /** The invites in the form in which the store returns them. */
 function asKept(invites: readonly StoredInvite[]): readonly StoredInvite[] {
-  return invites.map(({ groupId, ticket }) => ({ groupId, ticket, name: '', seeds: [] }));
+  return invites.map(({ groupId, bearerInvite }) => ({
+    groupId,
+    bearerInvite,
+    name: '',
+    seeds: [],
+  }));
 }
 
 beforeEach(async () => {

@@ -9,7 +9,7 @@ import { fileErrorCode } from '../../util/file-error.ts';
 import { formatInvite, type ParsedInviteLink, parseInviteAllowingNoSeeds } from './invite.ts';
 
 /** An invite without seed addresses. */
-export type StoredInvite = Pick<ParsedInviteLink, 'groupId' | 'ticket'>;
+export type StoredInvite = Pick<ParsedInviteLink, 'bearerInvite' | 'groupId'>;
 
 /** The origin names the invite's file, because a fork changes the group's id. */
 type NewInvite = StoredInvite & { readonly origin: Uint8Array };

@@ -14,11 +14,11 @@ import * as fc from 'fast-check';
 import encodeQR from 'qr';
 import { expect, test } from 'vitest';
 
-const ticket = ticketBy(founder);
+const bearerInvite = ticketBy(founder);
 const seeds = ['1:wifi.local:6001', '[::1]:6002'];
 const invitation: ParsedInviteLink = {
   groupId: new Uint8Array(16).fill(1),
-  ticket,
+  bearerInvite,
   name: '',
   seeds,
 };
@@ -129,7 +129,7 @@ test('any invite and seeds round-trip', () => {
   const list = fc.uniqueArray(seed, { minLength: 1, maxLength: INVITE_SEEDS_MAX });
   fc.assert(
     fc.property(list, (some) => {
-      const fresh = { ...invitation, ticket: ticketBy(createIdentity()), seeds: some };
+      const fresh = { ...invitation, bearerInvite: ticketBy(createIdentity()), seeds: some };
       expect(parseInvite(formatInvite(fresh))).toEqual({ ok: true, value: fresh });
     }),
   );

@@ -19,7 +19,7 @@ import {
   type Invite,
   INVITE_NONCE_BYTES,
   inviteSignedBytes,
-  type MadeInvite,
+  type RecordedInvite,
   readInviteLimits,
   writeInviteLimits,
 } from '../../../shared/record/membership.ts';
@@ -54,7 +54,7 @@ export interface BearerInvite {
 
 export interface ParsedInviteLink {
   readonly groupId: Uint8Array;
-  readonly ticket: BearerInvite;
+  readonly bearerInvite: BearerInvite;
   /** In a device link: the person who made it. The log confirms this later. */
   readonly person?: PersonKey;
   /** The group's name when the link was made, or empty. Not authenticated. */
@@ -74,8 +74,11 @@ export interface ParsedInviteLink {
 /** An invite's expiry and number of uses, 0 for no limit, and whether it is for another device. */
 export type InviteLimits = Pick<Invite, 'device' | 'until' | 'uses'>;
 
-/** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
-export function createInvite(maker: Identity, { device, until, uses }: InviteLimits): MadeInvite {
+/** Creates an invite in the form that is recorded in the log. {@link bearerInviteOf} derives its private key again. */
+export function createInvite(
+  maker: Identity,
+  { device, until, uses }: InviteLimits,
+): RecordedInvite {
   const nonce = secureRandomBytes(INVITE_NONCE_BYTES);
   const terms = {
     key: deriveInviteKeyPair(maker, nonce).publicKey,
@@ -93,13 +96,13 @@ export function createInvite(maker: Identity, { device, until, uses }: InviteLim
 export function createRecoveryInvite(
   maker: Identity,
   { until, uses }: InviteLimits,
-): { readonly made: MadeInvite; readonly ticket: BearerInvite } {
+): { readonly made: RecordedInvite; readonly bearerInvite: BearerInvite } {
   const { privateKey, publicKey: key } = createIdentity();
   const terms = { key, device: 'recovery' as const, until, uses };
   const signed = { ...terms, signature: maker.sign(inviteSignedBytes(terms)) };
   return {
     made: { ...signed, nonce: new Uint8Array(INVITE_NONCE_BYTES) },
-    ticket: { invite: { ...signed, maker: maker.publicKey }, privateKey },
+    bearerInvite: { invite: { ...signed, maker: maker.publicKey }, privateKey },
   };
 }
 
@@ -107,7 +110,7 @@ export function createRecoveryInvite(
  * Rebuilds the `BearerInvite` of an invite that `maker` has created. The invite's private key is stored nowhere: it is derived from the
  * maker's private key and the invite's random `nonce`.
  */
-export function ticketOf(maker: Identity, made: MadeInvite): BearerInvite {
+export function bearerInviteOf(maker: Identity, made: RecordedInvite): BearerInvite {
   const { device, key, signature, until, uses } = made;
   const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
   return { invite, privateKey: deriveInviteKeyPair(maker, made.nonce).privateKey };
@@ -120,7 +123,7 @@ function deriveInviteKeyPair(maker: Identity, nonce: Uint8Array): Identity {
 }
 
 /** The admission that the peer `joiner` presents to join with this invite. */
-export function admissionFromTicket(
+export function admissionFromBearerInvite(
   { invite, privateKey }: BearerInvite,
   joiner: PeerKey,
 ): Admission {
@@ -131,11 +134,11 @@ export function admissionFromTicket(
   };
 }
 
-/** Like {@link admissionFromTicket}, and countersigned by `joiner` if the invite links a device. */
-export function admissionFor(ticket: BearerInvite, joiner: Identity): Admission {
-  const admission = admissionFromTicket(ticket, joiner.publicKey);
-  if (ticket.invite.device === undefined) return admission;
-  return { ...admission, countersignature: joiner.sign(countersignedBytes(ticket.invite)) };
+/** Like {@link admissionFromBearerInvite}, and countersigned by `joiner` if the invite links a device. */
+export function admissionFor(bearerInvite: BearerInvite, joiner: Identity): Admission {
+  const admission = admissionFromBearerInvite(bearerInvite, joiner.publicKey);
+  if (bearerInvite.invite.device === undefined) return admission;
+  return { ...admission, countersignature: joiner.sign(countersignedBytes(bearerInvite.invite)) };
 }
 
 /** The most members listed as seeds in a new link; more would make its QR code hard to scan. */
@@ -193,12 +196,12 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: ParsedInviteLink): string {
-  const { groupId, name, people, seeds, ticket } = invitation;
+  const { groupId, name, people, seeds, bearerInvite } = invitation;
   const { by = '', origin = groupId, relays = [] } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
-  const isForDevice = ticket.invite.device !== undefined;
+  const isForDevice = bearerInvite.invite.device !== undefined;
   const fields = [
-    `${isForDevice ? 'ticket' : 'invite'}=${encodeTicket(invitation)}`,
+    `${isForDevice ? 'ticket' : 'invite'}=${encodeBearerInvite(invitation)}`,
     ...(name === '' ? [] : [`name=${encodeName(name)}`]),
     ...(by === '' ? [] : [`by=${encodeName(by)}`]),
     ...(people === undefined || isForDevice
@@ -234,7 +237,10 @@ function relaysIn(texts: readonly string[]): readonly string[] {
   return urls.filter(isRelayUrl).slice(0, RELAYS_MAX);
 }
 
-function encodeTicket({ person, ticket: { invite, privateKey } }: ParsedInviteLink): string {
+function encodeBearerInvite({
+  person,
+  bearerInvite: { invite, privateKey },
+}: ParsedInviteLink): string {
   const w = new ByteWriter();
   w.key(invite.maker);
   writeInviteLimits(w, invite);
@@ -244,7 +250,9 @@ function encodeTicket({ person, ticket: { invite, privateKey } }: ParsedInviteLi
   return base64UrlOf(w.peek());
 }
 
-function decodeTicket(bytes: Uint8Array): Pick<ParsedInviteLink, 'person' | 'ticket'> | null {
+function decodeBearerInvite(
+  bytes: Uint8Array,
+): Pick<ParsedInviteLink, 'bearerInvite' | 'person'> | null {
   const r = new ByteReader(bytes);
   const [maker, limits] = [r.key(), readInviteLimits(r)];
   const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
@@ -252,7 +260,7 @@ function decodeTicket(bytes: Uint8Array): Pick<ParsedInviteLink, 'person' | 'tic
   r.end();
   if (r.error !== null) return null;
   const key = identityFromPrivateKey(privateKey).publicKey;
-  return { ticket: { invite: { maker, key, ...limits, signature }, privateKey }, ...owner };
+  return { bearerInvite: { invite: { maker, key, ...limits, signature }, privateKey }, ...owner };
 }
 
 /** Finds and decodes the invite link in a text; the error says what is wrong with it. */
@@ -279,7 +287,7 @@ export function parseInviteAllowingNoSeeds(text: string): Result<ParsedInviteLin
 }
 
 function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
-  const secret = decodeTicket(bytesOfBase64Url(link.ticket));
+  const secret = decodeBearerInvite(bytesOfBase64Url(link.ticket));
   if (secret === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;

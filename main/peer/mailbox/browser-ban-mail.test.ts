@@ -17,7 +17,7 @@ test.each([
         post: (tag, content) =>
           notices.receive({ tag, content, author: 'ada', createdAt: Date.now() + 90_000 }),
       },
-      topology: { others: [{ nostr: 'ada' }] },
+      topology: { otherDevices: [{ nostr: 'ada' }] },
       mailStore: { data: { clock: 0, members: { ada: { letterAt: Date.now() + offset } } } },
     });
     notices.post();

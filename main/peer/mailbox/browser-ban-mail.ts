@@ -68,7 +68,7 @@ export class BrowserBanMail {
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, topology } = this.#deps;
     // A member accepts ban mail only from another member. A joining peer accepts any author, because it knows no member's keys.
-    if (group.knownGroup === null || topology.others.some(({ nostr }) => nostr === author))
+    if (group.knownGroup === null || topology.otherDevices.some(({ nostr }) => nostr === author))
       this.#unreportedBanAt = Math.max(this.#unreportedBanAt ?? 0, timeOf(event));
     return true;
   }

@@ -6,7 +6,7 @@ import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/re
 import { encodeDeletion } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
-import { admissionFromTicket, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
+import { admissionFromBearerInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
@@ -75,8 +75,8 @@ async function adaAndEve() {
   const { data, peer } = await startPeer(2, { mailbox });
   const invite = async () => {
     const link = parseInviteAllowingNoSeeds(await linkOf(peer));
-    const { groupId: group, ticket } = must(link.ok ? link.value : null, 'a link');
-    const { key, tag } = rendezvousOf(group, ticket.invite.key);
+    const { groupId: group, bearerInvite } = must(link.ok ? link.value : null, 'a link');
+    const { key, tag } = rendezvousOf(group, bearerInvite.invite.key);
     await until(() => expect(ada.filter?.tags).toContain(tag));
     /** By default a joining peer has Eve's mail keys, so that its welcome is among her letters. */
     const request = (
@@ -88,11 +88,11 @@ async function adaAndEve() {
         { ...(box === eve.box ? eve : mailIdentityOf(identity)), box, identity },
         { ...sender, key: identity.publicKey },
       );
-      const admission = admissionFromTicket(ticket, identity.publicKey);
+      const admission = admissionFromBearerInvite(bearerInvite, identity.publicKey);
       deliver(sealJoinRequest({ admission, greetings, keys }, key), tag, keys.nostr);
       return identity.publicKey;
     };
-    return { group, request, ticket };
+    return { group, request, bearerInvite };
   };
   const { group, request } = await invite();
   request(eve.identity);
@@ -206,11 +206,11 @@ test.each(['before', 'after'])(
 
 test('a welcome without the history leaves out an admission that the log has voided', async () => {
   const { author, invite, letters, peer, write } = await adaAndEve();
-  const { ticket } = await invite();
-  await finalAt(peer, peer.membership.revokeInvite({ invite: ticket.invite.key }));
+  const { bearerInvite } = await invite();
+  await finalAt(peer, peer.membership.revokeInvite({ invite: bearerInvite.invite.key }));
   for (const letter of 'abc')
     valueOf(await peer.messages.sendText({ text: letter.repeat(25_000) }));
-  const admission = admissionFromTicket(ticket, createIdentity().publicKey);
+  const admission = admissionFromBearerInvite(bearerInvite, createIdentity().publicKey);
   const voided = author.write(ADMISSION, encodeAdmission(admission));
   write({ messages: [voided] });
   await finalAt(peer, voided.id);
@@ -253,8 +253,8 @@ test('a removed member opens nothing that is posted afterwards, and its letters 
 test('a join request brings only genuine texts of the peer that it admits', async () => {
   const { author, invite, peer } = await adaAndEve();
   const greet = async (write: (own: Author) => Message, { isRevoked = false } = {}) => {
-    const [{ group, request, ticket }, identity] = [await invite(), createIdentity()];
-    if (isRevoked) valueOf(await peer.membership.revokeInvite({ invite: ticket.invite.key }));
+    const [{ group, request, bearerInvite }, identity] = [await invite(), createIdentity()];
+    if (isRevoked) valueOf(await peer.membership.revokeInvite({ invite: bearerInvite.invite.key }));
     request(identity, undefined, [write(new Author(group, identity))]);
   };
   await greet((own) => say(own, 'not admitted'), { isRevoked: true });

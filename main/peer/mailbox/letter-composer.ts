@@ -126,7 +126,7 @@ export class LetterComposer {
     const { group, topology, mailStore } = this.#deps;
     const isUnheard = ({ member }: MailDevice): boolean =>
       (mailStore.data.members[member.key]?.letterAt ?? 0) === 0;
-    const isNeeded = group.forks.length > 0 && topology.others.some(isUnheard);
+    const isNeeded = group.forks.length > 0 && topology.otherDevices.some(isUnheard);
     return (isNeeded ? group.knownGroup?.forkEvidence.encode() : undefined) ?? new Uint8Array(0);
   }
 

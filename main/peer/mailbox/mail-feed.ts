@@ -56,7 +56,7 @@ export class MailFeed {
       return;
     }
     this.#subscription = relays.subscribe(watch, {
-      since: (relay, key) => machine.cursors.ask(relay, key, wallNow()),
+      since: (relay, key) => machine.cursors.beginRead(relay, key, wallNow()),
       event: onEvent,
       served: (relay, event) => {
         machine.onServed(relay, event, now());

@@ -46,7 +46,7 @@ export class MailGroupSync {
       if (isCancelled() || replica.pendingMessage(record.id) !== undefined) return;
       if (record.seq === null)
         for await (const entries of history.all({ message: record.id }, commitIndex, from))
-          for (const entry of entries) machine.deliveries.committed(entry);
+          for (const entry of entries) machine.deliveries.trackCommitted(entry);
       // If this record is not final, no later one is.
       if (record.seq === null) return;
       from = record.seq;
@@ -78,7 +78,7 @@ export class MailGroupSync {
   /** Tells the replica of the members that it has never been connected to. */
   #introduceMembers(): void {
     const { runner, topology } = this.#deps;
-    const members = topology.others
+    const members = topology.otherDevices
       .map(({ member }) => member)
       .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));
     for (const { key } of members) this.#introduced.add(key);
@@ -95,6 +95,6 @@ export class MailGroupSync {
     }
     // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
     for (const [key, { commit }] of Object.entries(mailStore.data.members))
-      mailStore.machine.deliveries.received(key, commit, null);
+      mailStore.machine.deliveries.applyReceipt(key, commit, null);
   }
 }

@@ -94,7 +94,7 @@ export class MailInbox {
   /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
   #onUnreadable({ author, createdAt }: RelayEvent): void {
     const { directories, group, mailStore, topology } = this.#deps;
-    const sender = topology.others.find(({ nostr }) => nostr === author);
+    const sender = topology.otherDevices.find(({ nostr }) => nostr === author);
     const selfDevice = directories.mail.deviceOf(group.self);
     if (sender !== undefined && selfDevice !== null && createdAt > selfDevice.publishedAt)
       mailStore.trackUnreadableEnvelope(createdAt);
@@ -132,7 +132,7 @@ export class MailInbox {
     const { mailStore } = this.#deps;
     this.#hasUnapplied = this.#letters.length > 0;
     if (!this.#hasUnapplied) {
-      mailStore.machine.cursors.save();
+      mailStore.machine.cursors.advance();
       mailStore.scheduleSave();
     }
     this.#welcomes.report(isSynced);

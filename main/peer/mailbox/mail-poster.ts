@@ -247,9 +247,9 @@ export class MailPoster {
       { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
       job.task !== 'welcome' && job.task !== 'copy',
     );
-    const addressed = topology.others.filter((device) => isAddressed(letter, device));
+    const addressed = topology.otherDevices.filter((device) => isAddressed(letter, device));
     // Encrypt a welcome for all other members too, so that they know which records its recipient has.
-    const devices = job.kind === 'welcome' ? topology.others : addressed;
+    const devices = job.kind === 'welcome' ? topology.otherDevices : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
     if (box === undefined) return null;
     const tag = box === null ? null : welcomeTagOf(letter.groupId, box);

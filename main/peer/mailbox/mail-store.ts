@@ -265,9 +265,10 @@ export class MailStore {
   /** Tracks the delivery of this device's records, and the quorum. */
   trackTurn({ committed, events, status }: Ready, self: PeerKey): void {
     const { deliveries } = this.machine;
-    for (const event of events) if (event.kind === 'durable') deliveries.accepted(event.message);
+    for (const event of events)
+      if (event.kind === 'durable') deliveries.trackDurable(event.message);
     for (const entry of committed)
-      if (entry.kind !== 'voters' && entry.author === self) deliveries.committed(entry);
+      if (entry.kind !== 'voters' && entry.author === self) deliveries.trackCommitted(entry);
     if (status !== null) this.#trackQuorum(status.established);
   }
 

@@ -59,7 +59,7 @@ export class MailTopology {
     return directories.mail.devices(group.roster).filter(({ box }) => !isLowOrderKey(box));
   }
 
-  get others(): readonly MailDevice[] {
+  get otherDevices(): readonly MailDevice[] {
     return this.devices.filter(({ member }) => member.key !== this.#deps.group.self);
   }
 
@@ -72,7 +72,7 @@ export class MailTopology {
         ...members.filter(({ isHeardOnlyByOthers }) => isHeardOnlyByOthers === true),
       ].map(({ key }) => key),
     );
-    return this.others.filter(({ member }) => !present.has(member.key));
+    return this.otherDevices.filter(({ member }) => !present.has(member.key));
   }
 
   get mailGroup(): MailGroup {

@@ -78,7 +78,7 @@ export class MailboxLifecycle {
   }
 
   /** False if this app uses no mailbox, the user has opted out, or the peer can't write. */
-  get takesPart(): boolean {
+  get isParticipating(): boolean {
     return (
       this.#deps.mailboxOptions !== null &&
       this.#mailStore?.data.isOut !== true &&
@@ -89,7 +89,7 @@ export class MailboxLifecycle {
   get shouldRun(): boolean {
     const isJoining =
       (this.#mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
-    return this.takesPart && (this.isOn || isJoining);
+    return this.isParticipating && (this.isOn || isJoining);
   }
 
   async open(): Promise<boolean> {
@@ -105,11 +105,11 @@ export class MailboxLifecycle {
     const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
     if (mailStore === null) return false;
     if (inviteLink !== null && inviteRelays.length > 0) {
-      mailStore.beginJoin(inviteLink.ticket.invite.key, inviteRelays);
+      mailStore.beginJoin(inviteLink.bearerInvite.invite.key, inviteRelays);
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
-    this.#isFetching = this.isOn && this.takesPart;
+    this.#isFetching = this.isOn && this.isParticipating;
     this.#context.onChange();
     void this.#startOrStop();
     if (!this.#isFetching) return false;
@@ -222,7 +222,7 @@ export class MailboxLifecycle {
     const mailStore = this.isOn ? await this.#loadMailStore() : this.#mailStore;
     if (mailStore === null || this.#isClosed) return;
     this.#context.servers.applyOptions(mailStore);
-    if (!this.takesPart) await this.#withdrawKeys();
+    if (!this.isParticipating) await this.#withdrawKeys();
     // The group may switch again while the running mailbox starts or stops.
     while (!this.#isClosed && (this.#running !== null) !== this.shouldRun)
       await (this.#running === null ? this.#start(mailStore) : this.#stop(this.#running));
@@ -244,7 +244,7 @@ export class MailboxLifecycle {
       this.#deps.loadPushSender({
         mail: mailStore.data,
         topology,
-        isActive: () => this.isOn && this.takesPart,
+        isActive: () => this.isOn && this.isParticipating,
         isPageHidden: () => mailStore.machine.pacing.isPageHidden,
         wake: () => this.#running?.wake(),
       }),

@@ -13,7 +13,7 @@ interface StatusSources extends Pick<GroupParts, 'onlinePeers' | 'status'> {
   readonly topology: MailTopology;
   readonly running: RunningMailbox | null;
   readonly isOn: boolean;
-  readonly takesPart: boolean;
+  readonly isParticipating: boolean;
   readonly isFetching: boolean;
   readonly unposted: number;
   readonly reposting: number;
@@ -21,7 +21,7 @@ interface StatusSources extends Pick<GroupParts, 'onlinePeers' | 'status'> {
 }
 
 export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
-  const { isFetching, isOn, running, mailStore, takesPart, topology, unposted, unwelcomed } =
+  const { isFetching, isOn, running, mailStore, isParticipating, topology, unposted, unwelcomed } =
     sources;
   const { joining, withoutQuorumSince } = mailStore.data;
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
@@ -29,19 +29,19 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
   const [transfers, choice] = [running?.transfers.status, topology.fileServerChoice];
   const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
-  const relays = takesPart ? (running?.relays.map(markReplaced) ?? connecting) : [];
+  const relays = isParticipating ? (running?.relays.map(markReplaced) ?? connecting) : [];
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
   const mayLackExpiredMail =
     running?.joiner?.hasMissedWelcome === true ||
     mailStore.machine.mayLackExpiredMail(topology.absent, wallNow());
   return {
-    state: !takesPart ? 'opted-out' : isOn ? 'on' : 'joining',
+    state: !isParticipating ? 'opted-out' : isOn ? 'on' : 'joining',
     relays,
     unreachable: topology.unreachable,
     ...transfers,
-    unposted: takesPart ? unposted + (transfers?.unposted ?? 0) : 0,
-    ...(takesPart && sources.reposting > 0 && { reposting: sources.reposting }),
-    ...(takesPart && unwelcomed > 0 && { unwelcomed }),
+    unposted: isParticipating ? unposted + (transfers?.unposted ?? 0) : 0,
+    ...(isParticipating && sources.reposting > 0 && { reposting: sources.reposting }),
+    ...(isParticipating && unwelcomed > 0 && { unwelcomed }),
     ...(choice !== null && { fileServers: choice.servers }),
     ...(mayLackExpiredMail && { mayLackExpiredMail }),
     ...(isFetching && mayAnswer && { isFetching: true }),

@@ -162,10 +162,11 @@ export class Mailbox implements StatusExtension {
   }
 
   #statusWith(due: Omit<DeliveryStatus, 'deliveries'>): MailboxStatus | null {
-    const { isFetching, isOn, mailStore, running, shouldRun, takesPart } = this.#mailboxLifecycle;
+    const { isFetching, isOn, mailStore, running, shouldRun, isParticipating } =
+      this.#mailboxLifecycle;
     if (mailStore === null || !(isOn || shouldRun)) return null;
     const parts = { ...this.#deps, topology: this.topology, mailStore, running };
-    return mailboxStatusOf({ ...parts, isFetching, isOn, takesPart, ...due });
+    return mailboxStatusOf({ ...parts, isFetching, isOn, isParticipating, ...due });
   }
 
   /** Emits the status and the deliveries, each only if it has changed. */

@@ -10,7 +10,7 @@ import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { createNonce } from '../keys/identity.ts';
 import type { LimiterSlot } from './connection-limiter.ts';
 import { buildFrame, FRAME } from './connection/handshake.ts';
-import { RELAY_CALLS_A_SECOND, CRYPTO_HANDSHAKE_MS } from './limits.ts';
+import { RELAY_CALLS_PER_SECOND, CRYPTO_HANDSHAKE_MS } from './limits.ts';
 import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
 import type { TransportOwner, Channel } from './transport.ts';
 
@@ -162,7 +162,7 @@ export class CircuitRelay {
     const now = performance.now();
     const byCallee = this.#callBuckets.get(from) ?? new Map<PeerId, TokenBucket>();
     this.#callBuckets.set(from, byCallee);
-    const bucket = byCallee.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_A_SECOND, now);
+    const bucket = byCallee.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_PER_SECOND, now);
     byCallee.set(to, bucket);
     return bucket.tryTake(1, now);
   }

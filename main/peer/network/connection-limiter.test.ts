@@ -2,7 +2,7 @@
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import {
   KNOWN_AFTER_MS,
-  HANDSHAKES_A_SECOND,
+  HANDSHAKES_PER_SECOND,
   HANDSHAKES_A_SECOND_PER_SOURCE,
   CONCURRENT_HANDSHAKES_MAX,
   CONCURRENT_HANDSHAKES_PER_SOURCE,
@@ -53,7 +53,7 @@ test('over the total limit, the source with the most connections is evicted from
   const { clock, enter, sentAway } = setUp();
   enter('10.0.0.1', 'joiner');
   for (let i = 1; i < CONCURRENT_HANDSHAKES_MAX; i++) {
-    clock.now += 1_000 / HANDSHAKES_A_SECOND;
+    clock.now += 1_000 / HANDSHAKES_PER_SECOND;
     enter(i % 2 === 0 || i > 90 ? `10.1.0.${i}` : '10.0.0.2', i % 2 === 0 ? 'few' : 'many');
   }
   enter('10.0.0.3');

@@ -9,7 +9,7 @@ import { createGroup } from '../keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
 import { ConnectionManager } from './connection-manager.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, writeFrameHeader } from './connection/frame-codec.ts';
 import {
   FRAME,
   helloFrame,
@@ -401,7 +401,7 @@ describe('an existing connection of the same peer', () => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();
     // After an outage the remote kernel sends what the process had queued, and only then reports the close.
-    const late = sealFrame(encodeProtocolFrame(numbered(1), FRAME_HEADER_BYTES));
+    const late = writeFrameHeader(encodeProtocolFrame(numbered(1), FRAME_HEADER_BYTES));
     const first = await raw(a, { id: 2, identity, nonce: 7, answer: late });
     expect(await first.join()).toBe('up');
     expect(await joined(a, { id: 2, identity, nonce: 8 })).toBe('up');
@@ -534,7 +534,7 @@ test('small frames from a throttled peer are processed in bounded batches', asyn
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
   const frames = Array.from({ length: 10 * FRAMES_AT_ONCE }, () =>
-    sealFrame(encodeProtocolFrame({ kind: 'leave' }, FRAME_HEADER_BYTES)),
+    writeFrameHeader(encodeProtocolFrame({ kind: 'leave' }, FRAME_HEADER_BYTES)),
   );
   flooder.write(Buffer.concat(frames));
   await peer.until(() => peer.count('message') > 0, 'the first');

@@ -27,7 +27,7 @@ import { CircuitRelay } from './circuit-relay.ts';
 import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { Connection, type ConnectionOwner, type ConnectionEnd } from './connection/connection.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
+import { FRAME_HEADER_BYTES, writeFrameHeader } from './connection/frame-codec.ts';
 import {
   badFrame,
   featureFrame,
@@ -213,7 +213,7 @@ export class ConnectionManager {
 
   /** Sends an ephemeral frame to one connected peer, or to all. */
   sendEphemeral(ephemeral: EphemeralFrame, to?: PeerId): void {
-    const bytes = sealFrame(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
+    const bytes = writeFrameHeader(encodeEphemeral(ephemeral, FRAME_HEADER_BYTES));
     for (const [id, { connection }] of this.#established) {
       if (to === undefined || id === to) connection.send(bytes);
     }
@@ -276,7 +276,7 @@ export class ConnectionManager {
   /** Encodes a frame once for all its recipients. The cache holds several, because a few frames may go to one peer before the next. */
   #bytesOf(frame: ProtocolFrame): Uint8Array {
     for (const cached of this.#encodedFrames) if (cached.frame === frame) return cached.bytes;
-    const bytes = sealFrame(encodeProtocolFrame(frame, FRAME_HEADER_BYTES));
+    const bytes = writeFrameHeader(encodeProtocolFrame(frame, FRAME_HEADER_BYTES));
     this.#encodedFrames[this.#nextCacheSlot] = { frame, bytes };
     this.#nextCacheSlot = (this.#nextCacheSlot + 1) % ENCODED_CACHE_SIZE;
     return bytes;

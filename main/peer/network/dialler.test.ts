@@ -4,8 +4,8 @@ import type { PeerId } from '../../../shared/protocol/types.ts';
 import { dhtAddress, formatAddress, type SeedAddress } from '../../util/addresses.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import {
-  REDIAL_AWAY_EACH_MS,
-  REDIAL_AWAY_MAX_MS,
+  REDIAL_OFFLINE_EACH_MS,
+  REDIAL_OFFLINE_MAX_MS,
   REDIAL_INDIRECT_FIRST_MS,
   REDIAL_INDIRECT_MAX_MS,
   REDIAL_FIRST_MS,
@@ -59,7 +59,7 @@ function failUntil(made: Dialler, ms: number, refused = false): number[] {
     const before = dialled.length;
     vi.advanceTimersToNextTimer();
     if (dialled.length === before) break;
-    made.failed((dialled.at(-1) as Dialled).target, refused);
+    made.onDialFailed((dialled.at(-1) as Dialled).target, refused);
   }
   const times = dialled.slice(Math.max(0, begin - 1)).map(({ at }) => at);
   return times.slice(1).map((time, i) => Math.round(time - (times[i] as number)));
@@ -71,7 +71,7 @@ describe('a peer that does not answer', () => {
     made.setPeers([member(2)]);
     vi.advanceTimersToNextTimer();
     made.setPeers([]);
-    made.failed((dialled[0] as Dialled).target, true);
+    made.onDialFailed((dialled[0] as Dialled).target, true);
     made.stop();
     expect(vi.getTimerCount()).toBe(0);
   });
@@ -137,7 +137,7 @@ describe('a peer that stays offline', () => {
         isConnectedOrRedialling: (id) => linked.has(id),
         open: (target, { host, port }) => {
           dialled.push({ target, address: { id: null, host, port }, at: Date.now() });
-          made.failed(target, false);
+          made.onDialFailed(target, false);
         },
         random: () => 1,
       },
@@ -158,12 +158,12 @@ describe('a peer that stays offline', () => {
 
   test('is dialled once in minutes if many are offline', () => {
     afterAnHour(40);
-    expect(callsWithin(REDIAL_AWAY_MAX_MS)).toHaveLength(40);
+    expect(callsWithin(REDIAL_OFFLINE_MAX_MS)).toHaveLength(40);
   });
 
   test('is dialled within seconds if it is the only one', () => {
     afterAnHour(1);
-    expect(callsWithin(3 * REDIAL_AWAY_EACH_MS)).toHaveLength(3);
+    expect(callsWithin(3 * REDIAL_OFFLINE_EACH_MS)).toHaveLength(3);
   });
 
   test('is dialled at once when it is expected, and often for as long as it is', () => {
@@ -184,7 +184,7 @@ describe('a peer that stays offline', () => {
   test('gets the short backoff again after an inbound connection from it', () => {
     const made = afterAnHour(40);
     made.onConnected(7, null);
-    made.lost(7, { good: true, refused: false });
+    made.onDisconnected(7, { good: true, refused: false });
     expect(callsWithin(2 * REDIAL_FIRST_MS)).toEqual(['h7:1', 'h7:1']);
   });
 
@@ -209,7 +209,7 @@ describe('a peer is not dialled', () => {
     vi.advanceTimersByTime(60_000);
     expect(places()).toEqual([]);
     linked.delete(2);
-    made.lost(2, { good: true, refused: false });
+    made.onDisconnected(2, { good: true, refused: false });
     vi.advanceTimersByTime(REDIAL_FIRST_MS);
     expect(places()).toEqual(['h2:1']);
   });
@@ -238,15 +238,15 @@ describe('a seed', () => {
     made.addSeed(seed(null, 'seed'));
     vi.advanceTimersByTime(0);
     const { target, address } = dialled[0] as Dialled;
-    made.learned(target, 2, address);
+    made.onPeerIdentified(target, 2, address);
     linked.add(2);
     made.onConnected(2, target);
     linked.delete(2);
-    made.lost(2, { good: true, refused: false });
+    made.onDisconnected(2, { good: true, refused: false });
     vi.advanceTimersByTime(1_000);
     expect(places()).toEqual(['seed:1', 'seed:1']);
     made.setPeers([member(2)]);
-    made.failed((dialled[1] as Dialled).target, false);
+    made.onDialFailed((dialled[1] as Dialled).target, false);
     vi.advanceTimersByTime(60_000);
     expect(places()).toEqual(['seed:1', 'seed:1', 'h2:1']);
   });
@@ -256,8 +256,8 @@ describe('a seed', () => {
     made.addSeed(seed(null, 'self'));
     vi.advanceTimersByTime(0);
     const { target, address } = dialled[0] as Dialled;
-    made.learned(target, null, address);
-    made.failed(target, false);
+    made.onPeerIdentified(target, null, address);
+    made.onDialFailed(target, false);
     vi.advanceTimersByTime(60_000);
     expect(places()).toEqual(['self:1']);
   });

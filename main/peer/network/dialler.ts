@@ -14,9 +14,9 @@ import {
   type SeedAddress,
 } from '../../util/addresses.ts';
 import {
-  REDIAL_AWAY_EACH_MS,
-  REDIAL_AWAY_MAX_MS,
-  REDIAL_AWAY_SHARE,
+  REDIAL_OFFLINE_EACH_MS,
+  REDIAL_OFFLINE_MAX_MS,
+  REDIAL_OFFLINE_SHARE,
   REDIAL_INDIRECT_FIRST_MS,
   REDIAL_INDIRECT_MAX_MS,
   REDIAL_FIRST_MS,
@@ -50,7 +50,7 @@ interface DialState {
 export interface DiallerOwner {
   /** Whether this peer needs no dialling now: it is connected without a relay, or a liveness check is redialling it. */
   readonly isConnectedOrRedialling: (id: PeerId) => boolean;
-  /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.onConnected}. */
+  /** Starts an attempt, which ends with {@link Dialler.onDialFailed} or {@link Dialler.onConnected}. */
   readonly open: (target: DialTarget, address: Address) => void;
   /** A number in [0, 1) for the jitter. */
   readonly random: () => number;
@@ -161,7 +161,7 @@ export class Dialler {
   }
 
   /** Records which peer answered at `address`. A null `id` means this peer itself, and drops the address. */
-  learned(target: DialTarget, id: PeerId | null, address: Address): void {
+  onPeerIdentified(target: DialTarget, id: PeerId | null, address: Address): void {
     const state = target as DialState;
     if (id === null)
       state.addresses = state.addresses.filter((other) => !sameAddress(other, address));
@@ -169,7 +169,7 @@ export class Dialler {
   }
 
   /** An attempt has failed. `refused`: it was refused or reached another peer, so the retry waits longer. */
-  failed(target: DialTarget, refused: boolean): void {
+  onDialFailed(target: DialTarget, refused: boolean): void {
     const state = target as DialState;
     state.busy = false;
     state.attempts++;
@@ -182,11 +182,11 @@ export class Dialler {
     if (target === null) return;
     const state = target as DialState;
     state.busy = false;
-    if (state.id !== id) this.failed(target, true);
+    if (state.id !== id) this.onDialFailed(target, true);
   }
 
   /** The connection has closed. `good`: it lasted long enough to reset the backoff. */
-  lost(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
+  onDisconnected(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
     for (const state of this.#states()) {
       if (state.id !== id) continue;
       state.awayMs = 0;
@@ -246,8 +246,11 @@ export class Dialler {
     const offlineCount = [...this.#listed].filter(
       (id) => !this.#owner.isConnectedOrRedialling(id),
     ).length;
-    const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, offlineCount) * REDIAL_AWAY_EACH_MS);
-    return Math.min(longest, state.awayMs * REDIAL_AWAY_SHARE);
+    const longest = Math.min(
+      REDIAL_OFFLINE_MAX_MS,
+      Math.max(1, offlineCount) * REDIAL_OFFLINE_EACH_MS,
+    );
+    return Math.min(longest, state.awayMs * REDIAL_OFFLINE_SHARE);
   }
 
   #schedule(

@@ -37,7 +37,7 @@ export const CONCURRENT_HANDSHAKES_MAX = 256;
 export const HANDSHAKES_A_SECOND_PER_SOURCE = 100;
 
 /** New connections a second from all sources: at most a sixth of one core. */
-export const HANDSHAKES_A_SECOND = 300;
+export const HANDSHAKES_PER_SECOND = 300;
 
 /**
  * The four handshake limits above, for HTTP connections to the page server, which serves the web client. A browser opens six connections,
@@ -55,7 +55,7 @@ export const PAGE_CONNECTION_LIMITS = {
  * Reads a second from all HTTP connections of the page server, each of at most one request. Further reads are queued. The limit
  * exceeds the rate of new connections, so the wait is bounded.
  */
-export const PAGE_READS_A_SECOND = 2_400;
+export const PAGE_READS_PER_SECOND = 2_400;
 
 /** An HTTP connection on which nothing moves for this long is closed. */
 export const PAGE_IDLE_MS = 15_000;
@@ -68,7 +68,7 @@ export const UNAUTHENTICATED_BYTES_PER_TOKEN = 2 * 1024;
 export const UNAUTHENTICATED_TOKENS_MAX = 32;
 
 /**
- * The share of {@link HANDSHAKES_A_SECOND} that is reserved for addresses from which a peer has authenticated before.
+ * The share of {@link HANDSHAKES_PER_SECOND} that is reserved for addresses from which a peer has authenticated before.
  */
 export const TOKENS_RESERVED_FOR_KNOWN = 50;
 
@@ -170,7 +170,7 @@ export const SENT_BYTE_WEIGHT = 1 / 32;
  * Ephemeral frames a second on one connection. An honest peer sends two or three; the excess is dropped, so that no peer
  * can keep other users' screens busy.
  */
-export const EPHEMERAL_FRAMES_A_SECOND = 10;
+export const EPHEMERAL_FRAMES_PER_SECOND = 10;
 
 /** The shortest read pause, milliseconds: a few frames more or less are not worth a timer. */
 export const READ_PAUSE_MS_MIN = 20;
@@ -227,7 +227,7 @@ export const RELAY_SEGMENT_BYTES = 16 * 1024;
  * Rate limit, per second, of the streams that a relaying member opens from one peer to another. The callee accepts a bounded number of
  * streams through each relay, and one caller must not exhaust that limit.
  */
-export const RELAY_CALLS_A_SECOND = 2;
+export const RELAY_CALLS_PER_SECOND = 2;
 
 /** With more bytes queued for a slow peer, nothing more is relayed to it: the relay's own connection has priority. */
 export const RELAY_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
@@ -274,16 +274,16 @@ export const REDIAL_FIRST_MS = 50;
 export const REDIAL_MAX_MS = 2_000;
 
 /** The delay for an offline peer, as a share of its offline time. A peer that comes back dials the others itself. */
-export const REDIAL_AWAY_SHARE = 0.1;
+export const REDIAL_OFFLINE_SHARE = 0.1;
 
 /**
  * The cap on the redial delay for offline peers is this many milliseconds per offline peer. So a group of any size causes about one attempt
  * per this interval, and a small group soon finds a member whose outbound connections a firewall blocks.
  */
-export const REDIAL_AWAY_EACH_MS = 10_000;
+export const REDIAL_OFFLINE_EACH_MS = 10_000;
 
 /** The longest redial delay for an offline peer, however many peers are offline. */
-export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
+export const REDIAL_OFFLINE_MAX_MS = 5 * 60_000;
 
 /**
  * The first and the longest delay for the DHT, milliseconds. An attempt there costs kilobytes, and TCP gets a head

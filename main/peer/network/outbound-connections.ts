@@ -95,7 +95,7 @@ export class OutboundConnections {
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
       onResult: (id, isGone, shortLivedCount) => {
         handlers.onDisconnected(id, isGone);
-        this.#dialler.lost(id, { good: shortLivedCount === 0, refused: false });
+        this.#dialler.onDisconnected(id, { good: shortLivedCount === 0, refused: false });
       },
     });
   }
@@ -218,7 +218,7 @@ export class OutboundConnections {
     const { id } = target;
     if (id !== null && this.#dialler.isLastAddress(target))
       this.#owner.deps.handlers.onDialFailed(id);
-    this.#dialler.failed(target, false);
+    this.#dialler.onDialFailed(target, false);
   }
 
   /** Reports why a seed is unusable, once until the cause changes. */
@@ -237,7 +237,7 @@ export class OutboundConnections {
   /** Records the id in the other side's HELLO; null if this peer has dialled itself. */
   onHello(id: PeerId | null, connection: Connection): void {
     const attempt = this.#attempts.get(connection);
-    if (attempt?.target) this.#dialler.learned(attempt.target, id, attempt.address);
+    if (attempt?.target) this.#dialler.onPeerIdentified(attempt.target, id, attempt.address);
   }
 
   /** The connection's handshake is complete. */
@@ -262,7 +262,7 @@ export class OutboundConnections {
     const { hello } = connection;
     const isOtherPeer = !target.seed && hello !== null && hello.id !== target.id;
     if (isOtherPeer) void this.#dialThroughRelay(target, address);
-    this.#dialler.failed(target, refused || isOtherPeer);
+    this.#dialler.onDialFailed(target, refused || isOtherPeer);
   }
 
   /** An established connection has closed. */
@@ -273,7 +273,7 @@ export class OutboundConnections {
       return;
     }
     this.#owner.deps.handlers.onDisconnected(peer.id, false);
-    this.#dialler.lost(peer.id, { good: false, refused: true });
+    this.#dialler.onDisconnected(peer.id, { good: false, refused: true });
   }
 
   /** The address that was dialled, or for an inbound connection one that the peer advertises. */

@@ -121,7 +121,7 @@ test('for an inviter without a phone, a member who wants every notification is r
   const admitter = await ben.open({}, 4);
   expect(cleo.rings()).toEqual([]);
 
-  const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
+  const { key } = valueOf(parseInvite(asPhone.invite)).bearerInvite.invite;
   valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
   await until(() => expect(admitter.ownSubscription.revokedInvites()).toEqual([key]));
 });
@@ -166,7 +166,7 @@ test('a used-up invite rings nobody', async () => {
   await quit(inviter);
   const asGuest = { ...asPhone, invite };
   await requestToJoin(world.person(8, 'Mia'), invite, { ...asGuest, pushTransport: null });
-  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).ticket);
+  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).bearerInvite);
   const previews = () =>
     world.relays.flatMap(({ events }) => events.filter(({ tags }) => tags.flat().includes(tag)));
   const copies = previews().length;

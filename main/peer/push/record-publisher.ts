@@ -52,7 +52,7 @@ export class PushRecordPublisher {
     const olderAppKeys = new Set(
       membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),
     );
-    const computers = mailbox.topology.others
+    const computers = mailbox.topology.otherDevices
       .filter(
         ({ member: { key } }) =>
           !memberDescriber.isLearner(key) &&

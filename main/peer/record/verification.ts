@@ -40,7 +40,7 @@ const SIGNATURE_CACHE_SIZE = 256;
  * Rate limit on signature checks for messages from non-voters, per second; each check takes 0.1 ms. Messages over the limit are dropped,
  * and honest peers resubmit them.
  */
-const SIGNATURE_CHECKS_A_SECOND = 200;
+const SIGNATURE_CHECKS_PER_SECOND = 200;
 
 const computeChainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
   kind === 'message' ? chainedPart(sha256, body) : body,
@@ -108,7 +108,7 @@ export class RecordVerifier {
   readonly #origin: Uint8Array;
   /** Results of signature checks, by author, root and signature. */
   readonly #signatureCache = new Map<string, boolean>();
-  readonly #checkLimit = TokenBucket.perSecond(SIGNATURE_CHECKS_A_SECOND, performance.now());
+  readonly #checkLimit = TokenBucket.perSecond(SIGNATURE_CHECKS_PER_SECOND, performance.now());
 
   constructor(origin: Uint8Array) {
     this.#origin = origin;

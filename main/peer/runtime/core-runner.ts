@@ -223,5 +223,5 @@ export class CoreRunner {
 /** Whether this is one of the inputs that even an idle group gets. They cause no write, so batching them gains nothing. */
 function isKeepalive(input: Input): boolean {
   if (input.kind === 'frame') return input.frame.kind === 'heartbeat';
-  return input.kind === 'tick' || input.kind === 'bytes';
+  return input.kind === 'tick' || input.kind === 'activity';
 }

@@ -61,7 +61,7 @@ export class ForkAnnouncements {
     this.#announcement = null;
     if (reaction === 'forget') return;
     this.#reported.add(by);
-    const followsAutomatically = reaction === 'come-along';
+    const followsAutomatically = reaction === 'follow';
     this.#deps.lifecycle.emit({ kind: 'fork-announced', by, followsAutomatically, roots });
   }
 }

@@ -183,7 +183,7 @@ export class RefusalHandler {
     const isUnanimous = monotonicNow() - since >= REFUSAL_GRACE_MS;
     const context = { mayBeFatal, isInviteInvalid, isUnanimous };
     const error = fatalErrorFor(refused, this.#bindingState(), context);
-    const until = this.#deps.checkedOptions.inviteLink?.ticket.invite.until;
+    const until = this.#deps.checkedOptions.inviteLink?.bearerInvite.invite.until;
     if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();

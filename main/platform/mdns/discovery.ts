@@ -183,7 +183,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   #onQuery(number: Uint8Array | null, from: string): void {
-    const isOwn = number !== null && this.#members.hasAsked(number);
+    const isOwn = number !== null && this.#members.hasSentNonce(number);
     if (isOwn || !this.#queryLimiter.tryTake(from)) return;
     for (const group of this.#announced.values())
       this.#socket.send(() => encodeDiscoveryMessage(group), from);

@@ -79,7 +79,7 @@ export class MemberBeacons {
   }
 
   /** Whether this host has sent the nonce. */
-  hasAsked(number: Uint8Array): boolean {
+  hasSentNonce(number: Uint8Array): boolean {
     return this.#sentNonces.has(hexOf(number));
   }
 

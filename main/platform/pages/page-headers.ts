@@ -1,7 +1,7 @@
 /** The security headers of the page server, and its checks of `Host` and `Origin`. */
 import { bareHost, isLoopbackHost } from '../../util/addresses.ts';
 
-export interface OwnNames {
+export interface AllowedHosts {
   /** This machine's addresses, and the host that the server listens on. */
   readonly hosts: readonly string[];
   /** The origin of a proxy in front of the server; null without one. */
@@ -12,7 +12,7 @@ export interface OwnNames {
  * This server's origin for a request's `Host` header; null if the header names any other host. That prevents DNS rebinding, in which
  * another site's name resolves to this machine.
  */
-export function originOf(host: string | undefined, own: OwnNames): string | null {
+export function originOf(host: string | undefined, own: AllowedHosts): string | null {
   if (host === undefined || !/^[\w.:[\]-]+$/.test(host) || !URL.canParse(`http://${host}`)) {
     return null;
   }

@@ -14,7 +14,7 @@ import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connecti
 import {
   CLOSE_MS,
   PAGE_CONNECTION_LIMITS,
-  PAGE_READS_A_SECOND,
+  PAGE_READS_PER_SECOND,
 } from '../../peer/network/limits.ts';
 import { PIPE_MESSAGE_BYTES_MAX } from '../../peer/network/noise/message-pipe.ts';
 import type { NoiseStream } from '../../peer/network/noise/noise-stream.ts';
@@ -56,7 +56,7 @@ export class PageServer {
   readonly #limiter = new ConnectionLimiter(() => performance.now(), PAGE_CONNECTION_LIMITS);
   readonly #slots = new Map<Socket, LimiterSlot>();
   readonly #sockets = new Set<Socket>();
-  readonly #reads = TokenBucket.perSecond(PAGE_READS_A_SECOND, performance.now());
+  readonly #reads = TokenBucket.perSecond(PAGE_READS_PER_SECOND, performance.now());
 
   constructor(options: PageServerOptions) {
     this.#options = options;
@@ -95,7 +95,7 @@ export class PageServer {
   #delayOfRead(): number {
     const missingTokens = 1 - this.#reads.left(performance.now());
     this.#reads.take(1);
-    return (missingTokens / PAGE_READS_A_SECOND) * 1_000;
+    return (missingTokens / PAGE_READS_PER_SECOND) * 1_000;
   }
 
   #releaseSlot(socket: Socket): void {

@@ -17,7 +17,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ArchivedLine } from './archived-line.tsx';
 import { countAttachments, describeRefusal, describeSpan, formatLocal } from './describe.ts';
-import { createReaderHost } from './reader-host.ts';
+import { createReaderDeps } from './reader-deps.ts';
 
 const SAMPLES = 3;
 const LISTED_LINES_MAX = 3;
@@ -168,7 +168,7 @@ function ChatSummary({ chat }: { readonly chat: ImportedChat }) {
 }
 
 async function packArchive(archive: Archive): Promise<File> {
-  const { pause } = createReaderHost(new AbortController().signal);
+  const { pause } = createReaderDeps(new AbortController().signal);
   const parts: Blob[] = [];
   let text = '';
   for (const line of archiveLines(archive)) {

@@ -1,7 +1,7 @@
 /** Runs a time-sliced async task for a component, and cancels it when the task changes or the component unmounts. */
 import { useEffect, useState } from 'react';
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
-import { createReaderHost } from './reader-host.ts';
+import { createReaderDeps } from './reader-deps.ts';
 
 export type TaskState<Value> =
   | { readonly kind: 'running' | 'failed' }
@@ -20,7 +20,7 @@ export function useTask<Value>(work: (host: ReaderDeps) => Promise<Value>): Task
     const end = (state: TaskState<Value>): void => {
       if (!controller.signal.aborted) setEnded({ work, state });
     };
-    work(createReaderHost(controller.signal)).then(
+    work(createReaderDeps(controller.signal)).then(
       (value) => end({ kind: 'done', value }),
       () => end({ kind: 'failed' }),
     );

@@ -22,7 +22,7 @@ import {
   useFileState,
 } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
-import { useDrawn } from '../files/use-drawn.ts';
+import { useImageDecoded } from '../files/use-image-decoded.ts';
 import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
@@ -55,7 +55,7 @@ function Picture(props: AttachmentStateProps) {
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   // The browser may discard the decoded pixels at any time, so the placeholder stays behind an opaque picture, which hides it.
   const keepsPlaceholder = isOpaqueWebp(file.thumbnail);
-  const { drawn, onError, onLoad } = useDrawn(url, keepsPlaceholder);
+  const { drawn, onError, onLoad } = useImageDecoded(url, keepsPlaceholder);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);
   if (isUnsized && (drawn === 'never' || isMissing)) return <FileLine {...props} />;

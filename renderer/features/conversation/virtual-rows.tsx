@@ -21,7 +21,7 @@ import {
   ConversationRow,
   type ConversationRowProps,
 } from './conversation-row.tsx';
-import { useElectionRows } from './use-election-rows.ts';
+import { useShowsProtocolRows } from './use-shows-protocol-rows.ts';
 import { useRowOffset } from './use-row-offset.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -43,7 +43,7 @@ export function VirtualRows(props: {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
   const dividerIndex = useChat((state) => state.attention.dividerIndex);
-  const showsProtocol = useElectionRows();
+  const showsProtocol = useShowsProtocolRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
   const { fade, highlighted } = useJumpHighlight();

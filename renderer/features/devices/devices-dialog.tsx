@@ -11,7 +11,7 @@ import { Field } from '../../ui/field.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
 import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
 import { PairingDialog } from './pairing-dialog.tsx';
-import { MoveDialog, RetireDialog } from './retire-dialog.tsx';
+import { RetireSelfDialog, RetireDialog } from './retire-dialog.tsx';
 
 const ICONS: Readonly<Record<DeviceKind, LucideIcon>> = {
   computer: Laptop,
@@ -30,7 +30,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
     );
   const back = (): void => setRetiring(null);
   const device = list.find(({ id }) => id === retiring);
-  if (device?.isSelf === true) return <MoveDialog onClose={back} />;
+  if (device?.isSelf === true) return <RetireSelfDialog onClose={back} />;
   if (device !== undefined) return <RetireDialog device={device} all={list} onClose={back} />;
   return (
     <Dialog title={t.devices.title} onClose={onClose}>

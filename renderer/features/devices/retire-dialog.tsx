@@ -51,7 +51,7 @@ export function RetireDialog(props: {
   );
 }
 
-export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
+export function RetireSelfDialog({ onClose }: { readonly onClose: () => void }) {
   const { retireSelf } = useActions();
   const texts = t.devices.move;
   return (

@@ -3,7 +3,7 @@ import { MessageCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { pictureAddressOf } from '../../store/direct.ts';
+import { pictureUrlOf } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
@@ -34,7 +34,7 @@ export function ChatInvitation() {
 }
 
 export function PartnerAvatar({ chat }: { readonly chat: DirectChatView }) {
-  const picture = useLoadableUrl(pictureAddressOf(chat));
+  const picture = useLoadableUrl(pictureUrlOf(chat));
   const name = sanitizeLine(chat.name);
   return <Avatar name={name} colour={chat.colour} size="large" picture={picture} />;
 }

@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
+import { directChatOf, pictureUrlOf, shownDirectChat } from '../../store/direct.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
@@ -28,7 +28,7 @@ export function MemberAvatar({
     if (picture?.isDownloaded === true)
       return attachmentUrl(app.selected, picture.message, ['avatar']);
     const chat = shownDirectChat(state);
-    return pictureAddressOf(chat, isSelfPerson(status, who) ? chat?.own : chat);
+    return pictureUrlOf(chat, isSelfPerson(status, who) ? chat?.own : chat);
   });
   return <Avatar name={name} colour={colour} size={size} picture={useLoadableUrl(address)} />;
 }
@@ -42,7 +42,7 @@ export function GroupAvatar({
 }) {
   const { name, picture, ref } = group;
   const groups = useChat(({ app }) => app.groups);
-  const partnerPicture = useChat(({ app }) => pictureAddressOf(directChatOf(app, ref)));
+  const partnerPicture = useChat(({ app }) => pictureUrlOf(directChatOf(app, ref)));
   const url = useLoadableUrl(
     picture === undefined ? partnerPicture : attachmentUrl(ref, picture, ['avatar']),
   );

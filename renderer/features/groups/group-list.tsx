@@ -27,7 +27,7 @@ import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
 import { GroupListSearch } from './group-list-search.tsx';
-import { describeTimedMute } from './mark-items.tsx';
+import { describeTimedMute } from './group-list-menu-items.tsx';
 import './group-list.css';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -45,16 +45,16 @@ const NAME_LENGTH = 14;
 export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const isAdding = useChat(({ app }) => app.selected === null && app.shownInvitation === undefined);
   const { run, selectGroup } = useActions();
-  const { over } = sides.groups;
+  const { isOverlay } = sides.groups;
   // As a screen of its own, the list needs a heading.
-  const isScreen = useIsTouch() && over;
+  const isScreen = useIsTouch() && isOverlay;
   const isUpdating = useChat(({ app }) =>
     app.groups.some(({ isFetching, phase }) => isFetching === true || phase === 'opening'),
   );
   const Title = isScreen ? 'h1' : 'strong';
   const addLabel = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
-  const side = useModalFocus(over);
+  const side = useModalFocus(isOverlay);
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
     sides.closeOverlay();
@@ -65,7 +65,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
       ref={side}
       tabIndex={-1}
       className="groups"
-      data-over={over}
+      data-over={isOverlay}
       aria-label={t.groups.title}
       onKeyDown={onListKeyDown}
     >

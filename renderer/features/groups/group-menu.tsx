@@ -30,7 +30,7 @@ import { Submenu } from '../../ui/menu/submenu.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
-import { MarkItems, MuteMenu } from './mark-items.tsx';
+import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
 import '../../ui/menu/menu.css';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import type { NotificationLevel } from '../../../shared/mute.ts';
@@ -78,7 +78,7 @@ export function GroupMenuItems(props: {
         </Menu.Group>
       )}
       <Menu.Group className="menu-group">
-        {hasSettings && !isShort && <MarkItems group={group} />}
+        {hasSettings && !isShort && <GroupListMenuItems group={group} />}
         {hasSettings && <MuteMenu group={group} />}
         {notifies && <NotificationsMenu group={group} />}
       </Menu.Group>

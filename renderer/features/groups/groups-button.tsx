@@ -16,7 +16,7 @@ export function GroupsButton({ side }: { readonly side: SidebarState }) {
       .reduce((sum, group) => sum + titleUnreadCount(state, group), 0),
   );
   const isTouch = useIsTouch();
-  if (!side.over || !hasGroups) return null;
+  if (!side.isOverlay || !hasGroups) return null;
   if (isTouch)
     return <BackButton label={t.groups.title} unread={unreadElsewhere} onClick={side.toggle} />;
   return (

@@ -3,7 +3,12 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
-import { type List, type ListStyle, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
+import {
+  type List,
+  type ListStyle,
+  OPTIONS_MAX,
+  LIST_PRESETS,
+} from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
@@ -24,7 +29,7 @@ export function ListForm(props: {
   readonly onClose: () => void;
 }) {
   const { kind: style, onClose, question = '' } = props;
-  const { hasLabels, ...preset } = PRESETS[style];
+  const { hasLabels, ...preset } = LIST_PRESETS[style];
   const { form } = t.lists;
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);

@@ -8,7 +8,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { AttachmentStateProps } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
-import { useDrawn } from '../files/use-drawn.ts';
+import { useImageDecoded } from '../files/use-image-decoded.ts';
 import { useZoom } from './use-zoom.ts';
 import './zoomed-picture.css';
 
@@ -26,7 +26,7 @@ export function ZoomedPicture(
   const { isLargest, measure, pointers, press, scale, zoom } = useZoom(frame, picture);
   const dragOut = useDragOut(props);
   const url = useLoadableUrl(props.address);
-  const { drawn, onLoad } = useDrawn(url);
+  const { drawn, onLoad } = useImageDecoded(url);
   const { file, placeholder } = props;
   const isZoomed = zoom.factor > 1;
   // Touch mode hides the zoom percentage: a photo that fills a phone's screen is at about 10%, which looks like a stalled download.

@@ -100,7 +100,10 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const status = useChat((state) => state.status);
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
-  const { lacking, leftFor, storedBy } = holdersOf({ deliveries, presence, status }, message);
+  const { lacking, storedOnRelaysFor, storedBy } = holdersOf(
+    { deliveries, presence, status },
+    message,
+  );
   const holders = t.and(ownerNamesOf(status, storedBy));
   const isComplete = status?.members
     .filter((member) => !hasLeftOrWasRemoved(member))
@@ -110,8 +113,8 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
       <Fact label={t.messageDetails.storedBy}>
         {isComplete ? holders : <RichSentence of={t.messageDetails.asFarAsHeard(holders)} />}
       </Fact>
-      {leftFor.length > 0 && (
-        <Fact label={t.messageDetails.leftFor}>{deviceNames(status, leftFor)}</Fact>
+      {storedOnRelaysFor.length > 0 && (
+        <Fact label={t.messageDetails.leftFor}>{deviceNames(status, storedOnRelaysFor)}</Fact>
       )}
       {lacking.length > 0 && (
         <Fact label={t.messageDetails.notYetBy}>

@@ -60,7 +60,7 @@ import { LastCopyDialog, RemoveLocalCopyItem } from '../files/remove-local-copy.
 import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
 import { PinItem } from '../group-info/pin-parts.tsx';
 import { BookmarkItem } from '../overview/bookmark.tsx';
-import { MoveMenu } from '../topics/topic-parts.tsx';
+import { MoveToTopicMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from './reaction-items.tsx';
 import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
@@ -259,7 +259,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
     <>
       <BookmarkItem message={message.id} />
       <PinItem message={message.id} />
-      <MoveMenu message={message} />
+      <MoveToTopicMenu message={message} />
     </>
   );
   return (

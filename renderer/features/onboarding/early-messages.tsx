@@ -65,17 +65,17 @@ export function EarlyMessages() {
   if (count === 0) return null;
   const self = chat?.own ?? { name, colour: preferredColourOf(name) };
   const rows: EarlyRowProps[] = [
-    ...partnerTexts.map((text) => ({ ...text, face: chat ?? self, tick: null })),
+    ...partnerTexts.map((text) => ({ ...text, profile: chat ?? self, tick: null })),
     ...guestGreetings.map(({ name, sentAt, text, who }) => {
-      const face = { name, colour: GUEST_COLOUR };
-      return { face, guest: who, sentAt, text, tick: null };
+      const profile = { name, colour: GUEST_COLOUR };
+      return { profile, guest: who, sentAt, text, tick: null };
     }),
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
-        ? { ...message, face: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
+        ? { ...message, profile: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
         : {
             ...message,
-            face: self,
+            profile: self,
             tick: 'sending',
             onDelete: () => void deleteEarlyMessage({ index }),
           },
@@ -84,12 +84,12 @@ export function EarlyMessages() {
   if (guestGreetings.length > 0)
     rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
   if (preview !== undefined && intro !== undefined) {
-    const face = { name: intro.name, colour: intro.colour % COLOUR_COUNT };
+    const profile = { name: intro.name, colour: intro.colour % COLOUR_COUNT };
     const pinned = pinnedIntroTexts(preview);
     rows.unshift(
       ...intro.texts.map((message) => ({
         ...message,
-        face,
+        profile,
         tick: null,
         isPinned: pinned.has(message.text),
       })),
@@ -117,8 +117,8 @@ export function EarlyMessages() {
   );
 }
 
-function authorOf({ face, guest }: EarlyRowProps): string {
-  return guest ?? JSON.stringify(face);
+function authorOf({ profile, guest }: EarlyRowProps): string {
+  return guest ?? JSON.stringify(profile);
 }
 
 /** On admission the greetings vanish from the `GroupCard` a moment before the conversation shows them, so this keeps the last ones. */

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatProfile } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
+import { pictureUrlOf, shownDirectChat } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
@@ -18,7 +18,7 @@ import { Bubble } from '../message/message-touch.tsx';
 import type { PeerKey } from '../../../shared/model.ts';
 
 export interface EarlyRowProps {
-  readonly face: ChatProfile;
+  readonly profile: ChatProfile;
   /** The author's key, if that is another waiting guest. The row is then labelled, so that a guest cannot pose as the inviter. */
   readonly guest?: PeerKey;
   readonly text: string;
@@ -33,14 +33,12 @@ export interface EarlyRowProps {
 export function EarlyRow(
   props: EarlyRowProps & { readonly first: boolean; readonly isLast: boolean },
 ) {
-  const { face, first, onDelete, sentAt, text, tick } = props;
+  const { profile, first, onDelete, sentAt, text, tick } = props;
   const [unfolded, setUnfolded] = useState(false);
-  const picture = useLoadableUrl(
-    useChat((state) => pictureAddressOf(shownDirectChat(state), face)),
-  );
+  const picture = useLoadableUrl(useChat((state) => pictureUrlOf(shownDirectChat(state), profile)));
   const isDirect = useChat((state) => shownDirectChat(state) !== undefined);
   const isTouch = useIsTouch();
-  const [name, isOwn] = [sanitizeLine(face.name), tick !== null];
+  const [name, isOwn] = [sanitizeLine(profile.name), tick !== null];
   const time = sentAt === undefined ? '' : formatTime(sentAt);
   const state = tick === null ? '' : t.delivery[tick];
   const number = <RowNumber text={isTouch ? time : ''} title={state} tick={tick} />;
@@ -73,10 +71,10 @@ export function EarlyRow(
       data-first={first}
     >
       {first && !(isTouch && isOwn) && (
-        <Avatar name={name} colour={face.colour} size="large" picture={picture} />
+        <Avatar name={name} colour={profile.colour} size="large" picture={picture} />
       )}
       {isTouch ? (
-        <Bubble colour={face.colour} head={head}>
+        <Bubble colour={profile.colour} head={head}>
           {body}
           <div className="bubble-foot">
             {delivery}

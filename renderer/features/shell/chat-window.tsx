@@ -47,7 +47,7 @@ export function ChatWindow(props: {
 }) {
   const { phase, sides } = props;
   const { closeOverlay, details } = sides;
-  const isNarrow = details.over || sides.isStacked;
+  const isNarrow = details.isOverlay || sides.isStacked;
   const { endSearch, run } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
@@ -99,7 +99,7 @@ export function ChatWindow(props: {
               <AlwaysOnForPhonesPrompt />
               <RecoveryPrompt />
               <IsConversationCovered
-                value={sides.isCovering && sides.groups.over && sides.groups.shown}
+                value={sides.isCovering && sides.groups.isOverlay && sides.groups.shown}
               >
                 {hostHint}
               </IsConversationCovered>
@@ -108,8 +108,8 @@ export function ChatWindow(props: {
           )}
         </main>
       </div>
-      {details.shown && (details.over || !isSearching) && (
-        <DetailsPanel over={details.over} health={health} onClose={closeOverlay} />
+      {details.shown && (details.isOverlay || !isSearching) && (
+        <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
       )}
     </div>
   );

@@ -12,7 +12,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { OpenLists } from '../lists/open-lists.tsx';
 import { PeopleTab } from '../people/people.tsx';
 import { OwnStatus } from '../status/own-status.tsx';
-import { UnderTheHood } from '../status/under-the-hood.tsx';
+import { ProtocolPanel } from '../status/protocol-panel.tsx';
 import { BackButton } from '../../ui/touch/back-button.tsx';
 import './details-panel.css';
 
@@ -65,7 +65,7 @@ export function DetailsPanel(props: {
         {hasProtocolTab && (
           <Tabs.Panel className="details-body" value="hood" keepMounted>
             {isTouch && <OwnStatus />}
-            <UnderTheHood />
+            <ProtocolPanel />
           </Tabs.Panel>
         )}
       </Tabs.Root>

@@ -58,7 +58,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         >
           <Avatars />
         </HeaderSubtitle>
-        {details.over && <p className="header-role">{role}</p>}
+        {details.isOverlay && <p className="header-role">{role}</p>}
       </div>
       <TraceSubscribersButton />
       <IconButton

@@ -41,7 +41,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
               <strong>{health.headline}</strong> {health.detail}
             </p>
             <Button onClick={() => (isRemoved ? run('leave-group') : void prefillRejoin())}>
-              {isRemoved ? t.health.removed.forget : t.cards.prefillRejoin}
+              {isRemoved ? t.health.removed.forget : t.cards.joinAgain}
             </Button>
           </div>
         </Banner>

@@ -2,7 +2,7 @@
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
 import { createContext, type ReactNode, use } from 'react';
 import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
-import { groupEndingText } from '../../../shared/i18n/fatal-error-text.ts';
+import { fatalErrorTextOf } from '../../../shared/i18n/fatal-error-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -55,14 +55,14 @@ export function EndedCard(props: {
   const reopening = { again: t.cards.openAgain, onRetry: () => void reopenGroup() };
   if (error === null) return <PhaseCard isCalm {...t.cards.away} {...reopening} />;
   const rejoining = {
-    again: t.cards.prefillRejoin,
+    again: t.cards.joinAgain,
     onRetry: () => {
       onJoin();
       void selectGroup({ group: null });
     },
   };
   return (
-    <PhaseCard {...groupEndingText(error)} {...(requiresRejoin(error) ? rejoining : reopening)}>
+    <PhaseCard {...fatalErrorTextOf(error)} {...(requiresRejoin(error) ? rejoining : reopening)}>
       {error.code === 'ID_IN_USE' && <CopiedFolderPrompt />}
       <details className="plain-card-small">
         <summary>{t.common.details}</summary>

@@ -20,8 +20,8 @@ export function OwnStatus() {
   if (status === null) return null;
   const address = listens ? ownAddress(status) : null;
   const takeover = describeTakeover(status);
-  const { connected, isQuorum, members } = statusQuorumOf(status);
-  const lacksQuorum = !isQuorum && !status.established && !status.diverged && members.length > 0;
+  const { connected, isQuorum, voters } = statusQuorumOf(status);
+  const lacksQuorum = !isQuorum && !status.established && !status.diverged && voters.length > 0;
   return (
     <section className="own-status" aria-label={t.status.title}>
       <dl className="facts">
@@ -40,7 +40,7 @@ export function OwnStatus() {
       </dl>
       {isLearner(status, status.key) && <p className="details-note">{t.browser.explained}</p>}
       {lacksQuorum && hasTypedIds(status) && (
-        <p className="details-note">{t.protocolPanel.noQuorum(connected.length, members.length)}</p>
+        <p className="details-note">{t.protocolPanel.noQuorum(connected.length, voters.length)}</p>
       )}
       {takeover !== '' && <p className="details-note">{takeover}</p>}
     </section>

@@ -33,7 +33,7 @@ export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable
 }
 
 /** Moves a message to another topic. Available to its author and to admins, if the group has topics. */
-export function MoveMenu(props: { readonly message: TextRow }) {
+export function MoveToTopicMenu(props: { readonly message: TextRow }) {
   const { author, id: message, topic = '' } = props.message;
   const { moveMessage, showWarning } = useActions();
   const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);

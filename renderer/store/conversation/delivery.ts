@@ -61,13 +61,13 @@ function deliveryOfRecord(
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => !isSelfPerson(status, key);
-  const { lacking, leftFor, storedBy } = holdersOf(inputs, row);
+  const { lacking, storedOnRelaysFor, storedBy } = holdersOf(inputs, row);
   if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (wasBroadcast(inputs, status, row)) return DELIVERED;
   // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
   if (isSentAhead) return partnerOf(status) === null ? SENT : DELIVERED;
-  if (leftFor.some(isOther)) return SENT;
+  if (storedOnRelaysFor.some(isOther)) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isMissingAtOthers = row.seq === null || lacking.some(isOther);

@@ -10,14 +10,14 @@ test('alone after a restart, only the last known state of other members is used'
   const alone = status({ peers: [] });
   expect(holdersOf({ deliveries: [], presence, status: alone }, { author: ann, seq: 7 })).toEqual({
     storedBy: [ann],
-    leftFor: [],
+    storedOnRelaysFor: [],
     lacking: [],
   });
   const lastSeen = { [ben]: { at: 1, storedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
   const known = { deliveries: [], presence: { ...presence, lastSeen }, status: alone };
   expect(holdersOf(known, { author: ann, seq: 7 })).toEqual({
     storedBy: [ben, ann],
-    leftFor: [],
+    storedOnRelaysFor: [],
     lacking: [chiara],
   });
 });
@@ -30,12 +30,12 @@ test('the author holds a pending message, and online members report what they ha
   };
   expect(holdersOf(now, { author: ben, seq: null })).toEqual({
     storedBy: [ben, ann],
-    leftFor: [],
+    storedOnRelaysFor: [],
     lacking: [],
   });
   expect(holdersOf(now, { author: ann, seq: 7 })).toEqual({
     storedBy: [chiara, ann],
-    leftFor: [],
+    storedOnRelaysFor: [],
     lacking: [ben],
   });
 });

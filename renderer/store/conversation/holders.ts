@@ -10,7 +10,7 @@ import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 export interface Holders {
   readonly storedBy: readonly PeerKey[];
   /** Members for whom the message waits on relays. */
-  readonly leftFor: readonly PeerKey[];
+  readonly storedOnRelaysFor: readonly PeerKey[];
   /** Other members that lacked the message at last contact. */
   readonly lacking: readonly PeerKey[];
 }
@@ -24,7 +24,7 @@ export function holdersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): Holders {
-  if (status === null) return { storedBy: [], leftFor: [], lacking: [] };
+  if (status === null) return { storedBy: [], storedOnRelaysFor: [], lacking: [] };
   const mail = deliveries.find(({ message }) => message === id);
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
   const others = status.members
@@ -45,12 +45,12 @@ export function holdersOf(
       ? undefined
       : authorDevices[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
-  const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
+  const storedOnRelaysFor = (mail?.leftFor ?? []).filter((key) => !has(key));
   const lacks = (key: PeerKey): boolean =>
-    !has(key) && !leftFor.includes(key) && storedSeqOf(key) > 0;
+    !has(key) && !storedOnRelaysFor.includes(key) && storedSeqOf(key) > 0;
   return {
     storedBy: [...others.filter(has), status.key],
-    leftFor,
+    storedOnRelaysFor,
     lacking: seq === null ? [] : others.filter(lacks),
   };
 }

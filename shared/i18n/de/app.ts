@@ -221,7 +221,7 @@ export const app = {
       title: 'Du bist jetzt weg',
       body: 'In deinen Gruppen bist du trotzdem noch. Öffne Lockstep wieder, und du bekommst, was du verpasst hast.',
     },
-    goesOn: {
+    stillRunning: {
       title: 'Lockstep läuft weiter',
       body: 'Deine Gruppen leben von den Computern, die an sind. Beenden kannst du Lockstep über das Symbol in der Leiste, oder du änderst das in den Einstellungen.',
     },

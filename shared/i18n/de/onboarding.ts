@@ -244,7 +244,7 @@ export const onboarding = {
         `Fotos, Dateien und Sprachnachrichten gehen, sobald ${partner || 'ein Mitglied'} Lockstep geöffnet hat.`,
     },
     isIn: 'Du bist dabei!',
-    goesOn: {
+    stillRunning: {
       title: 'Lockstep wartet weiter auf deine Gruppe',
       body: 'Es sagt dir, wenn du dabei bist.',
     },
@@ -286,7 +286,7 @@ export const onboarding = {
       body: 'Alles bleibt auf diesem Computer. Öffne die Gruppe wieder, und du machst da weiter, wo du aufgehört hast.',
     },
     openAgain: 'Wieder öffnen',
-    prefillRejoin: 'Neu beitreten …',
+    joinAgain: 'Neu beitreten …',
   },
 
   endings: {

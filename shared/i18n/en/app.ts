@@ -220,7 +220,7 @@ export const app = {
       title: 'You are away now',
       body: 'You are still in your groups. Open Lockstep again to get what you missed.',
     },
-    goesOn: {
+    stillRunning: {
       title: 'Lockstep keeps running',
       body: 'Your groups need computers that are on. Quit from the icon in the tray, or change this in the settings.',
     },

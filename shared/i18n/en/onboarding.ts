@@ -238,7 +238,7 @@ export const onboarding = {
     /** A system notification, shown below the group's name. */
     isIn: 'You are in!',
     /** Shown when the window is closed and the app keeps running. */
-    goesOn: {
+    stillRunning: {
       title: 'Lockstep keeps waiting for your group',
       body: 'It tells you when you are in.',
     },
@@ -283,7 +283,7 @@ export const onboarding = {
       body: 'Everything is kept on this computer. Open the group again to go on where you stopped.',
     },
     openAgain: 'Open again',
-    prefillRejoin: 'Join again…',
+    joinAgain: 'Join again…',
   },
 
   /** Why a group has stopped on this computer, by error code. */

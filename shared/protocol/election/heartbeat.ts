@@ -125,10 +125,10 @@ export function leaderOf(s: ReplicaState): PeerId | null {
 
 export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): void {
   const wasHearing = peer.hearsUs;
-  const isBelieved = isTrustedPeer(s, peer);
-  const heartbeat = isBelieved ? told : withoutClaims(told);
+  const isPlausible = isTrustedPeer(s, peer);
+  const heartbeat = isPlausible ? told : withoutClaims(told);
   // A shorter interval means that the sender has left the idle state (E15).
-  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);
+  if (isPlausible && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);
   // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
@@ -145,7 +145,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   learnLeader(s, peer, heartbeat);
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);
-  if (isBelieved) followCommitIndex(s, peer, heartbeat);
+  if (isPlausible) followCommitIndex(s, peer, heartbeat);
 }
 
 function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {

@@ -32,8 +32,8 @@ export function isGroupActivity(input: Input): boolean {
     case 'frame':
       return input.frame.kind !== 'heartbeat';
     case 'submit':
-    case 'link-up':
-    case 'link-down':
+    case 'connected':
+    case 'disconnected':
     case 'leave':
     case 'rename':
     case 'moved':

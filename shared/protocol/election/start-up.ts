@@ -7,7 +7,7 @@ import type { ReplicaState } from '../state.ts';
 import type { PeerId } from '../types.ts';
 
 /** Records, during the grace period, that a dial to this peer has failed at each of its addresses. */
-export function onUnreached(s: ReplicaState, id: PeerId): void {
+export function onDialFailed(s: ReplicaState, id: PeerId): void {
   if (isStarting(s)) (s.unreached as Set<PeerId>).add(id);
 }
 

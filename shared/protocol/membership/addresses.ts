@@ -18,7 +18,7 @@ const ADDRESSES_MAX = 256;
  * How many more non-voters can be stored: of those that this peer has `met` directly, or of those that it was only
  * `told` of by ADDRESSES. The limit exists because an invite holder can connect under any number of keys.
  */
-export function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
+export function remainingNonVoterSlots(s: ReplicaState, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
   for (const { bound, member, nonce } of s.knownPeers.values()) {
     if (isFinalLearner(s, member.key)) continue;
@@ -83,7 +83,7 @@ function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[
 
 /** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
 export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
-  let room = roomForStrangers(s, 'told');
+  let room = remainingNonVoterSlots(s, 'told');
   for (const member of members) {
     if (member.key === s.self.key) continue;
     const known = s.knownPeers.get(member.key);

@@ -17,7 +17,7 @@ import type { ReplicaState } from '../state.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
 import { isPlausibleEpoch, wasVoter } from '../trust.ts';
 import { type Epoch, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
-import { introductions, roomForStrangers } from './addresses.ts';
+import { introductions, remainingNonVoterSlots } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, learnerWithId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
@@ -134,7 +134,7 @@ export function persistReportedPromise(
   const { id, key, name, address, nonce } = peer;
   if (isPlausibleEpoch(s, promised, s.peers.get(id))) observeEpochNumber(s, promised.number);
   const known = s.knownPeers.get(key);
-  if (known === undefined && !wasVoter(s, peer) && roomForStrangers(s, 'met') <= 0) return;
+  if (known === undefined && !wasVoter(s, peer) && remainingNonVoterSlots(s, 'met') <= 0) return;
   const isSameVoter = known?.member.id === id;
   const isHigher = !isSameVoter || compareEpochs(promised, known.promised) > 0;
   const hasSameAddress = isSameVoter && known.member.address === address;

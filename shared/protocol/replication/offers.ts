@@ -15,7 +15,12 @@ import {
 } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { isFinal, orderSubmissions } from './order-messages.ts';
-import { type MessageToOrder, lookUp, readMessage, takeReader } from './ordering-state.ts';
+import {
+  type MessageToOrder,
+  lookUp,
+  readMessage,
+  takeMessageRequester,
+} from './ordering-state.ts';
 
 /** Ids in one OFFER: 16 bytes each, well under a frame. */
 const OFFER_IDS_MAX = 8_192;
@@ -152,7 +157,7 @@ export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
 
 /** Sends a final message, read from disk, to a requester that does not know this peer as a voter. */
 export function onMessageRead(s: ReplicaState, request: number, entries: readonly Entry[]): void {
-  const to = takeReader(s, request);
+  const to = takeMessageRequester(s, request);
   const messages = entries.filter(({ kind }) => kind === 'message').map(messageOf);
   if (to === undefined || messages.length === 0) return;
   send(s, to, { kind: 'submit', messages });

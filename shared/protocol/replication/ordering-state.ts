@@ -58,7 +58,7 @@ export interface Ordering {
   /** Payload bytes of the deferred messages. */
   deferredBytes: number;
   /** Outstanding disk lookups. The result does not cover entries after `since`. */
-  readonly lookups: Map<number, { since: Seq; readonly question: IdLookup }>;
+  readonly lookups: Map<number, { since: Seq; readonly purpose: IdLookup }>;
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
   readonly messageReads: Map<number, PeerId>;
   /** The token bucket shared by all strangers. Learners and former voters are exempt. */
@@ -68,7 +68,7 @@ export interface Ordering {
 }
 
 /** Creates the token bucket shared by all strangers. */
-export function allowanceForStrangers(): TokenBucket {
+export function createStrangerBucket(): TokenBucket {
   return new TokenBucket(SHARED_STRANGER_BUCKET, 0);
 }
 
@@ -147,10 +147,10 @@ export function forgetDeferred(s: ReplicaState): void {
   deferredIds.clear();
   ordering.deferredBytes = 0;
   // A message being looked up may carry a position, which is invalid in the next run (V5).
-  for (const [request, { since, question }] of lookups) {
-    if (question.kind !== 'submissions') continue;
-    const submissions = question.submissions.map((each) => ({ ...each, provisionalSeq: null }));
-    lookups.set(request, { since, question: { kind: 'submissions', submissions } });
+  for (const [request, { since, purpose }] of lookups) {
+    if (purpose.kind !== 'submissions') continue;
+    const submissions = purpose.submissions.map((each) => ({ ...each, provisionalSeq: null }));
+    lookups.set(request, { since, purpose: { kind: 'submissions', submissions } });
   }
 }
 
@@ -165,7 +165,7 @@ export function readMessage(s: ReplicaState, message: MessageId, to: PeerId): vo
 }
 
 /** Completes a message read and returns the peer that it was for; undefined for an unknown request. */
-export function takeReader(s: ReplicaState, request: number): PeerId | undefined {
+export function takeMessageRequester(s: ReplicaState, request: number): PeerId | undefined {
   const { messageReads } = s.ordering as Ordering;
   const to = messageReads.get(request);
   messageReads.delete(request);
@@ -173,9 +173,9 @@ export function takeReader(s: ReplicaState, request: number): PeerId | undefined
 }
 
 /** Queues a disk lookup of which of these ids are in the stored log. */
-export function lookUp(s: ReplicaState, ids: readonly MessageId[], question: IdLookup): void {
+export function lookUp(s: ReplicaState, ids: readonly MessageId[], purpose: IdLookup): void {
   const request = nextRequest(s);
-  (s.ordering as Ordering).lookups.set(request, { since: s.log.last.seq, question });
+  (s.ordering as Ordering).lookups.set(request, { since: s.log.last.seq, purpose });
   read(s, { kind: 'find-ids', request, ids });
 }
 
@@ -184,7 +184,7 @@ export function takeIdLookup(s: ReplicaState, request: number): IdLookup | undef
   const { lookups } = s.ordering as Ordering;
   const lookup = lookups.get(request);
   lookups.delete(request);
-  return lookup?.question;
+  return lookup?.purpose;
 }
 
 /** After a truncation, marks outstanding lookups as not covering the replacement entries after this seq (V6). */

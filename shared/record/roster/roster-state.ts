@@ -16,7 +16,7 @@ import {
 import type { Message } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import { decodeDirectTerms, type DirectTerms } from '../direct.ts';
-import type { Admission, Appointment, Invite, MadeInvite } from '../membership.ts';
+import type { Admission, Appointment, Invite, RecordedInvite } from '../membership.ts';
 import { payloadOf } from '../payload.ts';
 import { DIRECT, REMOVAL } from '../record-types.ts';
 import { decodeRecord, recordTypeOf } from '../record.ts';
@@ -34,7 +34,7 @@ export interface AdmittedDevice {
 
 /** An invite with its use count and revocation state. */
 export interface InviteState extends Invite {
-  /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
+  /** See {@link RecordedInvite}; null if the invite is known only from admissions that used it. */
   readonly nonce: Uint8Array | null;
   /** The `sentAt` of the invite's record. */
   readonly madeAt?: number;
@@ -186,7 +186,7 @@ export class RosterState {
     this.#admins = null;
   }
 
-  #applyInvite({ author, sentAt }: Message, recorded: MadeInvite): void {
+  #applyInvite({ author, sentAt }: Message, recorded: RecordedInvite): void {
     const { device, key, nonce, signature, until, uses } = recorded;
     const known = this.invites.get(key);
     // Ignore a record that would overwrite a device invite, so that no member can take the invite over or undo its revocation.

@@ -100,7 +100,7 @@ export class SimMailbox {
     }
     if (host.state !== 'up' || this.#haveRead.has(host.process)) return;
     this.#haveRead.add(host.process);
-    sim.give(host, { kind: 'mail', mail: { kind: 'read' } });
+    sim.stepReplica(host, { kind: 'mail', mail: { kind: 'read' } });
     sim.drain(host);
   }
 
@@ -162,14 +162,14 @@ export class SimMailbox {
     if (host.state !== 'up') return;
     sim.coverage.mail++;
     const members = [{ ...envelope.from, address: '' }];
-    sim.give(host, { kind: 'mail', mail: { kind: 'members', members } });
+    sim.stepReplica(host, { kind: 'mail', mail: { kind: 'members', members } });
     const checkpoint = checkpointFor(host, envelope, random.chance(0.8));
-    if (checkpoint !== null) sim.give(host, { kind: 'mail', mail: checkpoint });
+    if (checkpoint !== null) sim.stepReplica(host, { kind: 'mail', mail: checkpoint });
     const received = random.chance(0.3) ? all.filter(() => random.chance(0.7)) : all;
     const messages = [...(this.#detached.get(host)?.values() ?? []), ...received];
     this.#detached.delete(host);
     if (random.chance(0.2)) messages.reverse();
-    sim.give(host, { kind: 'mail', mail: { kind: 'messages', messages } });
+    sim.stepReplica(host, { kind: 'mail', mail: { kind: 'messages', messages } });
     sim.drain(host);
   }
 }

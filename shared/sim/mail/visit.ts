@@ -81,7 +81,7 @@ export class Visit {
   write(type: number, subject?: Member): void {
     const record = this.#world.write(this.device, type, subject);
     if (type === MAILBOX) this.#world.replaceRelays(record);
-    this.machine.deliveries.accepted(record);
+    this.machine.deliveries.trackDurable(record);
     this.#commitAndReportGroup();
   }
 
@@ -138,7 +138,7 @@ export class Visit {
 
   #commit(entry: Entry): void {
     this.device.replica.commit(entry);
-    this.machine.deliveries.committed(entry);
+    this.machine.deliveries.trackCommitted(entry);
   }
 
   /** Fetches and applies events, until they reveal no new author to subscribe to. */
@@ -147,7 +147,7 @@ export class Visit {
       this.#commitAndReportGroup();
       this.#subscribe();
     } while (this.#apply());
-    this.machine.cursors.save();
+    this.machine.cursors.advance();
     for (const { relay } of this.links) this.#check(relay);
   }
 
@@ -176,7 +176,9 @@ export class Visit {
       const added = [...authors, ...tags].filter((key) => !keys.has(key));
       if (added.length === 0) continue;
       for (const key of added) keys.add(key);
-      const since = new Map(added.map((key) => [key, cursors.ask(relay.url, key, this.now.wall)]));
+      const since = new Map(
+        added.map((key) => [key, cursors.beginRead(relay.url, key, this.now.wall)]),
+      );
       const pages = relay.pages(since).slice(0, stalls ? 1 : Infinity);
       for (const event of pages.flat()) this.serve(relay, event);
       if (!stalls) this.machine.onSynced(relay.url, this.now.wall);

@@ -14,7 +14,7 @@ export const electionMutants: readonly Mutant[] = [
           '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.isConnectedAndOpen && isTrustedPeer(s, peer)) askForSupport',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'answer-without-a-quorum',
@@ -27,7 +27,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '|| s.now < s.candidacy.failedUntil)',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'told-lists-are-ignored',
@@ -40,7 +40,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'for (const [by, voterSets] of []) {',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'answer-from-outside-the-list',
@@ -53,7 +53,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return behind <= s.config.farBehindEntries;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'unlisted-not-refused',
@@ -66,7 +66,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'leader > candidate.id || isTooEarly',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'winner-not-waited-for',
@@ -84,7 +84,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'stuck-winner-waited-for',
@@ -97,7 +97,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'far-behind-goes-first',
@@ -115,7 +115,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return behind > 0 && isInVoterSet(election.voterSet, s.self);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'caught-up-with-the-mark',
@@ -129,7 +129,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'role.matched + s.config.caughtUpEntries >= s.commitIndex &&',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'takeover-before-the-leader-entry-is-final',
@@ -142,7 +142,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '    compareEpochs(final, epoch) <= 0\n',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'heard-is-connected',
@@ -155,7 +155,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return !this.suspected && !this.diverged;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'no-yield',
@@ -168,7 +168,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'stands-before-it-hears-the-new-leader',
@@ -183,7 +183,7 @@ export const electionMutants: readonly Mutant[] = [
       },
       { file: 'election/election.ts', find: '  maybeYield(s);\n', replace: '' },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'yields-to-who-is-higher',
@@ -196,7 +196,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'hearsOfEstablished(s) && !wouldStrandFollower',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'yields-away-from-its-followers',
@@ -209,7 +209,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'newcomer-takes-over',
@@ -222,7 +222,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return since !== undefined && now - since < 0;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'newcomer-has-only-its-own-word',
@@ -235,7 +235,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'const isTooEarly = false;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'every-group-waits',
@@ -248,14 +248,14 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'founderId !== null ?',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'founder-forgotten-at-restart',
     breaks: 'A peer knows the founder’s id also when entry 1 is not in memory (E17).',
     script: 'election/app-founded-group-waits.txt',
     edits: [{ file: 'log.ts', find: 'durable.founderId ?? null', replace: 'null' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'nobody-leads-because-one-is-new',
@@ -268,7 +268,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return letsOthersLead(s);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'lead-lost-to-a-number',
@@ -281,7 +281,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'giveUpEpoch(s, role);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'follows-who-is-gone',
@@ -295,7 +295,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'quiet-though-others-talk',
@@ -304,11 +304,11 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/heartbeat.ts',
-        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);',
+        find: 'if (isPlausible && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);',
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'own-pause-held-against-others',
@@ -322,7 +322,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'if (isLate && last !== null && now - last < -pause) resetAfterPause(s);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'waits-for-the-second-one',
@@ -335,7 +335,7 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return s.now < revertible.at;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'waits-for-an-id-that-nobody-has',
@@ -344,7 +344,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       { file: 'membership/membership.ts', find: 'hasVoterChangedId(s, newest) || ', replace: '' },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'leads-before-it-has-dialled',
@@ -357,6 +357,6 @@ export const electionMutants: readonly Mutant[] = [
         replace: 'return false;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

@@ -13,7 +13,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 50,
+    scheduleBudget: 50,
     mode: 'learners',
   },
   {
@@ -27,7 +27,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'learner-shares-the-limit',
@@ -40,7 +40,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: ';',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'id-of-a-learner-is-free',
@@ -53,7 +53,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: 'return null;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'leaver-waits-for-a-learner',
@@ -66,7 +66,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: ';',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'learners-are-dialled',
@@ -79,7 +79,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: 's.isLearner;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'learner-keeps-its-vote',
@@ -92,7 +92,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: 's.membership.leaving;',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     seed: 10,
     mode: 'learners',
   },
@@ -107,7 +107,7 @@ export const learnerMutants: readonly Mutant[] = [
         replace: '    return peer !== undefined || voter.id !== s.self.id;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'learner-stays-in-the-set',
@@ -120,6 +120,6 @@ export const learnerMutants: readonly Mutant[] = [
         replace: '  if (voter.id > 0) return false;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

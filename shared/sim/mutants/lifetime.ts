@@ -18,7 +18,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'divergence-by-the-own-mark',
@@ -31,7 +31,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: 'const finalOnBoth = commitIndex < 0 ? commitIndex : s.commitIndex;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'look-up-outlives-a-cut',
@@ -44,7 +44,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'looked-up-places-kept',
@@ -53,11 +53,11 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/ordering-state.ts',
-        find: 'question.submissions.map((each) => ({ ...each, provisionalSeq: null }));',
-        replace: 'question.submissions;',
+        find: 'purpose.submissions.map((each) => ({ ...each, provisionalSeq: null }));',
+        replace: 'purpose.submissions;',
       },
     ],
-    within: 3_000,
+    scheduleBudget: 3_000,
     seed: 235,
   },
   {
@@ -76,7 +76,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: 'for (const peer',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'stopped-peer-counts',
@@ -89,7 +89,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: 'for (const peer',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'one-stops-another',
@@ -103,7 +103,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: 'if (outvoted || peer.isTransportOpen) stop(s);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'placed-before-its-predecessor',
@@ -116,7 +116,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         replace: 'return pending.has(id);',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
   },
   {
     name: 'promise-of-another-key-noted',
@@ -126,11 +126,10 @@ export const lifetimeMutants: readonly Mutant[] = [
       {
         file: 'membership/connections.ts',
         find: 'const met = known.get(peer.key);',
-        replace:
-          'const met = [...knownPeers.values()].findLast(({ member }) => member.id === peer.id);',
+        replace: 'const met = [...known.values()].findLast(({ member }) => member.id === peer.id);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'promise-of-a-listed-key-forgotten',
@@ -144,7 +143,7 @@ export const lifetimeMutants: readonly Mutant[] = [
           'for (const [other, { member }] of s.knownPeers) if (member.id === id && other !== key) s.knownPeers.delete(other);\n  const known = s.knownPeers.get(key);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'promise-of-another-key-kept',
@@ -158,7 +157,7 @@ export const lifetimeMutants: readonly Mutant[] = [
           'const known = [...s.knownPeers.values()].findLast((each) => each.member.id === member.id);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'another-key-under-a-free-id-refused',
@@ -170,9 +169,9 @@ export const lifetimeMutants: readonly Mutant[] = [
         file: 'membership/connections.ts',
         find: 'const holder = keyBoundTo(known, peer.id);',
         replace:
-          'const holder = [...knownPeers.values()].find(({ member }) => member.id === peer.id)?.member.key ?? null;',
+          'const holder = [...known.values()].find(({ member }) => member.id === peer.id)?.member.key ?? null;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

@@ -15,7 +15,7 @@ export const livenessMutants: readonly Mutant[] = [
       return null;`,
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 158,
   },
   {
@@ -29,7 +29,7 @@ export const livenessMutants: readonly Mutant[] = [
         replace: 'if (role.rejectedSince > 0) return;',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 236,
   },
   {
@@ -44,7 +44,7 @@ export const livenessMutants: readonly Mutant[] = [
           "if (s.role.kind === 'leading-provisionally') return s.self.id;\n  if (s.role.kind !== 'following-provisionally' && (s.role.kind !== 'following' || s.role.via !== null)) return null;",
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'asks-the-silent-one-again',
@@ -57,7 +57,7 @@ export const livenessMutants: readonly Mutant[] = [
         replace: 'const able = others.length > above.length ? others : above;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'no-relay',
@@ -70,7 +70,7 @@ export const livenessMutants: readonly Mutant[] = [
         replace: 'if (direct && role.leader !== from && from < 0) {',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     seed: 95,
   },
   {
@@ -85,7 +85,7 @@ export const livenessMutants: readonly Mutant[] = [
           "return mayTakeOver(s, role.leader, role.epoch) && s.membership.leaving ? 'takeover' : null;",
       },
     ],
-    within: 100,
+    scheduleBudget: 100,
   },
   {
     name: 'leader-removes-itself',
@@ -109,7 +109,7 @@ export const livenessMutants: readonly Mutant[] = [
           'if (!s.membership.leaving && !mayChange && isSelfCurrent(s, voterSet.voters)) return;',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 165,
   },
 ];

@@ -14,7 +14,7 @@ export const mailMutants: readonly Mutant[] = [
           '  if (!trustsCheckpointBy(s, by)) return;\n  s.peers.get(voterIdOf(s, by) ?? 0)?.detector.onBytesReceived(s.now);',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'mail-without-a-predecessor',
@@ -27,7 +27,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '    if (isAttached(message) || s.log.first === 1) {',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     mode: 'mail',
   },
   {
@@ -41,7 +41,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: 's.pending.has(id);',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     mode: 'mail',
   },
   {
@@ -55,7 +55,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '  return true;',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     mode: 'mail',
   },
   {
@@ -69,7 +69,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'empty-log-believes-anybody',
@@ -82,7 +82,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'mailed-entries-unchecked',
@@ -96,7 +96,7 @@ export const mailMutants: readonly Mutant[] = [
       },
       { file: 'replication/append.ts', find: ' || !isChain(s, fresh)', replace: '' },
     ],
-    within: 200,
+    scheduleBudget: 200,
     seed: 59,
     mode: 'mail',
   },
@@ -111,7 +111,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 1_000,
+    scheduleBudget: 1_000,
     seed: 731,
     mode: 'mail',
   },
@@ -126,7 +126,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'rollback-is-ignored',
@@ -139,7 +139,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: 's.mail.isAwaited;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'leads-before-reading',
@@ -152,7 +152,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: 's.isStale || ',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'trusts-strangers-before-reading',
@@ -165,7 +165,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: 'isQuorumAlone(s) && !s.mail.isAwaited && !s.isStale &&',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'own-promise-is-ignored',
@@ -178,7 +178,7 @@ export const mailMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'backlog-by-arrival',
@@ -191,6 +191,6 @@ export const mailMutants: readonly Mutant[] = [
         replace: 's.pending.sendable()',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

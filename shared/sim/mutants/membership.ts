@@ -9,7 +9,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       { file: 'membership/membership.ts', find: 'VOTERS_KEPT = 3;', replace: 'VOTERS_KEPT = 1;' },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'former-member-stays-listed',
@@ -22,7 +22,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return ',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     weights: { depart: 2, remove: 2 },
   },
   {
@@ -30,21 +30,21 @@ export const membershipMutants: readonly Mutant[] = [
     breaks: 'Nobody dials former members once they are off the list (E19).',
     script: 'membership/former-is-not-called.txt',
     edits: [{ file: 'membership/addresses.ts', find: '!former.has(key)', replace: 'true' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'newcomer-stays-nameless',
     breaks: 'A peer tells the names of newcomers who were here and have gone (V10).',
     script: 'membership/name-of-a-joining-peer-that-has-left.txt',
     edits: [{ file: 'membership/addresses.ts', find: 'nonce !== 0', replace: 'false' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'old-lists-count',
     breaks: 'Where a group has gone on, only the lists from there on count (E16).',
     script: 'membership/goes-on-alone.txt',
     edits: [{ file: 'log.ts', find: 'durable.voterSetsFrom ?? 1', replace: '1' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'no-room-for-newcomers',
@@ -57,7 +57,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'old.length - VOTERS_KEPT',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'no-hand-over',
@@ -70,7 +70,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '      return mayTakeOver',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     seed: 9,
   },
   {
@@ -85,7 +85,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'leader-ignores-earlier-commit',
@@ -98,7 +98,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'second-voter-sent-before-it-is-stored',
@@ -111,7 +111,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return s.log.last.seq;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'leaver-keeps-the-commit-to-itself',
@@ -124,7 +124,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return true;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'newcomers-left-alone',
@@ -137,7 +137,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 100,
+    scheduleBudget: 100,
     seed: 69,
   },
   {
@@ -151,7 +151,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'if (!isLinked) return false;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'bridge-to-newcomer-dropped',
@@ -165,7 +165,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'goodbye-without-answer',
@@ -178,7 +178,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'joiner-listed-unheard',
@@ -191,7 +191,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return progress !== undefined;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'listed-by-an-old-wish',
@@ -204,7 +204,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'all-join-at-once',
@@ -217,7 +217,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return before.size > 0;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'evicted-though-heard',
@@ -230,7 +230,7 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'return false;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'evicted-again-as-fast',
@@ -243,6 +243,6 @@ export const membershipMutants: readonly Mutant[] = [
         replace: 'evictAfterMs',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

@@ -31,7 +31,7 @@ export interface Mutant {
    * Budget of schedules in which the simulator must kill the mutant; measured, with a margin for timing changes. Null
    * if only the script detects it: the defect costs only time, which no checker sees, or few schedules reach it.
    */
-  readonly within: number | null;
+  readonly scheduleBudget: number | null;
   /** The seed that last killed the mutant, if it was slow to find; tests start with it. */
   readonly seed?: number;
   /** Fault weights that override the seed's in every schedule. */

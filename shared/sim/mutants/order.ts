@@ -23,7 +23,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 20,
+    scheduleBudget: 20,
   },
   {
     name: 'no-after',
@@ -41,7 +41,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: "if (verdict !== 'in-log') {",
       },
     ],
-    within: 500,
+    scheduleBudget: 500,
   },
   {
     name: 'submitted-before-stored',
@@ -55,7 +55,7 @@ export const orderMutants: readonly Mutant[] = [
           's.pending.add(message, true);\n  const route = leaderRoute(s);\n  if (route !== null) sendSubmit(s, route, message);',
       },
     ],
-    within: 20,
+    scheduleBudget: 20,
   },
   {
     name: 'cut-message-forgotten',
@@ -68,7 +68,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: 'if (messages.length < 0) {',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 45,
   },
   {
@@ -82,7 +82,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'submitted-once',
@@ -95,7 +95,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 500,
+    scheduleBudget: 500,
     seed: 142,
   },
   {
@@ -109,7 +109,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'numbered-and-not-told',
@@ -123,7 +123,7 @@ export const orderMutants: readonly Mutant[] = [
         replace: 'const uncommitted: readonly Message[] = [];',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'held-for-ever',
@@ -132,6 +132,6 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       { file: 'replication/catch-up.ts', find: '  orderDeferredFor(s, final);\n', replace: '' },
     ],
-    within: null,
+    scheduleBudget: null,
   },
 ];

@@ -13,14 +13,14 @@ export const safetyMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'backup-decides-alone',
     breaks: 'A peer with stale data is no quorum by itself (S12).',
     script: 'safety/stale-backup-waits-for-a-voter.txt',
     edits: [{ file: 'state.ts', find: 'durable.isStale === true', replace: 'false' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'new-list-alone-decides',
@@ -33,7 +33,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'return [newest];',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
   },
   {
     name: 'promise-not-stored',
@@ -46,7 +46,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 20,
+    scheduleBudget: 20,
   },
   {
     name: 'cut-without-replacement',
@@ -62,7 +62,7 @@ export const safetyMutants: readonly Mutant[] = [
   }`,
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 38,
   },
   {
@@ -76,7 +76,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'const matched = s.log.last.seq;',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 196,
   },
   {
@@ -84,7 +84,7 @@ export const safetyMutants: readonly Mutant[] = [
     breaks: 'An ACK that waits for the disk is taken back when its entries are cut (I6).',
     script: 'safety/ack-of-what-was-cut.txt',
     edits: [{ file: 'replication/append.ts', find: '  forgetBeyond(s, seq);\n', replace: '' }],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'mark-believed-blindly',
@@ -98,7 +98,7 @@ export const safetyMutants: readonly Mutant[] = [
           'const equal = own !== undefined && (commitIndex > s.commitIndex || bytesEqual(own, commitHash));',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 95,
   },
   {
@@ -112,7 +112,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'if (compareEpochs(epoch, s.promised) < 0 && epoch.number < 0) {',
       },
     ],
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 366,
   },
   {
@@ -126,7 +126,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'becomeFollowing',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'fetch-does-not-raise-the-promise',
@@ -144,7 +144,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    within: 500,
+    scheduleBudget: 500,
   },
   {
     name: 'promise-describes-the-disk',
@@ -175,7 +175,7 @@ export const safetyMutants: readonly Mutant[] = [
           "const end = s.ends.findLast((each) => each.write <= s.writes.lastDurable);\n  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s), last: end ?? logSummary(s).last });",
       },
     ],
-    within: 5_000,
+    scheduleBudget: 5_000,
     seed: 908,
   },
   {
@@ -189,7 +189,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'if (member.id === s.self.id) return s.log.last.seq;',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
   },
   {
     name: 'ack-before-stored',
@@ -202,7 +202,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: "send(s, role.leader, { kind: 'ack', epoch: role.epoch, seq: role.matched });",
       },
     ],
-    within: 20,
+    scheduleBudget: 20,
   },
   {
     name: 'epoch-resumed-after-restart',
@@ -227,7 +227,7 @@ export const safetyMutants: readonly Mutant[] = [
     }`,
       },
     ],
-    within: 20,
+    scheduleBudget: 20,
   },
   {
     name: 'amnesia',
@@ -243,7 +243,7 @@ export const safetyMutants: readonly Mutant[] = [
     ],
     amnesia: true,
     weights: { wipe: 4 },
-    within: 2_000,
+    scheduleBudget: 2_000,
   },
   {
     name: 'restored-backup-let-in',
@@ -257,7 +257,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     weights: { restore: 6 },
-    within: 2_000,
+    scheduleBudget: 2_000,
     seed: 14,
   },
   {
@@ -276,7 +276,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'Math.max(descending[half - 1] as Seq, highestStored * 0)',
       },
     ],
-    within: 500,
+    scheduleBudget: 500,
   },
   {
     name: 'second-members-entry-early',
@@ -289,7 +289,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'if (voterSet === null) return;',
       },
     ],
-    within: 5_000,
+    scheduleBudget: 5_000,
     seed: 17,
   },
   {
@@ -314,7 +314,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'listed && (leader > candidate.id || isTooEarly)',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'outdated-lead-kept',
@@ -323,7 +323,7 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       { file: 'replication/catch-up.ts', find: '  giveUpOutdatedLead(s, final);\n', replace: '' },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'old-epoch-committed-by-counting',
@@ -337,7 +337,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: ') return;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'promises-judged-by-the-own-list',
@@ -351,7 +351,7 @@ export const safetyMutants: readonly Mutant[] = [
           "quorum: isQuorumOfEach(s, must(summaries.get(s.self.id), 'own').voterSets, (id) => summaries.has(id)),",
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'acks-of-an-old-epoch',
@@ -364,7 +364,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'if (progress === undefined) return;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'strangers-count',
@@ -377,7 +377,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'if (s.now - peer.metAt < s.config.aloneMs) return true;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'any-epoch-is-believed',
@@ -387,11 +387,11 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'trust.ts',
-        find: 'return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;',
-        replace: 'return number <= EPOCHS_MAX || wallNow(s) > 0;',
+        find: 'return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallTimeOf(s) - YEAR_2026;',
+        replace: 'return number <= EPOCHS_MAX || wallTimeOf(s) > 0;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'newcomer-promises',
@@ -404,7 +404,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'return log.last.seq >= 0;',
       },
     ],
-    within: null,
+    scheduleBudget: null,
   },
   {
     name: 'removed-one-has-a-part',
@@ -417,7 +417,7 @@ export const safetyMutants: readonly Mutant[] = [
         replace: 'return false;',
       },
     ],
-    within: 200,
+    scheduleBudget: 200,
     seed: 12,
     weights: { remove: 3 },
   },

@@ -45,7 +45,7 @@ export function checkFinalRoster(
 ): void {
   for (const key of keys) {
     check(roster.finalPersonOf(key) === model.personOf(key), 'agreement: another person');
-    check(roster.isFinallyAuthorised(key) === model.isMember(key), 'agreement: another member');
+    check(roster.isFinallyAuthorised(key) === model.isAuthorised(key), 'agreement: another member');
   }
 }
 
@@ -56,7 +56,7 @@ export function checkSettled(observer: Observer, model: Model, keys: readonly Pe
   for (const key of keys) {
     const person = model.personOf(key);
     check(roster.personOf(key) === person, 'agreement: a pending record has left a trace');
-    const isAdmin = model.isMember(key) && model.admins.has(person);
+    const isAdmin = model.isAuthorised(key) && model.admins.has(person);
     check(roster.admins.has(key) === isAdmin, 'admins: the rights are not the person’s');
     check(profile.nameOf(person) === (model.names.get(person) ?? null), 'names: another name');
   }

@@ -48,7 +48,7 @@ export class Model {
     return this.devices.get(device)?.person ?? personKeyFrom(device);
   }
 
-  isMember(device: PeerKey): boolean {
+  isAuthorised(device: PeerKey): boolean {
     return this.#hasPerson(device) && !this.retired.has(device);
   }
 
@@ -73,7 +73,7 @@ export class Model {
     else if (intent.kind === 'name') {
       this.names.set(person, intent.text);
       this.#departed.delete(author);
-    } else if (this.isMember(author)) this.#applyMembership(person, intent);
+    } else if (this.isAuthorised(author)) this.#applyMembership(person, intent);
   }
 
   #amend(author: PeerKey, intent: Extract<Intent, { message: MessageId }>): void {
@@ -81,7 +81,7 @@ export class Model {
     if (target === undefined || target.text === null) return;
     if (intent.kind === 'react') target.reactors.add(person);
     else if (intent.kind === 'pick') {
-      const option = this.isMember(author) ? target.options[intent.option - 1] : undefined;
+      const option = this.isAuthorised(author) ? target.options[intent.option - 1] : undefined;
       if (!intent.isOn) option?.delete(person);
       else if (option?.has(person) === false) {
         if (target.isSingle) for (const people of target.options) people.delete(person);
@@ -94,7 +94,7 @@ export class Model {
     const person = this.personOf(device);
     this.#departed.add(device);
     const stays = (key: PeerKey): boolean =>
-      this.personOf(key) === person && this.isMember(key) && !this.#departed.has(key);
+      this.personOf(key) === person && this.isAuthorised(key) && !this.#departed.has(key);
     if ([...this.devices.keys()].some(stays)) return;
     this.left.push(person);
     this.#freeSeats(person);
@@ -136,7 +136,7 @@ export class Model {
     const survivesRetirement = invite.device === 'recovery' && state.isRecorded;
     const isMakerEntitled = survivesRetirement
       ? this.#hasPerson(invite.maker)
-      : this.isMember(invite.maker);
+      : this.isAuthorised(invite.maker);
     const isOpen = !state.isEnded && (invite.uses === 0 || state.used < invite.uses);
     if (forgery !== null || this.devices.has(who) || !isMakerEntitled || !isOpen) return;
     this.#inviteStates.set(invite, { ...state, used: state.used + 1 });

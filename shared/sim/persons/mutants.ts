@@ -4,22 +4,22 @@ import type { SourceEdit } from '../mutants/mutant.ts';
 export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'link-makes-a-person': {
     file: '../record/roster/roster-state.ts',
-    find: 'invite.device === undefined ? who : this.personOf(invite.maker)',
-    replace: 'who',
+    find: 'invite.device === undefined ? personKeyFrom(joiner) : this.personOf(invite.maker)',
+    replace: 'joiner',
   },
   'person-is-the-maker': {
     file: '../record/roster/roster-state.ts',
-    find: 'who : this.personOf(invite.maker)',
-    replace: 'who : invite.maker',
+    find: '(joiner) : this.personOf(invite.maker)',
+    replace: '(joiner) : invite.maker',
   },
   'last-admission-counts': {
     file: '../record/roster/roster-state.ts',
-    find: 'if (this.admittedDevices.has(who)) return;',
+    find: 'if (this.admittedDevices.has(joiner)) return;',
     replace: '',
   },
   'no-countersignature': {
     file: '../record/membership.ts',
-    find: 'verify(who, countersignedBytes(invite), countersignature)',
+    find: 'verify(joiner, countersignedBytes(invite), countersignature)',
     replace: 'true',
   },
   'kind-is-not-signed': {
@@ -29,7 +29,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'removal-spares-linked-devices': {
     file: '../record/roster/roster-state.ts',
-    find: 'of [person, ...(this.linked.get(person) ?? [])]) this',
+    find: 'of this.#allDevicesOf(person)) this',
     replace: 'of [person]) this',
   },
   'removed-person-links': {
@@ -49,7 +49,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'retired-device-acts': {
     file: '../record/roster/roster-state.ts',
-    find: 'if (!this.isMember(message.author)) return;',
+    find: 'if (!this.isAuthorised(message.author)) return;',
     replace: 'if (!this.isPersonAuthorised(message.author)) return;',
   },
   'retired-device-invites': {
@@ -89,7 +89,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'devices-speak-for-themselves': {
     file: '../view/fold.ts',
-    find: 'return author === entry.author ? entry : { ...entry, author };',
+    find: 'return { ...entry, author };',
     replace: 'return entry;',
   },
   'device-picks-for-itself': {

@@ -111,7 +111,7 @@ class Schedule {
 
   #write(): void {
     const random = this.#random;
-    const members = this.#active.filter((key) => this.model.isMember(key));
+    const members = this.#active.filter((key) => this.model.isAuthorised(key));
     const author = random.pick(members.length > 0 && random.chance(0.7) ? members : this.#active);
     const id = IDS[this.#written] as MessageId;
     const intent = this.#intentOf(author, id, random.pick(KINDS));

@@ -35,7 +35,7 @@ const BUILD = import.meta.url;
 export type Launch =
   | { readonly kind: 'unsupported' }
   | {
-      readonly kind: 'better-place';
+      readonly kind: 'storage-advice';
       readonly place: 'homeScreen' | 'usualBrowser';
       readonly invite: string | null;
     }
@@ -104,7 +104,7 @@ function launchPage(): Launch {
   insertManifest({ keepsAddress: offersHomeScreen });
   if (offersHomeScreen || (isNewInvite && isWebView))
     return {
-      kind: 'better-place',
+      kind: 'storage-advice',
       place: offersHomeScreen ? 'homeScreen' : 'usualBrowser',
       invite,
     };

@@ -7,11 +7,11 @@ import '../../../renderer/styles/tokens.css';
 import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
-import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
+import { stopCaretWhenIdle } from '../../../renderer/idle-caret.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
-import { BetterPlaceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
+import { StorageAdviceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
@@ -66,9 +66,9 @@ if (launch.kind !== 'unsupported') {
   stopCaretWhenIdle(document.documentElement);
 }
 if (launch.kind === 'chat') showChat(launch);
-if (launch.kind === 'better-place') {
+if (launch.kind === 'storage-advice') {
   const { invite, place } = launch;
   const stay = (): void => reloadWith('stays');
   addEventListener('hashchange', () => reloadWith(null));
-  root.render(<BetterPlaceScreen place={place} groupName={groupNameIn(invite)} onStay={stay} />);
+  root.render(<StorageAdviceScreen place={place} groupName={groupNameIn(invite)} onStay={stay} />);
 }

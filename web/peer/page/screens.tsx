@@ -19,7 +19,7 @@ export function PageLoading({ name }: { readonly name: string }) {
 }
 
 /** Before an invite is used in a Safari tab or an in-app browser, suggests the Home Screen app or the usual browser as safer storage. */
-export function BetterPlaceScreen(props: {
+export function StorageAdviceScreen(props: {
   readonly place: 'homeScreen' | 'usualBrowser';
   readonly groupName: string;
   readonly onStay: () => void;

@@ -1,7 +1,7 @@
 /** JSON commands for lists (polls, sign-up sheets) and topics. Each may read from disk, so later commands wait for it. */
 import * as v from 'valibot';
 import type { PeerError, SendOutcome, TopicId } from '../../../../shared/model.ts';
-import { LIST_STYLES, PRESETS } from '../../../../shared/record/list.ts';
+import { LIST_STYLES, LIST_PRESETS } from '../../../../shared/record/list.ts';
 import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
@@ -80,7 +80,7 @@ function sendList(
   { look: style, options, single, text, topic }: v.InferOutput<typeof newList>,
   { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
-  const { hasLabels, isSingle, seats } = PRESETS[style];
+  const { hasLabels, isSingle, seats } = LIST_PRESETS[style];
   const listOptions = (options ?? (hasLabels ? [] : [''])).map((option) =>
     typeof option === 'string'
       ? { label: option, seats }

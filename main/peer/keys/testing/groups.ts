@@ -2,7 +2,7 @@
 import type { StoredGroup } from '../../storage/log-store.ts';
 import { encodeRoots, type GroupIdentity, groupOf } from '../group-id.ts';
 import { type Identity, identityFromPrivateKey } from '../identity.ts';
-import { createInvite, type BearerInvite, ticketOf } from '../invite.ts';
+import { createInvite, type BearerInvite, bearerInviteOf } from '../invite.ts';
 
 /** The founder of {@link testGroup}. */
 export const founder: Identity = identityFromPrivateKey(new Uint8Array(32).fill(9));
@@ -21,5 +21,5 @@ export function stored({ origin, roots }: GroupIdentity): StoredGroup {
 
 /** An invite without expiry or limit of uses. */
 export function ticketBy(maker: Identity): BearerInvite {
-  return ticketOf(maker, createInvite(maker, { until: 0, uses: 0 }));
+  return bearerInviteOf(maker, createInvite(maker, { until: 0, uses: 0 }));
 }

@@ -8,7 +8,7 @@ import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import type { SentFile } from '../../files/file-index.ts';
-import type { LocalFiles } from '../../files/mail-port.ts';
+import type { LocalFiles } from '../../files/file-server-port.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
@@ -132,7 +132,7 @@ export class FileDownloader {
       client.download(topology.fileServers, parts[index] ?? ''),
     );
     for (const index of parts.keys()) {
-      if (files.blobs.holding(digest)?.hasChunk(index) === true) continue;
+      if (files.blobs.presenceOf(digest)?.hasChunk(index) === true) continue;
       const part = await download(index);
       if (isStopped()) return 'stopped';
       if (typeof part === 'string') return part === 'unreachable' ? part : 'gone';

@@ -15,7 +15,7 @@ import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
-import type { LocalFiles } from '../../files/mail-port.ts';
+import type { LocalFiles } from '../../files/file-server-port.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import { newUpload, type UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
@@ -66,7 +66,7 @@ export class FileUploader {
   /** Whether a device of another person has the file. */
   isDelivered(file: SentFile): boolean {
     const { isSelfPerson, topology } = this.#deps;
-    return topology.others.some(
+    return topology.otherDevices.some(
       ({ member: { key } }) => !isSelfPerson(key) && this.#deviceHasFile(key, file),
     );
   }
@@ -76,7 +76,7 @@ export class FileUploader {
     const { topology, self, uploader } = this.#deps;
     if (file.author !== self) return null;
     if (!isRecent(file)) return this.#isPointerPublished(file) ? { kind: 'gone' } : null;
-    const keys = topology.others.map(({ member }) => member.key);
+    const keys = topology.otherDevices.map(({ member }) => member.key);
     const receivedBy = keys.filter((key) => this.#deviceHasFile(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
     const copies = this.#copiesOf(file);
@@ -102,7 +102,7 @@ export class FileUploader {
     const servers = topology.fileServers;
     if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
-    for (const { member } of topology.others) {
+    for (const { member } of topology.otherDevices) {
       const { wantedAt: at, wants } = this.#deps.deviceState(member.key);
       for (const id of ageOf(at) < RETENTION_MS ? wants : [])
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
@@ -154,7 +154,7 @@ export class FileUploader {
     const { blobs, index } = this.#deps.files;
     return [...index.sent.values()].filter((file) => {
       const isMailable = file.size > 0 && file.size <= MAILED_FILE_BYTES_MAX;
-      const held = isMailable && isChosen(file) ? blobs.holding(file.digest) : null;
+      const held = isMailable && isChosen(file) ? blobs.presenceOf(file.digest) : null;
       return held?.isWhole === true && held.size === file.size;
     });
   }

@@ -2,7 +2,10 @@
  * Loads the history that a history pointer names, in two passes. The first downloads it to disk (the spool) and verifies its hash chain.
  * The second gives the replica those entries that a trusted checkpoint covers, a part at a time.
  */
-import { type HistoryPointer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
+import {
+  type HistoryPointer,
+  historyPointerIdOf,
+} from '../../../../shared/mailbox/blob-section.ts';
 import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
@@ -60,7 +63,8 @@ export class HistoryDownloader {
   get fraction(): number | null {
     const { offers, triedOffer } = this.#deps.mailStore.data.blobs;
     return (
-      this.#fraction ?? (offers.some(({ offer }) => offerIdOf(offer) !== triedOffer) ? 0 : null)
+      this.#fraction ??
+      (offers.some(({ offer }) => historyPointerIdOf(offer) !== triedOffer) ? 0 : null)
     );
   }
 
@@ -114,8 +118,8 @@ export class HistoryDownloader {
     const keepsPointer =
       verified === 'in-doubt' && !data.blobs.offers.some((other) => other.from === from);
     if (keepsPointer) data.blobs.offers.push(received);
-    if (!keepsPointer || data.blobs.triedOffer !== offerIdOf(offer)) announce();
-    data.blobs.triedOffer = offerIdOf(offer);
+    if (!keepsPointer || data.blobs.triedOffer !== historyPointerIdOf(offer)) announce();
+    data.blobs.triedOffer = historyPointerIdOf(offer);
     mailStore.scheduleSave();
     return !keepsPointer && spool.clear();
   }

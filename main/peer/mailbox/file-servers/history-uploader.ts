@@ -6,7 +6,7 @@ import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import {
   HISTORY_PARTS_MAX,
   type HistoryPointer,
-  offerIdOf,
+  historyPointerIdOf,
   type StoredCheckpoint,
 } from '../../../../shared/mailbox/blob-section.ts';
 import { encodeSegment, type Letter } from '../../../../shared/mailbox/letter.ts';
@@ -59,7 +59,7 @@ export class HistoryUploader {
   }
 
   /** The history pointer for the next letter, once a server has all of its blob. */
-  get offer(): HistoryPointer | null {
+  get pointer(): HistoryPointer | null {
     const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
     if (offer === null) return null;
     return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
@@ -69,25 +69,25 @@ export class HistoryUploader {
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = this.#deps.deviceState(sender.key);
     const isFarBehind = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
-    const hasAsked = receipt.wantsRefill || device.isBehind;
-    device.isBehind = receipt.coveredTo > receipt.commit || (isFarBehind && hasAsked);
+    const hasAskedForRefill = receipt.wantsRefill || device.isBehind;
+    device.isBehind = receipt.coveredTo > receipt.commit || (isFarBehind && hasAskedForRefill);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
     // Forget the history pointer once the device has tried it, or still hasn't a day later: it has then probably missed that letter.
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
   }
 
   /** Tracks any member's history pointer, so that the members don't all upload the same history. */
-  onOffer({ blobs, sentAt }: Letter): void {
+  onPointer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
     for (const key of this.#devicesAmong(offer.to))
-      this.#deps.deviceState(key).openOffer = { id: offerIdOf(offer), sentAt };
+      this.#deps.deviceState(key).openOffer = { id: historyPointerIdOf(offer), sentAt };
   }
 
   /** Called once a letter of this device is on a relay. After a welcome without the history, a history upload is due at once. */
   onPosted(letter: Letter): void {
     const unannounced = this.#unannounced;
-    this.onOffer(letter);
+    this.onPointer(letter);
     if (unannounced !== undefined && unannounced.offer === letter.blobs?.offer)
       unannounced.offer = null;
     if (letter.welcome?.hasHistory !== false) return;
@@ -105,7 +105,7 @@ export class HistoryUploader {
     if (this.jobs.isRunning(JOB)) return;
     for (const history of blobs.histories)
       if (servers === '' || !this.#isNeeded(history)) this.#discard(history);
-    if (this.offer !== null) return;
+    if (this.pointer !== null) return;
     const unannounced = this.#unannounced;
     if (unannounced === undefined && spool.mayHaveParts)
       return this.jobs.tryStart(JOB, '', () => spool.clear());
@@ -130,9 +130,9 @@ export class HistoryUploader {
   #shareCheckpoint(isFlushing: boolean): void {
     const { announce, runner, self, topology } = this.#deps;
     if (!runner.wasEverVoter(self) || !topology.isPoster) return;
-    const { absent, others } = topology;
+    const { absent, otherDevices } = topology;
     const { at, seq, to } = this.#lastCheckpointLetter;
-    const nonVoters = others
+    const nonVoters = otherDevices
       .filter((device) => !absent.includes(device) && !runner.wasEverVoter(device.member.key))
       .filter(
         (device) => isFlushing || this.#commitOf(device.member.key) >= (device.seq ?? Infinity),
@@ -155,7 +155,7 @@ export class HistoryUploader {
   }
 
   #devicesAmong(recipients: readonly number[]): readonly PeerKey[] {
-    const keys = this.#deps.topology.others.map(({ member }) => member.key);
+    const keys = this.#deps.topology.otherDevices.map(({ member }) => member.key);
     return keys.filter((key) => recipients.includes(shortKeyOf(key)));
   }
 
@@ -255,7 +255,7 @@ export class HistoryUploader {
     for (const key of history.to) {
       const heardAt = mailStore.data.members[key]?.heardAt ?? 0;
       const joinedAt =
-        this.#deps.topology.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
+        this.#deps.topology.otherDevices.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
         this.#deps.deviceState(key).openOffer = null;
     }

@@ -14,7 +14,7 @@ import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import type { SentFile } from '../../files/file-index.ts';
-import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
+import type { FileServerPort, LocalFiles } from '../../files/file-server-port.ts';
 import type { MailboxOptions } from '../../peer-options.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import { deviceStateIn } from '../blob-state.ts';
@@ -46,7 +46,7 @@ export interface FileServerTransfersDeps
   readonly onChange: () => void;
 }
 
-export class FileServerTransfers implements FileMailer {
+export class FileServerTransfers implements FileServerPort {
   readonly #deps: FileServerTransfersDeps;
   readonly #context: BlobContext;
   readonly #alarm = new Alarm(() => this.#step(false));
@@ -133,8 +133,8 @@ export class FileServerTransfers implements FileMailer {
   get isSectionDue(): boolean {
     const hasAny =
       this.#announceCounts.made > this.#announceCounts.posted ||
-      this.#historyUploader.offer !== null;
-    return hasAny && this.#deps.topology.others.length > 0;
+      this.#historyUploader.pointer !== null;
+    return hasAny && this.#deps.topology.otherDevices.length > 0;
   }
 
   /** Call it after each batch of mail is applied. No transfer starts before the first call, because unread mail may make it unnecessary. */
@@ -152,7 +152,7 @@ export class FileServerTransfers implements FileMailer {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
       wants: mailStore.data.blobs.wants,
       triedOffer: mailStore.data.blobs.triedOffer,
-      offer: isForAll ? this.#historyUploader.offer : null,
+      offer: isForAll ? this.#historyUploader.pointer : null,
     };
     this.#announceCounts.composed = isForAll
       ? this.#announceCounts.made
@@ -172,7 +172,7 @@ export class FileServerTransfers implements FileMailer {
   /** Applies a letter's blob section. `isNewest`: the letter is another member's, and no later letter of that member has been read. */
   onLetter(letter: Letter, isNewest: boolean): void {
     this.#historyDownloader.onLetter(letter);
-    this.#historyUploader.onOffer(letter);
+    this.#historyUploader.onPointer(letter);
     if (!isNewest) return;
     this.#historyUploader.onReceipt(letter);
     const device = this.#context.deviceState(letter.sender.key);
@@ -209,7 +209,7 @@ export class FileServerTransfers implements FileMailer {
     const file = sent.findLast(({ author }) => author === this.#context.self) ?? sent[0];
     if (file === undefined || file.size === 0) return null;
     if (file.size > MAILED_FILE_BYTES_MAX) return { kind: 'too-large' };
-    return local.blobs.holding(digest)?.isWhole === true
+    return local.blobs.presenceOf(digest)?.isWhole === true
       ? fileUploader.transferStateOf(file)
       : fileDownloader.transferStateOf(digest);
   }
@@ -217,7 +217,8 @@ export class FileServerTransfers implements FileMailer {
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
     const { deviceState, topology } = this.#context;
-    if (topology.others.some(({ member }) => deviceState(member.key).isAble !== true)) return false;
+    if (topology.otherDevices.some(({ member }) => deviceState(member.key).isAble !== true))
+      return false;
     await waitAtMost(this.flush(), FIRST_COPY_MS);
     const mail = this.transferStateOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
@@ -240,7 +241,8 @@ export class FileServerTransfers implements FileMailer {
     this.#alarm.clear();
     this.#context.client.close();
     void this.#deps.files.setMailer(null);
-    for (const digest of this.#reportedFileStates.keys()) this.#files?.local.mailChanged(digest);
+    for (const digest of this.#reportedFileStates.keys())
+      this.#files?.local.onTransferStateChanged(digest);
   }
 
   /** Call it after {@link close} when this device stops using the mailbox. A spooled history would keep deleted texts. */
@@ -305,7 +307,8 @@ export class FileServerTransfers implements FileMailer {
     for (const digest of [...ownFiles.map((file) => file.digest), ...local.exchange.wanted]) {
       const mail = this.transferStateOf(digest);
       this.#reportedFileStates.set(digest, JSON.stringify(mail));
-      if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);
+      if (JSON.stringify(mail) !== (before.get(digest) ?? 'null'))
+        local.onTransferStateChanged(digest);
     }
   }
 }

@@ -8,7 +8,7 @@ import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { hmac } from '../../keys/identity.ts';
-import { ticketOf } from '../../keys/invite.ts';
+import { bearerInviteOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
@@ -147,7 +147,7 @@ export class InvitePreviewPoster {
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
           content === null || this.#usableInvites.some(({ key }) => key === invite.key)
-            ? sealInvitePreview(dated, ticketOf(identity, invite), identity)
+            ? sealInvitePreview(dated, bearerInviteOf(identity, invite), identity)
             : null,
         ),
     });

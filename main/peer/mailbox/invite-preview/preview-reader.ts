@@ -23,17 +23,17 @@ export class InvitePreviewReader {
     const filter = {
       relays: inviteLink.relays ?? [],
       authors: [],
-      tags: [invitePreviewTagOf(inviteLink.ticket)],
+      tags: [invitePreviewTagOf(inviteLink.bearerInvite)],
     };
     const { synced } = this.#progress;
     const check = (): void => {
       const hasPreview = synced.size > 0 && this.#latest !== null;
-      if (hasPreview || this.#progress.covers(filter.relays, relays)) this.#progress.finish();
+      if (hasPreview || this.#progress.hasReadAll(filter.relays, relays)) this.#progress.finish();
     };
     this.#subscription = relays.subscribe(filter, {
       since: () => 0,
       event: ({ content }) => {
-        const dated = openInvitePreview(content, inviteLink.ticket);
+        const dated = openInvitePreview(content, inviteLink.bearerInvite);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;
         this.#latest = dated;
         onChange();

@@ -11,7 +11,7 @@ export class RelaySyncProgress {
   });
 
   /** Whether each of `urls` has been read, or is unavailable. */
-  covers(urls: readonly string[], relays: Pick<Relays, 'statusOf'>): boolean {
+  hasReadAll(urls: readonly string[], relays: Pick<Relays, 'statusOf'>): boolean {
     return urls.every((url) => this.synced.has(url) || isRelayUnavailable(relays.statusOf(url)));
   }
 }

@@ -62,9 +62,9 @@ export class WaitingGuests {
   #waiting: readonly Guest[] | null = null;
 
   constructor(deps: WaitingGuestsDeps) {
-    const { groupId, relays = [], ticket } = deps.inviteLink;
+    const { groupId, relays = [], bearerInvite } = deps.inviteLink;
     this.#deps = deps;
-    this.#rendezvous = rendezvousOf(groupId, ticket.invite.key);
+    this.#rendezvous = rendezvousOf(groupId, bearerInvite.invite.key);
     this.#filter = { relays, authors: [], tags: [this.#rendezvous.tag] };
     const changed = (): void => this.#alarm.within(BATCH_MS);
     this.#subscription = deps.relays.subscribe(this.#filter, {
@@ -123,7 +123,7 @@ export class WaitingGuests {
     const knownGuest = this.#guests.get(joiner);
     if (knownGuest === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
     if (joiner === self || createdAt <= (knownGuest?.requestedAt ?? 0)) return;
-    if (!isAuthenticRequest(request, inviteLink.ticket.invite.key, author)) return;
+    if (!isAuthenticRequest(request, inviteLink.bearerInvite.invite.key, author)) return;
     const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
@@ -146,7 +146,7 @@ export class WaitingGuests {
     const waiting = this.#unwelcomed;
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
-      if (!this.#progress.covers(this.#filter.relays, relays)) return;
+      if (!this.#progress.hasReadAll(this.#filter.relays, relays)) return;
       this.#waiting = waiting;
       this.#progress.finish();
       onChange();

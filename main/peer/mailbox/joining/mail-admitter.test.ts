@@ -1,6 +1,6 @@
 /** When a member answers a join request. */
 import { createIdentity } from '../../keys/identity.ts';
-import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
+import { admissionFor, createInvite, bearerInviteOf } from '../../keys/invite.ts';
 import { mailIdentityOf, signedMailKeys } from '../../sealing/mail-identity.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { MailAdmitter } from './mail-admitter.ts';
@@ -17,7 +17,7 @@ function request() {
     name: 'Mia',
     address: '',
   });
-  const admission = admissionFor(ticketOf(ada, invite), guest);
+  const admission = admissionFor(bearerInviteOf(ada, invite), guest);
   const content = sealJoinRequest({ admission, keys, isLearner: false, greetings: [] }, key);
   return { author: keys.nostr, content, createdAt: Date.now(), tag };
 }

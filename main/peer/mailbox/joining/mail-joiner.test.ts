@@ -3,14 +3,14 @@ import { MailMachine } from '../../../../shared/mailbox/machine.ts';
 import { freshState } from '../../../../shared/mailbox/state.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { createIdentity } from '../../keys/identity.ts';
-import { createInvite, ticketOf } from '../../keys/invite.ts';
+import { createInvite, bearerInviteOf } from '../../keys/invite.ts';
 import { sealInvitePreview } from '../invite-preview/sealed-preview.ts';
 import { mailIdentityOf } from '../../sealing/mail-identity.ts';
 import { MailJoiner } from './mail-joiner.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 const ada = createIdentity();
-const ticket = ticketOf(ada, createInvite(ada, { until: 0, uses: 0 }));
+const bearerInvite = bearerInviteOf(ada, createInvite(ada, { until: 0, uses: 0 }));
 const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
 const joinPush = {
   name: 'Ada',
@@ -33,7 +33,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
   const joiner = new MailJoiner({
     joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
-    stage: { kind: 'invited', inviteLink: { groupId: new Uint8Array(32), relays, ticket } },
+    stage: { kind: 'invited', inviteLink: { groupId: new Uint8Array(32), relays, bearerInvite } },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,
@@ -53,7 +53,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
     const [[, listener], [, otherGuests]] = subscribe.mock.calls;
     for (const one of answering) otherGuests.synced(one);
     await vi.advanceTimersByTimeAsync(100);
-    if (preview) listener.event(sealInvitePreview(preview, ticket, ada));
+    if (preview) listener.event(sealInvitePreview(preview, bearerInvite, ada));
     listener.synced(relay);
     await vi.advanceTimersByTimeAsync(0);
   };

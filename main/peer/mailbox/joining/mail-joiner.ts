@@ -82,7 +82,7 @@ export class MailJoiner {
     this.refusalTag = inviteLink && refusalTagOf(inviteLink.groupId);
     this.#previewReader = inviteLink && new InvitePreviewReader(relays, inviteLink, onChange);
     const self = deps.keys.identity.publicKey;
-    const isMultiUseInvite = inviteLink !== null && inviteLink.ticket.invite.uses !== 1;
+    const isMultiUseInvite = inviteLink !== null && inviteLink.bearerInvite.invite.uses !== 1;
     this.#otherGuests = isMultiUseInvite
       ? new WaitingGuests({ inviteLink, onChange, relays, self })
       : null;
@@ -137,8 +137,12 @@ export class MailJoiner {
   /** Returns false if the event is not refusal mail. */
   receive({ content, tag }: RelayEvent): boolean {
     if (this.#inviteLink === null || tag !== this.refusalTag) return false;
-    const { groupId, ticket } = this.#inviteLink;
-    const refusalId = refusalIdOf(groupId, ticket.invite.key, this.#deps.keys.identity.publicKey);
+    const { groupId, bearerInvite } = this.#inviteLink;
+    const refusalId = refusalIdOf(
+      groupId,
+      bearerInvite.invite.key,
+      this.#deps.keys.identity.publicKey,
+    );
     this.#hasRefusalMail ||= listsRefusal(content, refusalId);
     return true;
   }
@@ -239,9 +243,9 @@ function requestTermsOf({
     const { admission, group } = stage;
     return { admission, deadline: 0, groupId: group.id, origin: group.origin };
   }
-  const { groupId, origin = groupId, ticket } = stage.inviteLink;
-  const admission = admissionFor(ticket, keys.identity);
-  return { admission, deadline: ticket.invite.until, groupId, origin };
+  const { groupId, origin = groupId, bearerInvite } = stage.inviteLink;
+  const admission = admissionFor(bearerInvite, keys.identity);
+  return { admission, deadline: bearerInvite.invite.until, groupId, origin };
 }
 
 /**

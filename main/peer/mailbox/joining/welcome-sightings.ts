@@ -18,7 +18,7 @@ const WAITING_MAX = 256;
 export interface WelcomeSightingsDeps {
   readonly group: Pick<GroupState, 'knownGroup'>;
   readonly machine: MailMachine;
-  readonly topology: Pick<MailTopology, 'others'>;
+  readonly topology: Pick<MailTopology, 'otherDevices'>;
 }
 
 interface Sighting extends Pick<RelayEvent, 'id' | 'tag'> {
@@ -45,7 +45,7 @@ export class WelcomeSightings {
     const id = group.knownGroup?.id;
     if (id === undefined || this.#waiting.length === 0) return;
     const keys = new Map(
-      topology.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),
+      topology.otherDevices.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),
     );
     for (const { id: event, received, tag } of this.#waiting) {
       const key = keys.get(tag ?? '');

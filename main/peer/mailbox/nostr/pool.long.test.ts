@@ -1,6 +1,6 @@
 /** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
-import { chooseWorkingServers } from './choose-relays.ts';
+import { chooseWorkingServers } from './choose-servers.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
 import { ada, authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';

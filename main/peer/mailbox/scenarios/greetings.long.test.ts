@@ -146,7 +146,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
   const untilPosted = () =>
     until(async () => {
       await manager.flushMail();
-      expect(session.view().groups).toMatchObject([{ early: [{ isPosted: true }] }]);
+      expect(session.view().groups).toMatchObject([{ earlyMessages: [{ isPosted: true }] }]);
     });
   valueOf(await session.startScreen.joinGroup({ ...form, invite: first }));
   session.drafts.queueEarlyMessage({ group: session.selected ?? '', text: 'hi' });

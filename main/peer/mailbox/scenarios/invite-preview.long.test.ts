@@ -10,7 +10,7 @@ async function choir() {
   const ada = world.person(2, 'Ada');
   const host = await ada.startAndRead();
   const invite = await linkOf(host);
-  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).ticket);
+  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).bearerInvite);
   const posts = () => world.events.filter(({ tags }) => tags.flat().includes(tag)).length;
   const pin = async (text) => {
     const message = await finalAt(host, host.messages.sendText({ text }));
@@ -99,7 +99,7 @@ test('one is posted for a change and after two days, and none for an empty group
   letPass(3 * DAY_MS);
   const back = await ada.startAndRead();
   await until(() => expect(posts()).toBe(2));
-  const { key } = valueOf(parseInvite(invite)).ticket.invite;
+  const { key } = valueOf(parseInvite(invite)).bearerInvite.invite;
   await finalAt(back, back.membership.revokeInvite({ invite: key }));
   await finalAt(back, back.info.setGroupDescription({ text: 'Secret' }));
   await quit(back);

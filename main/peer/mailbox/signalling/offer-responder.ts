@@ -139,7 +139,7 @@ export class OfferResponder {
     };
     const post = (): void =>
       void relays.post({ relays: directory.relays(), priority: () => 'answer', signal, build });
-    const { of, place } = directory.turn();
+    const { of, place } = directory.answerOrder();
     const staggerIndex = (place + of - (offer.attempt % of)) % of;
     const timers = [
       setTimeout(post, staggerIndex * STAGGER_MS),

@@ -26,7 +26,7 @@ export interface SignallingDirectory {
   /** The `members` that are not browsers. */
   readonly computers: () => readonly DeviceMailKeys[];
   /** This computer's place among those that are online together, from 0. The leader is first. */
-  readonly turn: () => { readonly place: number; readonly of: number };
+  readonly answerOrder: () => { readonly place: number; readonly of: number };
 }
 
 export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescriber' | 'status'> {
@@ -37,13 +37,13 @@ export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescr
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
   const { group, inviteLink, memberDescriber, topology, status } = deps;
   const computers = (): readonly MailDevice[] =>
-    topology.others.filter(({ member }) => !memberDescriber.isLearner(member.key));
+    topology.otherDevices.filter(({ member }) => !memberDescriber.isLearner(member.key));
   return {
     relays: () => (group.knownGroup === null ? (inviteLink?.relays ?? []) : topology.relays),
     memberTag: () => (group.knownGroup === null ? null : memberTagOf(group.knownGroup.id)),
     ownInvite: () =>
       group.knownGroup === null && inviteLink !== null
-        ? rendezvousOf(inviteLink.groupId, inviteLink.ticket.invite.key)
+        ? rendezvousOf(inviteLink.groupId, inviteLink.bearerInvite.invite.key)
         : null,
     openInvites: () => {
       const { knownGroup, roster } = group;
@@ -56,9 +56,9 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(knownGroup.id, key));
     },
-    members: () => topology.others,
+    members: () => topology.otherDevices,
     computers,
-    turn: () => {
+    answerOrder: () => {
       const { id, key, leader, peers } = status.current();
       const computerKeys = new Set(computers().map(({ member }) => member.key));
       const online = peers.filter((peer) => peer.connected && computerKeys.has(peer.key));

@@ -47,7 +47,7 @@ function world() {
       openInvites: () => [INVITE],
       members: () => [LEADER, FOLLOWER, MEMBER],
       computers: () => [LEADER, FOLLOWER],
-      turn: () => ({ place: keys === LEADER ? 0 : 1, of: 2 }),
+      answerOrder: () => ({ place: keys === LEADER ? 0 : 1, of: 2 }),
       ...own,
     };
     return new MailSignalling(

@@ -25,7 +25,7 @@ import {
   CLOSE_MS,
   CREDENTIALS_BYTES_MAX,
   HANDSHAKE_MS,
-  EPHEMERAL_FRAMES_A_SECOND,
+  EPHEMERAL_FRAMES_PER_SECOND,
   SEND_BUFFER_BYTES_MAX,
   UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from '../limits.ts';
@@ -401,7 +401,7 @@ export class Connection {
     if (now - this.#ephemeralFrames.since > 1_000) this.#ephemeralFrames = { count: 0, since: now };
     this.#ephemeralFrames.count += 1;
     const ephemeral = decodeEphemeral(payload);
-    if (ephemeral === null || this.#ephemeralFrames.count > EPHEMERAL_FRAMES_A_SECOND) return;
+    if (ephemeral === null || this.#ephemeralFrames.count > EPHEMERAL_FRAMES_PER_SECOND) return;
     this.#owner.onEphemeral(this, ephemeral);
   }
 

@@ -1,13 +1,13 @@
 /** Any split of a stream yields the same frames, and a bad header ends it. */
 import { FRAME_BYTES_MAX } from '../limits.ts';
-import { FrameDecoder, FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FrameDecoder, FRAME_HEADER_BYTES, writeFrameHeader } from './frame-codec.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 function frameOf(payload: Uint8Array): Uint8Array {
   const frame = new Uint8Array(FRAME_HEADER_BYTES + payload.length);
   frame.set(payload, FRAME_HEADER_BYTES);
-  return sealFrame(frame);
+  return writeFrameHeader(frame);
 }
 
 /**
@@ -80,9 +80,9 @@ test('a raised limit applies from the next header', () => {
   expect(decoder.next()?.length).toBe(9);
 });
 
-test('sealFrame rejects an empty or oversized payload', () => {
-  expect(() => sealFrame(new Uint8Array(FRAME_HEADER_BYTES))).toThrow('0 bytes');
-  expect(() => sealFrame(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX + 1))).toThrow(
+test('writeFrameHeader rejects an empty or oversized payload', () => {
+  expect(() => writeFrameHeader(new Uint8Array(FRAME_HEADER_BYTES))).toThrow('0 bytes');
+  expect(() => writeFrameHeader(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX + 1))).toThrow(
     'bytes',
   );
 });

@@ -13,7 +13,7 @@ const NOTHING = new Uint8Array(0);
  * Writes the header of `frame`, whose payload starts at {@link FRAME_HEADER_BYTES}. Asserts that the payload is neither empty
  * nor too long.
  */
-export function sealFrame(frame: Uint8Array): Uint8Array {
+export function writeFrameHeader(frame: Uint8Array): Uint8Array {
   const length = frame.length - FRAME_HEADER_BYTES;
   assert(
     length > 0 && length <= FRAME_BYTES_MAX,

@@ -38,7 +38,7 @@ import {
 } from '../../keys/identity.ts';
 import type { Refusal, ConnectionRefusalCode } from '../connections.ts';
 import { type Credentials, writeCredentials } from './credentials.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FRAME_HEADER_BYTES, writeFrameHeader } from './frame-codec.ts';
 
 /** The frame header, the kind and the feature number. */
 export const FEATURE_HEADER_BYTES = FRAME_HEADER_BYTES + 2;
@@ -104,7 +104,7 @@ export function buildFrame(kind: number, write?: (writer: ByteWriter) => void): 
   writer.reset(FRAME_HEADER_BYTES);
   writer.u8(kind);
   write?.(writer);
-  return sealFrame(writer.take());
+  return writeFrameHeader(writer.take());
 }
 
 /** Accepts the connection. */
@@ -125,7 +125,7 @@ export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Ui
   frame[FRAME_HEADER_BYTES] = FRAME.feature;
   frame[FRAME_HEADER_BYTES + 1] = feature;
   frame.set(content, FEATURE_HEADER_BYTES);
-  sealFrame(frame);
+  writeFrameHeader(frame);
 }
 
 function knockOf(key: Uint8Array, side: HandshakeSide, binding: Uint8Array): Uint8Array {

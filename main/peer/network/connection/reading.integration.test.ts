@@ -10,7 +10,7 @@ import {
   WORK_PER_TURN_MAX,
 } from '../limits.ts';
 import { RawPeer } from '../testing/raw-peer.ts';
-import { FRAME_HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FRAME_HEADER_BYTES, writeFrameHeader } from './frame-codec.ts';
 import { FrameReader } from './frame-reader.ts';
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -42,7 +42,10 @@ async function link(peer: TestPeer, id: number): Promise<RawPeer> {
 }
 
 test('over the limit for incomplete frames, the connection with the oldest one is closed', async () => {
-  const half = sealFrame(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX)).subarray(0, -1);
+  const half = writeFrameHeader(new Uint8Array(FRAME_HEADER_BYTES + FRAME_BYTES_MAX)).subarray(
+    0,
+    -1,
+  );
   const links: PassThrough[] = [];
   const gone: PassThrough[] = [];
   while (links.length * half.length <= PARTIAL_FRAMES_BYTES_MAX) {
@@ -82,7 +85,7 @@ test('an unauthenticated client that trickles bytes is disconnected', async () =
 test('a member that sends thousands of frames at once does not starve other connections', async () => {
   const peer = await listening();
   const [busy, other] = [await link(peer, 2), await link(peer, 3)];
-  const frame = sealFrame(encodeProtocolFrame({ kind: 'leave' }, FRAME_HEADER_BYTES));
+  const frame = writeFrameHeader(encodeProtocolFrame({ kind: 'leave' }, FRAME_HEADER_BYTES));
   const frames = Array.from({ length: 20 * WORK_PER_TURN_MAX }, () => frame);
   busy.write(Buffer.concat(frames));
   await peer.until(() => peer.count('message') > 0, 'the first');

@@ -9,7 +9,7 @@ import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import type { ByteStream } from '../byte-stream.ts';
 import type { Credentials } from '../connection/credentials.ts';
-import { FrameDecoder, FRAME_HEADER_BYTES, sealFrame } from '../connection/frame-codec.ts';
+import { FrameDecoder, FRAME_HEADER_BYTES, writeFrameHeader } from '../connection/frame-codec.ts';
 import {
   credentialsFrame,
   decodeHello,
@@ -124,11 +124,11 @@ export class RawPeer {
   sendPayload(payload: Uint8Array): void {
     const frame = new Uint8Array(FRAME_HEADER_BYTES + payload.length);
     frame.set(payload, FRAME_HEADER_BYTES);
-    this.write(sealFrame(frame));
+    this.write(writeFrameHeader(frame));
   }
 
   send(message: ProtocolFrame): void {
-    this.write(sealFrame(encodeProtocolFrame(message, FRAME_HEADER_BYTES)));
+    this.write(writeFrameHeader(encodeProtocolFrame(message, FRAME_HEADER_BYTES)));
   }
 
   /** Bytes that the other side has not taken yet. */

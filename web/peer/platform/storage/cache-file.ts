@@ -2,7 +2,7 @@
  * A best-effort cache file in OPFS: its content may be lost at any time, but cleared content never reappears. On the first error
  * the file is removed and stays unused for the rest of this run.
  */
-import { onceReleased } from './retry.ts';
+import { retryWhileLocked } from './retry.ts';
 
 export interface CacheFile {
   /** Durable when it returns. */
@@ -19,7 +19,7 @@ export async function openCacheFile(name: string): Promise<CacheFile | null> {
       () => null,
       (error: Error) => (error.name === 'NotFoundError' ? null : Promise.reject(error)),
     );
-  let handle = await onceReleased(async () =>
+  let handle = await retryWhileLocked(async () =>
     (await root.getFileHandle(name, { create: true })).createSyncAccessHandle(),
   ).catch(remove);
   const attempt = (work: (open: FileSystemSyncAccessHandle) => void): void => {

@@ -2,7 +2,7 @@
 import loadSqlite, { type SAHPoolUtil, type Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import type { SqlDatabase } from '../../../../main/peer/platform/sql.ts';
 import { fileError } from './file-tree.ts';
-import { onceReleased } from './retry.ts';
+import { retryWhileLocked } from './retry.ts';
 import { SqliteConnection } from './sqlite-connection.ts';
 
 /** The log database and the view database, each with its WAL. */
@@ -20,7 +20,7 @@ export function startSqlite(): Promise<Sqlite3Static> {
 
 /** Rejects if the browser has no OPFS for this page, or another worker keeps its files. */
 export function openPool(sqlite: Sqlite3Static): Promise<SAHPoolUtil> {
-  return onceReleased((attempt) => {
+  return retryWhileLocked((attempt) => {
     // Without `preserveOnInitFailure` a failed start deletes all files. A name cannot be registered twice.
     const options = {
       name: `pool-${attempt}`,

@@ -21,7 +21,9 @@ export async function retry<Opened>(
 }
 
 /** Retries while another worker holds the OPFS files: after a reload, the old worker may briefly outlive its page's tab lock. */
-export function onceReleased<Opened>(open: (attempt: number) => Promise<Opened>): Promise<Opened> {
+export function retryWhileLocked<Opened>(
+  open: (attempt: number) => Promise<Opened>,
+): Promise<Opened> {
   const isHeld = (error: unknown): boolean =>
     /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
   return retry(TRIES_WHILE_HELD, isHeld, open);

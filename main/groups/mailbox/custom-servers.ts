@@ -34,7 +34,7 @@ export const FILE_SERVER_RULES: AddressRules = {
 };
 
 /** Parses and probes the addresses. All must pass; the error names those that don't. */
-export async function probeOwnServers(
+export async function probeCustomServers(
   typed: string,
   rules: AddressRules,
   probeServer: (url: string) => Promise<ServerProbe>,

@@ -1,4 +1,4 @@
-import { CongestionWindow } from './flow-window.ts';
+import { CongestionWindow } from './congestion-window.ts';
 import { expect, test } from 'vitest';
 
 /** The window size after many repetitions of these round-trip times. */

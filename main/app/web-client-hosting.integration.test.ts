@@ -5,7 +5,7 @@ import { err, ok } from '../../shared/util/result.ts';
 import { DamageWarnings } from '../groups/settings/damage-warnings.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
-import { PhonePages } from './phone-pages.ts';
+import { WebClientHosting } from './web-client-hosting.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const BROWSER = { learner: true, departed: false, removed: false };
@@ -14,7 +14,7 @@ const BROWSER = { learner: true, departed: false, removed: false };
 function startApp(folder: string, members: object[] = [], taken = new Set<number>()) {
   const ports: number[] = [];
   const endpoints: GroupEndpoint[] = [];
-  const pages = new PhonePages({
+  const pages = new WebClientHosting({
     host: {
       url: 'http://192.168.1.2:8601/',
       attach: (endpoint) => (endpoints.push(endpoint), () => undefined),

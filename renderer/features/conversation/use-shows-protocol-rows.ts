@@ -4,7 +4,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /** These rows are on by default if the peer ids were chosen by hand (`hasTypedIds`), since such users want to watch the protocol. */
-export function useElectionRows(): boolean {
+export function useShowsProtocolRows(): boolean {
   const isTouch = useIsTouch();
   return useChat(({ app: { settings }, status }) => {
     const isDefault =

@@ -5,7 +5,7 @@ import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 const SLICE_MS = 12;
 
 /** After `signal` aborts, the next pause throws. */
-export function createReaderHost(signal: AbortSignal): ReaderDeps {
+export function createReaderDeps(signal: AbortSignal): ReaderDeps {
   let sliceEnd = performance.now() + SLICE_MS;
   return {
     inflate,

@@ -1,6 +1,6 @@
 /** Tests that shortcuts are independent of the keyboard layout. */
 import { expect, test } from 'vitest';
-import { chordOf, keyLabelsOf } from './keys.ts';
+import { chordOf, keyLabelsOf } from './keyboard.ts';
 
 const none = { altKey: false, ctrlKey: false, metaKey: false, shiftKey: false };
 const ctrl = { ...none, ctrlKey: true };

@@ -39,7 +39,7 @@ export interface PhonePagesDeps {
 }
 
 /** Starts the page server on demand, and lets browsers reach only the groups whose page the user has asked for. */
-export class PhonePages implements GroupListener {
+export class WebClientHosting implements GroupListener {
   readonly #deps: PhonePagesDeps;
   readonly #stored: JsonDocument<Stored>;
   /** The groups that browsers can reach now. */

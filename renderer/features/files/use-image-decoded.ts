@@ -5,7 +5,7 @@ import { type SyntheticEvent, useState } from 'react';
  * `load` fires before the pixels are decoded, and the element is blank until they are, so this waits for `decode()`. With
  * `keepsPlaceholder` the placeholder stays behind the picture anyway, so the call, which decodes at full size, is skipped.
  */
-export function useDrawn(url: string | undefined, keepsPlaceholder = false) {
+export function useImageDecoded(url: string | undefined, keepsPlaceholder = false) {
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   if (url === undefined && drawn === 'yes') setDrawn('no');
   return {

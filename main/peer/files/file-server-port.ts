@@ -8,7 +8,7 @@ import type { FileIndex } from './file-index.ts';
 import type { HolderRegistry } from './holders.ts';
 
 /** The mailbox operations that file sharing calls. */
-export interface FileMailer {
+export interface FileServerPort {
   readonly transferStateOf: (digest: string) => FileServerState | null;
   /** A file's record, local copy or download has changed. */
   readonly onFileChanged: () => void;
@@ -18,13 +18,13 @@ export interface FileMailer {
 
 /** The parts of file sharing that the mailbox may use. */
 export interface LocalFiles {
-  readonly blobs: Pick<BlobStore, 'holding' | 'idle' | 'manifestOf' | 'put' | 'readChunk'>;
+  readonly blobs: Pick<BlobStore, 'idle' | 'manifestOf' | 'presenceOf' | 'put' | 'readChunk'>;
   readonly downloads: Pick<DownloadQueue, 'begin'>;
   readonly exchange: Pick<FileExchange, 'isWanted' | 'sourcesOf' | 'wanted'>;
   readonly holders: Pick<HolderRegistry, 'markDelivered' | 'of'>;
   readonly index: Pick<FileIndex, 'deleted' | 'files' | 'sent' | 'sentWith'>;
   /** Call it after each `put`. */
   readonly onChunkStored: (digest: string) => void;
-  /** Call it when `FileMailer.transferStateOf` has changed. */
-  readonly mailChanged: (digest: string) => void;
+  /** Call it when `FileServerPort.transferStateOf` has changed. */
+  readonly onTransferStateChanged: (digest: string) => void;
 }

@@ -12,11 +12,11 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useElectionRows } from '../conversation/use-election-rows.ts';
+import { useShowsProtocolRows } from '../conversation/use-shows-protocol-rows.ts';
 import { StatusRow } from './status-row.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
-export function UnderTheHood() {
+export function ProtocolPanel() {
   const status = useChat((state) => state.status);
   const { openInspector } = useActions();
   const { inspects } = useCapabilities();
@@ -46,7 +46,7 @@ function ElectionRowsToggle() {
     <ToggleField
       label={t.protocolPanel.showProtocol}
       hint={t.protocolPanel.showProtocolHint}
-      checked={useElectionRows()}
+      checked={useShowsProtocolRows()}
       onChange={(isOn) => choose({ showsProtocol: isOn, hidesElections: !isOn })}
     />
   );
@@ -64,14 +64,14 @@ function Section(props: { readonly name: string; readonly children: ReactNode })
 /** One dot per voter: online, offline, or offline and able to complete the quorum. */
 function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const quorum = statusQuorumOf(status);
-  if (quorum.members.length === 0) return null;
+  if (quorum.voters.length === 0) return null;
   const connectedIds = new Set(quorum.connected);
-  const wanted = new Set(quorum.wanted);
+  const wanted = new Set(quorum.couldHelp);
   const oneIsEnough = quorum.anyOneOf.length > 0;
   return (
     <Section name={t.protocolPanel.quorum}>
       <ul className="dots" data-quorum={quorum.isQuorum}>
-        {quorum.members.map((id) => {
+        {quorum.voters.map((id) => {
           const state = connectedIds.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
           const needed = oneIsEnough ? t.protocolPanel.isNeeded : t.protocolPanel.isOneNeeded;
           const words = {
@@ -95,7 +95,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
       <p className="details-note">
         {t.protocolPanel.connected(
           quorum.connected.length,
-          quorum.members.length,
+          quorum.voters.length,
           describeNeed(quorum, status),
         )}
       </p>
@@ -103,11 +103,11 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
   );
 }
 
-function describeNeed({ members, voterSets }: QuorumView, status: PeerStatus): string {
+function describeNeed({ voters, voterSets }: QuorumView, status: PeerStatus): string {
   if (voterSets.length > 1) return t.protocolPanel.neededOfBoth;
-  const needed = Math.floor(members.length / 2) + 1;
-  if (members.length % 2 === 1) return t.protocolPanel.needed(needed);
-  return t.protocolPanel.neededOr(needed, needed - 1, nameWithId(status, Math.max(...members)));
+  const needed = Math.floor(voters.length / 2) + 1;
+  if (voters.length % 2 === 1) return t.protocolPanel.needed(needed);
+  return t.protocolPanel.neededOr(needed, needed - 1, nameWithId(status, Math.max(...voters)));
 }
 
 function Facts({ status }: { readonly status: PeerStatus }) {

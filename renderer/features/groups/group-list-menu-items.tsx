@@ -18,7 +18,7 @@ import { formatUntil } from '../../text/dates.ts';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { Submenu } from '../../ui/menu/submenu.tsx';
 
-export function MarkItems({ group }: { readonly group: GroupCard }) {
+export function GroupListMenuItems({ group }: { readonly group: GroupCard }) {
   const { isArchived = false, isPinned = false, ref } = group;
   const { archiveGroup, markUnread, pinGroup } = useActions();
   const isUnread = useChat((state) => group.isMarkedUnread === true || unreadIn(state, group) > 0);

@@ -1,6 +1,6 @@
 /** Tests of the caret's idle timeout, with fake timers. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { BLINKS_MS, stopCaretWhenIdle } from './resting-caret.ts';
+import { BLINKS_MS, stopCaretWhenIdle } from './idle-caret.ts';
 
 afterEach(() => vi.useRealTimers());
 
