@@ -72,7 +72,6 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['error-text.ts', 'group-folders.ts', 'group-title.ts', 'notifier.ts', 'discovery.ts'],
     ['conversation/', 'peer-handle/', 'settings/'],
     ['open-group/'],
-    ['opening-attempt/'],
     ['session-context.ts'],
     ['group-drafts/', 'mailbox/', 'presence/'],
     ['opener/', 'reading/'],

@@ -24,7 +24,7 @@ interface Reply {
 }
 
 interface Element {
-  readonly crossDeviceId: string;
+  readonly sharedId: string;
 }
 
 export class Firefox {
@@ -124,7 +124,7 @@ export class Firefox {
       return ([found] = (reply as { nodes: Element[] }).nodes)[0];
     };
     await expect.poll(look, { message: JSON.stringify(locator) }).toBeDefined();
-    return { crossDeviceId: must(found, 'it was found').crossDeviceId };
+    return { sharedId: must(found, 'it was found').sharedId };
   }
 
   async #perform(type: 'key' | 'pointer', actions: readonly object[]): Promise<void> {

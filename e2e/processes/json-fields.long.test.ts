@@ -140,7 +140,10 @@ test('the documented events and fields are the emitted ones', async () => {
     expect.soft(sorted(fields), name).toEqual(sorted(emitted, rare[name] ?? []));
   }
 
-  const members = named('status').flatMap((status) => ('members' in status ? status.members : []));
+  const members = [
+    ...named('status').flatMap((status) => status.members),
+    ...named('devices').flatMap(({ devices }) => devices),
+  ];
   expect(sorted(fieldsUnder('Members'))).toEqual(
     sorted(
       keysOf(members as object[]),

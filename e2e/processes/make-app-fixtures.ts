@@ -43,12 +43,12 @@ test('the apps of Ada, her tablet and Ben, and her recovery file', async () => {
   await tablet.say('Choir', 'I will be there.');
 
   const { text, words } = valueOf(await ada.recovery.makeRecoveryFile());
-  await ada.recovery.keepRecoveryFile({ isKept: true });
+  await ada.recovery.finishRecoveryFile({ wasSaved: true });
   writeFileSync(join(folder, 'recovery.txt'), text);
   writeFileSync(join(folder, 'words.txt'), words.join(' '));
 
   const choir = ada.group('Choir');
-  ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark', showReading: false });
+  ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark', readReceipts: false });
   ada.session.drafts.saveDraft({ group: choir.ref, text: 'Shall I bring' });
   choir.groupListPreferences.pinGroup({ isOn: true });
   for (const app of [ada, tablet, ben]) await app.untilSettled(...app.groupNames);

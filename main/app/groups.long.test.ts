@@ -257,7 +257,7 @@ describe('stored groups', () => {
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     fakePeer.refusals.clear();
     fakePeer.startupEvents = [{ ...ready, origin: 'bb' }];
-    await manager.get('damaged')?.reopen();
+    await manager.get('damaged')?.opener.reopenGroup();
     expect(shown()).toMatchObject({ kind: 'open' });
     await user.leaveGroup({ group: 'damaged' });
     expect(controller.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
@@ -482,7 +482,7 @@ describe('joining', () => {
     expect(entered).toEqual(['Old friends']);
     fakePeer.emit({ kind: 'closed' });
     controller.select(selected());
-    await manager.get(selected())?.reopen();
+    await manager.get(selected())?.opener.reopenGroup();
     fakePeer.emit(ready);
     await showWhenAvailable({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
@@ -872,7 +872,7 @@ describe('an open group', () => {
       }),
     );
     expect(news.map(({ message }) => message)).toEqual([assigned[1]?.id]);
-    await group?.showTopic({ topic: trip });
+    await group?.selectTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,
       rowCount: 1,
@@ -960,7 +960,7 @@ describe('an open group', () => {
 
   test('can listen on all interfaces, and keeps doing so', async () => {
     const ref = await openGroup();
-    const opening = manager.get(ref)?.reopen({ host: '0.0.0.0' });
+    const opening = manager.get(ref)?.opener.reopenGroup({ host: '0.0.0.0' });
     await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
     fakePeer.emit({ ...ready, host: '0.0.0.0' });
     expect(await opening).toEqual(ok(null));
@@ -1002,7 +1002,7 @@ describe('an open group', () => {
     await vi.waitFor(() => expect(group?.snapshot().unread?.count).toBe(2));
     const starting = gate();
     fakePeer.started = starting.passed;
-    const opening = group?.reopen();
+    const opening = group?.opener.reopenGroup();
     await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
     group?.readTracker.state.markRead({ seq: 3 });
     starting.open();
@@ -1014,7 +1014,7 @@ describe('an open group', () => {
   test('reports a failure to reopen', async () => {
     const ref = await openGroup();
     fakePeer.refusal = 'PORT_IN_USE';
-    expect((await manager.get(ref)?.reopen())?.ok).toBe(false);
+    expect((await manager.get(ref)?.opener.reopenGroup())?.ok).toBe(false);
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
     expect(existsSync(settingsStore.folderOf(ref))).toBe(true);
   });

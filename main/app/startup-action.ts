@@ -14,8 +14,8 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
 import { accountName } from '../platform/account-name.ts';
-import { joinRouteOf } from '../groups/opening-attempt/join-route.ts';
-import type { Prefill } from '../groups/opening-attempt/onboarding-defaults.ts';
+import { joinTargetOf } from '../groups/opener/join-target.ts';
+import type { Prefill } from '../groups/opener/onboarding-defaults.ts';
 
 /** Form values from the command line. */
 export function prefillFrom(commandLine: AppCommandLine): Prefill {
@@ -64,7 +64,9 @@ async function showFirstScreen(
   const { id: _id, invite: _invite, ...overrides } = prefillFrom(commandLine);
   if (requested !== undefined) {
     controller.select(requested.ref);
-    await manager.get(requested.ref)?.reopen({ ...overrides, seeds: commandLine.seeds });
+    await manager
+      .get(requested.ref)
+      ?.opener.reopenGroup({ ...overrides, seeds: commandLine.seeds });
     return;
   }
   const outcome = startsOrJoins(commandLine) ? await startOrJoin(controller, commandLine) : null;
@@ -94,6 +96,6 @@ async function startOrJoin(
       ...proposed,
       groupName: commandLine.groupName ?? '',
     });
-  const route = joinRouteOf({ seeds: commandLine.seeds, invite: commandLine.invite });
-  return controller.startScreen.joinFromCommandLine(proposed, route);
+  const target = joinTargetOf({ seeds: commandLine.seeds, invite: commandLine.invite });
+  return controller.startScreen.joinFromCommandLine(proposed, target);
 }

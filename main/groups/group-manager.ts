@@ -9,8 +9,8 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { StopMode } from '../peer/assembly/peer.ts';
 import { isLoopbackHost } from '../util/addresses.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
-import { joinRouteOf } from './opening-attempt/join-route.ts';
-import { type OpenParams, reopenParams, resumeJoinParams } from './opening-attempt/open-params.ts';
+import { joinTargetOf } from './opener/join-target.ts';
+import { type OpenParams, reopenParams, resumeJoinParams } from './opener/open-params.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { compareInGroupList } from './session/group-list-preferences.ts';
@@ -24,7 +24,7 @@ export interface GroupListener {
   readonly onStateChanged?: () => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
-  /** A new group could not be opened; `session.openFailure` has the reason. */
+  /** A new group could not be opened; `session.opener.failure` has the reason. */
   readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved?: (ref: GroupRef) => void;
@@ -130,8 +130,8 @@ export class GroupManager {
 
   async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const session = this.#listed.get(ref);
-    if (!this.#isShutDown && session?.isIdle === true)
-      await waitAtMost(session.open(opening), OPEN_SLOT_MS);
+    if (!this.#isShutDown && session?.opener.isIdle === true)
+      await waitAtMost(session.opener.open(opening), OPEN_SLOT_MS);
   }
 
   /**
@@ -146,9 +146,9 @@ export class GroupManager {
     if (this.#isShutDown) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
     const session = this.#createSession(ref);
     this.#unlisted.add(session);
-    let opened = await session.open(opening);
+    let opened = await session.opener.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && mayUseOtherPort) {
-      opened = await session.open({ ...opening, profile: { ...opening.profile, port: 0 } });
+      opened = await session.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
     }
     this.#unlisted.delete(session);
     if (!opened.ok) return opened;
@@ -164,16 +164,16 @@ export class GroupManager {
   renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
     const session = this.get(join.ref);
     if (session?.phase.kind !== 'joining') return null;
-    return session.stopPeer().then(() => {
+    return session.opener.stopPeer().then(() => {
       if (this.#isShutDown || this.get(join.ref) === null) return ok(null);
       this.#deps.settingsStore.saveJoin(join);
-      return session.open(resumeJoinParams(join));
+      return session.opener.open(resumeJoinParams(join));
     });
   }
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
   findByInvite(invite: string): GroupSession | null {
-    const { groupId } = joinRouteOf({ invite });
+    const { groupId } = joinTargetOf({ invite });
     if (groupId === null) return null;
     // After a fork, a group's invites carry a different id.
     const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>
@@ -191,7 +191,7 @@ export class GroupManager {
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
     for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
-    await session.stopPeer(mode);
+    await session.opener.stopPeer(mode);
     this.#unlisted.delete(session);
   }
 
@@ -231,7 +231,7 @@ export class GroupManager {
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await waitAtMost(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
-    await Promise.all(all.map((session) => session.stopPeer()));
+    await Promise.all(all.map((session) => session.opener.stopPeer()));
   }
 
   #createSession(ref: GroupRef): GroupSession {

@@ -4,13 +4,8 @@
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
-import {
-  isByMail,
-  type JoinRoute,
-  joinRouteOf,
-  storedRouteOf,
-} from './opening-attempt/join-route.ts';
-import { joinParams } from './opening-attempt/open-params.ts';
+import { isByMail, type JoinTarget, joinTargetOf, storedTargetOf } from './opener/join-target.ts';
+import { joinParams } from './opener/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
 import type { StoredJoin } from './settings/settings-schema.ts';
 import type { SettingsStore } from './settings/settings-store.ts';
@@ -23,42 +18,46 @@ export interface JoinsDeps {
 export interface NewJoin {
   readonly ref: GroupRef;
   readonly requested: RequestedProfile;
-  readonly route: JoinRoute;
+  readonly target: JoinTarget;
 }
 
 type JoinOutcome = Promise<Result<null, FormError>>;
 
-/** The unfinished joins to the group of this route's link. */
+/** The unfinished joins to the group of this target's link. */
 export function joinsTo(
   settingsStore: SettingsStore,
-  { groupId }: JoinRoute,
+  { groupId }: JoinTarget,
 ): readonly StoredJoin[] {
   if (groupId === null) return [];
-  return settingsStore.joins().filter((join) => joinRouteOf(join).groupId === groupId);
+  return settingsStore.joins().filter((join) => joinTargetOf(join).groupId === groupId);
 }
 
 function isOwnMailJoin(join: StoredJoin): boolean {
-  return join.isDevice !== true && isByMail(joinRouteOf(join));
+  return join.isDevice !== true && isByMail(joinTargetOf(join));
 }
 
-/** The unfinished join whose request with this route's invite may be in the mailbox; null if there is none. */
-export function mailJoinWith(settingsStore: SettingsStore, route: JoinRoute): GroupRef | null {
-  const key = route.link?.bearerInvite.invite.key;
+/** The unfinished join whose request with this target's invite may be in the mailbox; null if there is none. */
+export function mailJoinWith(settingsStore: SettingsStore, target: JoinTarget): GroupRef | null {
+  const key = target.invite?.bearerInvite.invite.key;
   const hasSameInvite = (join: StoredJoin): boolean =>
-    joinRouteOf(join).link?.bearerInvite.invite.key === key;
+    joinTargetOf(join).invite?.bearerInvite.invite.key === key;
   return settingsStore.joins().filter(isOwnMailJoin).find(hasSameInvite)?.ref ?? null;
 }
 
 /** Continues an unfinished join by mail with another invite to its group; null if there is no such join. */
 export function renewMailJoin(
   { manager, settingsStore }: JoinsDeps,
-  { requested, route }: Omit<NewJoin, 'ref'>,
+  { requested, target }: Omit<NewJoin, 'ref'>,
 ): { readonly ref: GroupRef; readonly outcome: JoinOutcome } | null {
-  const waiting = joinsTo(settingsStore, route)
+  const waiting = joinsTo(settingsStore, target)
     .filter(isOwnMailJoin)
     .find(({ id }) => (requested.id ?? id) === id);
   if (waiting === undefined) return null;
-  const outcome = manager.renewJoin({ ...waiting, ...storedRouteOf(route), name: requested.name });
+  const outcome = manager.renewJoin({
+    ...waiting,
+    ...storedTargetOf(target),
+    name: requested.name,
+  });
   return outcome && { ref: waiting.ref, outcome };
 }
 
@@ -68,20 +67,20 @@ export function renewMailJoin(
  */
 export async function beginJoin(
   { manager, settingsStore }: JoinsDeps,
-  { ref, requested, route }: NewJoin,
+  { ref, requested, target }: NewJoin,
   mayUseOtherPort: boolean,
 ): JoinOutcome {
-  const opening = joinParams(requested, route);
+  const opening = joinParams(requested, target);
   const opened = await manager.addAndOpen(ref, opening, mayUseOtherPort);
   if (!opened.ok) return opened;
-  for (const older of joinsTo(settingsStore, route)) {
+  for (const older of joinsTo(settingsStore, target)) {
     const session = manager.get(older.ref);
     if (session !== null) void manager.removeAndStop(session);
   }
   // A join request in the mailbox names the id, so a resumed join must keep it.
-  const picked = isByMail(route) && { pickedId: opening.profile.id };
+  const picked = isByMail(target) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
-    settingsStore.saveJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
+    settingsStore.saveJoin({ ref, ...requested, ...storedTargetOf(target), ...picked });
   return opened;
 }
 
@@ -91,13 +90,13 @@ export async function beginJoin(
  */
 export function storeJoin(
   { manager, settingsStore }: JoinsDeps,
-  { ref, requested, route }: NewJoin,
+  { ref, requested, target }: NewJoin,
 ): () => JoinOutcome {
-  const opening = joinParams(requested, route);
+  const opening = joinParams(requested, target);
   settingsStore.saveJoin({
     ref,
     ...requested,
-    ...storedRouteOf(route),
+    ...storedTargetOf(target),
     pickedId: opening.profile.id,
   });
   return () => manager.addAndOpen(ref, opening, true);

@@ -2,7 +2,6 @@
 import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
 import { isLive, type PersonKey } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
-import type { OpeningAttempt } from './opening-attempt/attempt.ts';
 import type { Conversation } from './conversation/conversation.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
 import type { PeerHandle } from './peer-handle/peer-handle.ts';
@@ -17,24 +16,51 @@ export interface SessionContextDeps {
   readonly onCardChanged: () => void;
 }
 
-export class SessionContext {
+/** What a session's parts can read of its `GroupOpener`, which alone changes it. */
+export interface GroupLifecycle {
+  readonly phase: GroupPhase;
+  /** The current attempt to open the group. Null before the first, and after the group was left or has ended. */
+  readonly attempt: {
+    readonly peerHandle: PeerHandle | null;
+    readonly openGroup: OpenGroup | null;
+    /** The renderer has this attempt's conversation. */
+    readonly isOpen: boolean;
+  } | null;
+  /** The key that identifies the user across their devices; null until a peer has known its group. */
+  readonly selfPerson: PersonKey | null;
+}
+
+export class SessionContext implements GroupLifecycle {
   readonly ref: GroupRef;
   readonly settingsStore: SettingsStore;
   readonly emit: SessionContextDeps['emit'];
   readonly onCardChanged: SessionContextDeps['onCardChanged'];
-  readonly phase: GroupPhase = { kind: 'opening' };
-  /** Null before the first attempt, and after the group was left or has ended. */
-  readonly attempt: OpeningAttempt | null = null;
-  /** The key that identifies the user across their devices; null until a peer has been ready. */
-  readonly selfPerson: PersonKey | null = null;
+  readonly #lifecycle: () => GroupLifecycle;
   #lastStatus: PeerStatus | null = null;
   #mayBeBehind = true;
 
-  constructor(ref: GroupRef, { emit, onCardChanged, settingsStore }: SessionContextDeps) {
+  constructor(
+    ref: GroupRef,
+    { emit, onCardChanged, settingsStore }: SessionContextDeps,
+    lifecycle: () => GroupLifecycle,
+  ) {
     this.ref = ref;
+    this.#lifecycle = lifecycle;
     this.settingsStore = settingsStore;
     this.emit = emit;
     this.onCardChanged = onCardChanged;
+  }
+
+  get phase(): GroupPhase {
+    return this.#lifecycle().phase;
+  }
+
+  get attempt(): GroupLifecycle['attempt'] {
+    return this.#lifecycle().attempt;
+  }
+
+  get selfPerson(): PersonKey | null {
+    return this.#lifecycle().selfPerson;
   }
 
   /** Null until the group has been open once. */
@@ -92,13 +118,6 @@ export class SessionContext {
   trackCatchUp(): void {
     if (this.peerHandle !== null) this.#mayBeBehind &&= mayBeBehind(this.peerHandle.status());
   }
-}
-
-/** The writable context, for `GroupOpener` only: no other class may write these fields. */
-export interface WritableSessionContext extends SessionContext {
-  phase: GroupPhase;
-  attempt: OpeningAttempt | null;
-  selfPerson: PersonKey | null;
 }
 
 function mayBeBehind({ commit, peers, progress }: PeerStatus): boolean {

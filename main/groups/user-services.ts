@@ -124,7 +124,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   /** Removes the card of a group that has refused a device link. */
   onOpenFailed(session: GroupSession): void {
-    const failure = session.openFailure;
+    const failure = session.opener.failure;
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
     void this.#manager.removeAndStop(session);

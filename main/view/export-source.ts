@@ -30,11 +30,11 @@ export interface ExportSource {
   readonly pictures?: PictureReaders;
   /** The last entry to export. */
   readonly commit: Seq;
-  /** The position of the last row to export. */
+  /** The index of the last row to export. */
   readonly rowCount: RowIndex;
   /** Packed final entries from this sequence number on; empty once the group is closed. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** Rows from this position on; empty once the group is closed. */
+  /** Rows from this index on; empty once the group is closed. */
   readonly readRows: (from: RowIndex, limit: number) => Promise<readonly Row[]>;
   /** The rows of these messages, omitting pending ones. */
   readonly findRows: (ids: readonly MessageId[]) => Promise<readonly Row[]>;

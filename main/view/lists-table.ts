@@ -29,6 +29,9 @@ CREATE INDEX rows_lists ON rows (place) WHERE substr(body, 1, 1) = x'04';
 export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
   SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = ${AUTHOR}) END`;
 
+/** The kind with which a `MemberLeftEvent` is stored. */
+const STORED_DEPARTURE = 'gone';
+
 export class ListsTable {
   readonly #sql: ReturnType<typeof prepare>;
 
@@ -45,14 +48,19 @@ export class ListsTable {
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
   trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
-    this.#sql.addGone.run(seq, JSON.stringify({ kind: 'member-left', author } satisfies ListEvent));
+    this.#sql.addGone.run(seq, JSON.stringify({ kind: STORED_DEPARTURE, author }));
     return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
   of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListEvent[] {
     const steps = this.#sql.of.all(idBytes(id), upTo, seq, upTo) as string[];
-    return steps.map((step) => JSON.parse(step) as ListEvent);
+    return steps.map((text) => {
+      const step = JSON.parse(text) as
+        | ListChange
+        | { kind: typeof STORED_DEPARTURE; author: PersonKey };
+      return step.kind === STORED_DEPARTURE ? { kind: 'member-left', author: step.author } : step;
+    });
   }
 
   /** The row indexes of all lists that are neither deleted nor hidden, the newest first. */

@@ -53,7 +53,7 @@ export interface ChatActions
   /** Marks the rows up to `rowIndex` as read. Call when the user has seen these rows, but not the end of the conversation. */
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
   /** Call when the user enters the conversation, or leaves it for another screen or window. Updates `cameAt` and `leftAt`. */
-  readonly setConversationVisible: (isPresent: boolean) => void;
+  readonly setConversationVisible: (isVisible: boolean) => void;
   /** Shows a warning above the conversation. */
   readonly showWarning: (message: string) => void;
   readonly dismissWarning: () => void;

@@ -137,8 +137,8 @@ function createActions(requests: IpcRequests, store: StateStore) {
       const unread = await reportReadUpTo(requests, store, rowIndex);
       if (unread !== null) store.apply({ kind: 'partly-read', unread });
     },
-    setConversationVisible: (isPresent) =>
-      store.apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
+    setConversationVisible: (isVisible) =>
+      store.apply({ kind: 'visibility-changed', isVisible, now: Date.now() }),
     openDialog: (dialog) => store.setFields({ dialog }),
     showWarning: store.showWarning,
     dismissWarning: () => store.setFields({ warning: null }),
@@ -156,7 +156,7 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
 
   /** Clears the topic filter, and resolves once that has taken effect. */
   async function clearTopicFilter(group: GroupRef): Promise<void> {
-    await bridge.showTopic({ group, topic: null });
+    await bridge.selectTopic({ group, topic: null });
     await store.waitFor(
       ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
     );
@@ -296,7 +296,7 @@ function createFeed(
       event.kind === 'rows-changed' &&
       event.payload.rowGeneration !== conversation.rowGeneration
     ) {
-      // The rows were renumbered: the old positions are invalid, and the snapshot has the new ones.
+      // The rows were renumbered: the old row indexes are invalid, and the snapshot has the new ones.
       if (event.payload.rowGeneration > conversation.rowGeneration) refresh();
       return;
     }

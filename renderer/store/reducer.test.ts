@@ -215,8 +215,12 @@ describe('the unread divider', () => {
         members: [{ ...member(1), voter: false, joinSeq: 5 }],
       }),
     };
-    const come = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: true, now });
-    const leave = (now: number): ChatEvent => ({ kind: 'visit-changed', isPresent: false, now });
+    const come = (now: number): ChatEvent => ({ kind: 'visibility-changed', isVisible: true, now });
+    const leave = (now: number): ChatEvent => ({
+      kind: 'visibility-changed',
+      isVisible: false,
+      now,
+    });
     const letter = (id: string, writtenAt: number, by = 2) =>
       waitingMessage(id, { author: keyOf(by), id, writtenAt });
     const mail = (id: string, writtenAt: number, by = 2): ChatEvent => ({

@@ -60,7 +60,7 @@ export type ChatEvent =
     }
   | { readonly kind: 'attention-changed'; readonly isViewingEnd: boolean }
   | { readonly kind: 'partly-read'; readonly unread: number }
-  | { readonly kind: 'visit-changed'; readonly isPresent: boolean; readonly now: number }
+  | { readonly kind: 'visibility-changed'; readonly isVisible: boolean; readonly now: number }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
   | { readonly kind: 'mute-chosen'; readonly group: GroupRef; readonly mute: Mute }
@@ -202,7 +202,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return event.unread < state.attention.unreadCount
         ? { ...state, attention: { ...state.attention, unreadCount: event.unread } }
         : state;
-    case 'visit-changed':
+    case 'visibility-changed':
       return { ...state, attention: withVisit(state.attention, event) };
     case 'settings-chosen':
       return applySettings(state, event.settings);
@@ -388,9 +388,9 @@ function keptAttention(
 
 function withVisit(
   attention: AttentionState,
-  { isPresent, now }: { readonly isPresent: boolean; readonly now: number },
+  { isVisible, now }: { readonly isVisible: boolean; readonly now: number },
 ): AttentionState {
-  if (isPresent) return { ...attention, cameAt: attention.cameAt ?? now };
+  if (isVisible) return { ...attention, cameAt: attention.cameAt ?? now };
   if (attention.cameAt === null) return attention;
   const isDividerStale = attention.unreadCount === 0 && !attention.hasMissedMessages;
   return { ...attention, cameAt: null, leftAt: now, isDividerStale };

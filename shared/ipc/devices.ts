@@ -8,8 +8,8 @@ export const DEVICE_KINDS = ['computer', 'phone', 'browser'] as const;
 export type DeviceKind = (typeof DEVICE_KINDS)[number];
 
 /** How a link reaches the new device: as text, or as a QR code for this app's page or for the site. */
-export const LINK_ROUTES = ['computer', 'wifi', 'site'] as const;
-export type LinkRoute = (typeof LINK_ROUTES)[number];
+export const PAIRING_MEDIA = ['computer', 'wifi', 'site'] as const;
+export type PairingMedium = (typeof PAIRING_MEDIA)[number];
 
 export interface DeviceView {
   readonly id: DeviceId;
@@ -50,7 +50,7 @@ export interface DeviceLinks {
 }
 
 /** The state of linking on the existing device, which shows the pairing link. */
-export type PairingInitiatorView = { readonly route: LinkRoute } & PairingInitiatorStep;
+export type PairingInitiatorView = { readonly medium: PairingMedium } & PairingInitiatorStep;
 
 export type PairingInitiatorStep =
   | { readonly kind: 'preparing' }
@@ -73,8 +73,8 @@ export type PairingResponderView =
 export interface DevicesView {
   /** This device first. */
   readonly list: readonly DeviceView[];
-  /** The routes by which this device can link another, the better one for a phone first. */
-  readonly routes: readonly LinkRoute[];
+  /** The media by which this device can link another, the better one for a phone first. */
+  readonly media: readonly PairingMedium[];
   readonly leftOut: readonly LeftOutGroup[];
   /** The names of the groups that the user has chosen not to share with their other devices. */
   readonly withheld: readonly string[];

@@ -37,7 +37,7 @@ import type {
   RendererEvent,
   SearchResult,
 } from './contract.ts';
-import { LINK_ROUTES } from './devices.ts';
+import { PAIRING_MEDIA } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
 import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
@@ -112,6 +112,17 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
+/** Handled by main/groups/opener/group-opener.ts. */
+export const OPENER_REQUESTS = {
+  /** Retries opening a group that has ended. */
+  reopenGroup: groupRequest({}, orFormError<null>),
+  /**
+   * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
+   * group.
+   */
+  forkGroup: groupRequest({ how: v.picklist(['create', 'follow']) }, orFormError<null>),
+};
+
 /** Handled by main/groups/opener/reachability.ts. */
 export const REACHABILITY_REQUESTS = {
   /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
@@ -130,10 +141,8 @@ export const TURNED_AWAY_REQUESTS = {
 
 /** Requests about a group, open or not; handled by main/groups/session/group-session.ts. */
 export const GROUP_REQUESTS = {
-  /** Retries opening a group that has ended. */
-  reopenGroup: groupRequest({}, orFormError<null>),
   /** Restricts the conversation to one topic; null shows all. */
-  showTopic: groupRequest({ topic: v.nullable(topic) }, noResult),
+  selectTopic: groupRequest({ topic: v.nullable(topic) }, noResult),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
   setNotificationLevel: groupRequest(
     {
@@ -144,11 +153,6 @@ export const GROUP_REQUESTS = {
   ),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
   runDiagnostics: groupRequest({}, orEmpty<Finding>),
-  /**
-   * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
-   * group.
-   */
-  forkGroup: groupRequest({ how: v.picklist(['create', 'follow']) }, orFormError<null>),
 };
 
 /** Read state of a group; handled by main/groups/reading/read-state.ts. */
@@ -225,7 +229,7 @@ export const RECOVERY_REQUESTS = {
 /** The user's own devices; handled by main/groups/devices/device-service.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  createPairingLink: appRequest({ route: v.picklist(LINK_ROUTES) }, noResult),
+  createPairingLink: appRequest({ medium: v.picklist(PAIRING_MEDIA) }, noResult),
   /** Confirms the device that shows this number, which then gets the user's groups. */
   confirmDevice: appRequest({ number: shortString }, noResult),
   /**
@@ -396,7 +400,7 @@ export const SAFETY_NUMBER_REQUESTS = {
 
 /** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
-  /** Final rows from a position on; with `topic`, by their positions within that topic. */
+  /** Final rows from a row index on; with `topic`, by their indexes within that topic. */
   loadRows: groupRequest(
     { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
     orEmpty<Row>,
@@ -410,14 +414,14 @@ export const QUERY_REQUESTS = {
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
   getSeqGap: groupRequest({ from: positiveInteger, to: positiveInteger }, orNull<SeqGap>),
   /**
-   * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that position.
+   * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that row index.
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
   search: groupRequest(
     { query: shortString, before: v.nullable(positiveInteger), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
-  /** The position of the row with this sequence number, or of the next row: not every entry has one. */
+  /** The index of the row with this sequence number, or of the next row: not every entry has one. */
   findRowIndex: groupRequest({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
@@ -605,6 +609,7 @@ export const SYSTEM_REQUESTS = {
 
 export const REQUESTS = {
   ...GROUP_REQUESTS,
+  ...OPENER_REQUESTS,
   ...REACHABILITY_REQUESTS,
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,

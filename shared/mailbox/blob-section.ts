@@ -23,7 +23,7 @@ export interface StoredCheckpoint {
   readonly signature: string;
 }
 
-/** Points to a sealed blob with consecutive entries, the last of which is that of the checkpoint. */
+/** Points to a sealed blob of consecutive entries that ends at the checkpoint's seq. */
 export interface HistoryPointer {
   /** The devices that it was made for, by `shortKeyOf`. */
   readonly to: readonly number[];

@@ -15,17 +15,17 @@ export type EphemeralFrame =
   /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'typing'; readonly isTyping: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
-  | { readonly kind: 'has-read'; readonly seq: Seq; readonly pending?: PendingReads }
+  | { readonly kind: 'read-receipt'; readonly seq: Seq; readonly pending?: PendingReads }
   /** Dial-back request: asks the recipient to dial the sender's listening address and report the result. */
   | { readonly kind: 'dial-back' }
   | { readonly kind: 'dial-back-result'; readonly isReached: boolean }
   /** The sender's wall clock, milliseconds since 1970; sent on each new connection. */
   | { readonly kind: 'clock'; readonly at: number };
 
-export type ReadReceipt = Extract<EphemeralFrame, { readonly kind: 'has-read' }>;
+export type ReadReceipt = Extract<EphemeralFrame, { readonly kind: 'read-receipt' }>;
 
 export function readReceiptOf(seq: Seq, pending?: PendingReads): ReadReceipt {
-  return { kind: 'has-read', seq, ...(pending && { pending }) };
+  return { kind: 'read-receipt', seq, ...(pending && { pending }) };
 }
 
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
@@ -56,7 +56,7 @@ export function encodeEphemeral(frame: EphemeralFrame, headroom = 0): Uint8Array
       shared.u8(TYPING);
       shared.u8(frame.isTyping ? 1 : 0);
       break;
-    case 'has-read':
+    case 'read-receipt':
       shared.u8(HAS_READ);
       shared.u53(frame.seq);
       if (frame.pending !== undefined) writePendingReads(shared, frame.pending);
@@ -100,7 +100,7 @@ function readEphemeral(reader: ByteReader): EphemeralFrame | null {
       return { kind: 'typing', isTyping: reader.flag() };
     case HAS_READ:
       return {
-        kind: 'has-read',
+        kind: 'read-receipt',
         seq: reader.u53(),
         ...(reader.remaining > 0 && { pending: readPendingReads(reader) }),
       };

@@ -18,7 +18,7 @@ export interface ClaimState {
 const AGE_MS_MAX = 3 * DAY_MS;
 const CLAIMS_MAX = 2_000;
 export const TEXTS_MAX = 500;
-/** After the clock was set back, messages up to this age still trigger a push notification. */
+/** Tolerance for a wall clock that jumps backwards: messages this recent are still pushed. */
 const SET_BACK_MS = 30_000;
 
 export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {

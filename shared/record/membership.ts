@@ -64,40 +64,41 @@ export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
 
-type Limits = Pick<Invite, 'device' | 'until' | 'uses'>;
-type Terms = Limits & Pick<Invite, 'key'>;
+/** An invite's `InviteTerms`, and its purpose if it is for a device. */
+export type SignedTerms = Pick<Invite, 'device' | 'until' | 'uses'>;
+type KeyAndTerms = SignedTerms & Pick<Invite, 'key'>;
 
 /** The wire value is the index plus 1. */
 const DEVICE_KINDS: readonly DeviceInviteKind[] = ['link', 'recovery'];
 
-export function writeInviteLimits(w: ByteWriter, { device, until, uses }: Limits): void {
+export function writeInviteTerms(w: ByteWriter, { device, until, uses }: SignedTerms): void {
   if (device !== undefined) w.u8(DEVICE_KINDS.indexOf(device) + 1);
   w.u53(until);
   w.u16(uses);
 }
 
-export function readInviteLimits(r: ByteReader): Limits {
+export function readInviteTerms(r: ByteReader): SignedTerms {
   const device = DEVICE_KINDS[r.peek() - 1];
   if (device !== undefined) r.u8();
   return { ...(device && { device }), until: r.u53(), uses: r.u16() };
 }
 
-function writeTerms(w: ByteWriter, terms: Terms): void {
+function writeKeyAndTerms(w: ByteWriter, terms: KeyAndTerms): void {
   w.key(terms.key);
-  writeInviteLimits(w, terms);
+  writeInviteTerms(w, terms);
 }
 
-function readTerms(r: ByteReader): Terms {
-  const terms = { key: r.key(), ...readInviteLimits(r) };
+function readKeyAndTerms(r: ByteReader): KeyAndTerms {
+  const terms = { key: r.key(), ...readInviteTerms(r) };
   if (terms.until > TIME_MAX) r.fail('no such time');
   return terms;
 }
 
 /** The bytes that an invite's maker signs. They omit the group id, because a peer has a different key in each group. */
-export function inviteSignedBytes(terms: Terms): Uint8Array {
+export function inviteSignedBytes(terms: KeyAndTerms): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep invite\0'));
-  writeTerms(writer, terms);
+  writeKeyAndTerms(writer, terms);
   return writer.take();
 }
 
@@ -137,7 +138,7 @@ export function admissionTypeOf({ invite }: Admission): number {
 
 export function encodeInvite(invite: RecordedInvite): Uint8Array {
   writer.reset();
-  writeTerms(writer, invite);
+  writeKeyAndTerms(writer, invite);
   writer.bytes(invite.nonce);
   writer.bytes(invite.signature);
   return writer.take();
@@ -146,7 +147,7 @@ export function encodeInvite(invite: RecordedInvite): Uint8Array {
 /** Null if malformed. */
 export function decodeInvite(content: Uint8Array): RecordedInvite | null {
   return decodeWhole(content, (r) => ({
-    ...readTerms(r),
+    ...readKeyAndTerms(r),
     nonce: r.bytes(INVITE_NONCE_BYTES),
     signature: r.bytes(SIGNATURE_BYTES),
   }));
@@ -160,7 +161,7 @@ export function writeAdmission(w: ByteWriter, admission: Admission): void {
     joiner,
   } = admission;
   w.key(invite.maker);
-  writeTerms(w, invite);
+  writeKeyAndTerms(w, invite);
   w.bytes(invite.signature);
   w.key(joiner);
   w.bytes(signature);
@@ -169,7 +170,7 @@ export function writeAdmission(w: ByteWriter, admission: Admission): void {
 
 export function readAdmission(r: ByteReader): Admission {
   const maker = r.key();
-  const invite = { maker, ...readTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
+  const invite = { maker, ...readKeyAndTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
   const admission = { invite, joiner: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
   if (invite.device === undefined) return admission;
   return { ...admission, countersignature: r.bytes(SIGNATURE_BYTES) };

@@ -195,15 +195,15 @@ export function verifiedPayloadOf(message: Message, hasValidSignature: Signature
   return payload.kind === 'text' ? { ...payload, hasInvalidSignature: true } : OPAQUE;
 }
 
-/** A message in the form in which the peer reports it. */
+/** A message in the form in which the peer reports it. One that fails `hasEffect` is treated like a forged one. */
 export function decodedMessageOf(
   message: Message,
   provisionalSeq: number | null,
-  hasValidSignature: SignatureCheck,
+  hasEffect: (message: Message) => boolean,
   personOf: (device: PeerKey) => PersonKey = personKeyFrom,
 ): DecodedMessage {
   const { after, author, id, sentAt } = message;
-  const payload = verifiedPayloadOf(message, hasValidSignature);
+  const payload = verifiedPayloadOf(message, hasEffect);
   const person = personOf(author);
   return {
     id,

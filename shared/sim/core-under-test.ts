@@ -15,7 +15,7 @@ export interface CoreUnderTest {
   readonly mayStop?: (key: PeerKey, self: PeerKey, known: KnownPeers) => boolean;
 }
 
-/** The peer's stored records of other peers. */
+/** What this peer has persisted about other peers. */
 export type KnownPeers = ReadonlyMap<PeerKey, KnownPeer>;
 
 /** The core that the app runs. */

@@ -1,5 +1,6 @@
 /** A peer's status as the JSON interface and the control socket publish it. Fields that are not listed here keep their names. */
-import { fromFormat, type RenameKeys, toFormat } from '../util/rename-keys.ts';
+import type { MemberDevice } from '../model.ts';
+import { type FormatNames, fromFormat, type RenameKeys, toFormat } from '../util/rename-keys.ts';
 import type { PeerStatus } from './peer.ts';
 
 const STATUS_JSON_NAMES = {
@@ -32,12 +33,23 @@ export function statusFromJson(json: StatusJson): PeerStatus {
   return translated(json, fromFormat) as PeerStatus;
 }
 
+export function memberToJson(member: MemberDevice): object {
+  return withRenamedKeys(member, MEMBER_JSON_NAMES, toFormat);
+}
+
 function translated(status: StatusJson, rename: RenameKeys): StatusJson {
-  const pictureOf = ({ picture }: Pick<StatusJson, 'picture'>) =>
-    picture && { picture: rename(picture, PICTURE_JSON_NAMES) };
-  const members = status.members.map((member) => ({
-    ...rename(member, MEMBER_JSON_NAMES),
-    ...pictureOf(member),
-  }));
-  return { ...rename(status, STATUS_JSON_NAMES), ...pictureOf(status), members };
+  const members = status.members.map((member) =>
+    withRenamedKeys(member, MEMBER_JSON_NAMES, rename),
+  );
+  return { ...withRenamedKeys(status, STATUS_JSON_NAMES, rename), members };
+}
+
+/** Renames the fields of a status or a member, and those of its picture. */
+function withRenamedKeys(
+  value: { readonly picture?: object },
+  names: FormatNames,
+  rename: RenameKeys,
+): object {
+  const picture = value.picture && { picture: rename(value.picture, PICTURE_JSON_NAMES) };
+  return { ...rename(value, names), ...picture };
 }

@@ -87,9 +87,9 @@ function helloOf(publicKey: string): Hello {
 const ephemeralFrames = (
   [
     { kind: 'typing', isTyping: true },
-    { kind: 'has-read', seq: 7 },
+    { kind: 'read-receipt', seq: 7 },
     {
-      kind: 'has-read',
+      kind: 'read-receipt',
       seq: 7,
       pending: [{ author: 1, last: '01900000-0000-7000-8000-000000000001' }],
     },

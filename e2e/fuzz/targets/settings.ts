@@ -166,7 +166,7 @@ function checkRest(left: Partial<SettingsJson>, groups: SettingsStore): void {
     assertInvariant(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);
   }
   const hasSettings = isDeepStrictEqual(left.settings, whole.settings);
-  const keepsSettings = isDeepStrictEqual(groups.settings(), whole.settings);
+  const keepsSettings = isDeepStrictEqual(groups.settings(), settingsFromJson(whole).settings);
   assertInvariant(!hasSettings || keepsSettings, 'the settings are forgotten');
 }
 

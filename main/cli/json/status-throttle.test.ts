@@ -24,7 +24,12 @@ function afterTopics(count: number) {
   };
   for (let n = 1; n <= count; n++) {
     const topic = { id: String(n), name: `Topic ${n}`, by: keyOf(1), isClosed: false };
-    change({ commit: n, hash: String(n), topics: [...(status.topics ?? []), topic] });
+    change({
+      commit: n,
+      hash: String(n),
+      pendingCount: n,
+      topics: [...(status.topics ?? []), topic],
+    });
   }
   const countsFrom = (at: number) => printed.slice(at).map(({ topics }) => topics?.length);
   return { change, countsFrom, machine };

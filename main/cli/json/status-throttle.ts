@@ -47,5 +47,6 @@ export class StatusThrottle {
 /** The fields whose change bypasses the throttle: all but the topics and the values that change with every message. */
 function urgentPartOf(status: PeerStatus): string {
   const peers = status.peers.map(({ connected, id, suspected }) => [id, connected, suspected]);
-  return JSON.stringify({ ...status, peers, topics: [], commit: 0, hash: '', pending: 0 });
+  const ignored: Partial<PeerStatus> = { topics: [], commit: 0, hash: '', pendingCount: 0 };
+  return JSON.stringify({ ...status, ...ignored, peers });
 }

@@ -50,7 +50,7 @@ async function retire(peer: Peer, argument: string): Promise<Lines> {
   if (device === undefined || found.length > 1)
     return usageError('/retire takes the id of one device; /devices lists yours');
   const { devices, invites } = peer.devices.descendantsOfDevice(device.key);
-  const retired = await peer.devices.retire({ device: device.key, isLost: lost !== undefined });
+  const retired = await peer.devices.retire({ device: device.key, force: lost !== undefined });
   if (!retired.ok) return [errorLine(retired.error)];
   const lines = [
     `-- device ${device.id} is retired`,

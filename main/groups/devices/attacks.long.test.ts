@@ -170,7 +170,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   );
   await desktop.retire('Laptop');
   const { key } = phone.status('Plant');
-  valueOf(await planted.devices.retire({ device: key, isLost: true }));
+  valueOf(await planted.devices.retire({ device: key, force: true }));
   await until(() =>
     expect(desktop.status('Plant').members.find((member) => member.key === key)?.retired).toBe(
       true,
@@ -190,7 +190,7 @@ test('after the retirement, a chat that the thief has begun is not the one with 
   await thief.join(peerIn(laptop, 'Ben').direct.link(), 'Laptop', 'Ben');
   await desktop.untilSettled('Ben');
   const [{ ref }, choir] = [desktop.group('Ben'), desktop.group('Choir').ref];
-  peerIn(laptop, 'Choir').sendReadReceipt({ kind: 'has-read', seq: 2 ** 40 });
+  peerIn(laptop, 'Choir').sendReadReceipt({ kind: 'read-receipt', seq: 2 ** 40 });
   await until(() => expect(desktop.store.group(choir)?.readTo).toBe(2 ** 40));
 
   await desktop.retire('Laptop');

@@ -65,13 +65,13 @@ export class DeviceRetirer {
         retired.has(device) && key !== status.key && removed !== true && !this.#handled.has(key),
     );
     for (const { key } of toRetire)
-      if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#handled.add(key);
+      if ((await peer.devices.retire({ device: key, force: true })).ok) this.#handled.add(key);
     await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.state.retired);
     rewindForgedMarks(membership);
     const forkKey = `${ref} ${status.groupId ?? ''}`;
     if (mustFork(membership) && !this.#handled.has(forkKey) && !this.#deps.manager.isShutDown) {
       this.#handled.add(forkKey);
-      await session.forkGroup({ how: 'create' });
+      await session.opener.forkGroup({ how: 'create' });
     }
     return toRetire.every(({ key }) => this.#handled.has(key));
   }

@@ -5,14 +5,14 @@ import type {
   DeviceId,
   DevicesView,
   LeftOutGroup,
-  LinkRoute,
+  PairingMedium,
 } from '../../../shared/ipc/devices.ts';
 import type { ResponseTo, Args, DEVICE_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import { ALL_INTERFACES } from '../opening-attempt/onboarding-defaults.ts';
+import { ALL_INTERFACES } from '../opener/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { listDevices } from './device-list.ts';
@@ -21,7 +21,7 @@ import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
-import { linkRoutesOf } from './link-routes.ts';
+import { pairingMediaOf } from './pairing-media.ts';
 import { Linking, createLocalDevice } from './linking.ts';
 import {
   type DeviceContext,
@@ -35,8 +35,8 @@ import { DeviceRetirer } from './device-retirer.ts';
 
 type TargetDevice = Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>;
 
-/** What each route says about the device that is being linked, before that device has sent its profile. */
-const DEVICE_BY_ROUTE: Readonly<Record<LinkRoute, TargetDevice>> = {
+/** What each medium says about the device that is being linked, before that device has sent its profile. */
+const DEVICE_BY_MEDIUM: Readonly<Record<PairingMedium, TargetDevice>> = {
   computer: { kind: 'computer' },
   wifi: { kind: 'phone' },
   site: { kind: 'phone', isOnSite: true },
@@ -67,7 +67,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     void this.#pairing.close();
   }
 
-  view(): Omit<DevicesView, 'routes'> {
+  view(): Omit<DevicesView, 'media'> {
     const { manager, syncedGroups } = this.#deps;
     const { state } = this.#deviceStore;
     const includingUnshared = syncedGroups.allIncludingUnshared();
@@ -77,7 +77,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
     const targets = isBeforeGrant
-      ? [DEVICE_BY_ROUTE[offer.route]]
+      ? [DEVICE_BY_MEDIUM[offer.medium]]
       : list.flatMap(({ id }) => state.devices[id] ?? []);
     return {
       list,
@@ -112,8 +112,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.#saveAndNotify();
   }
 
-  async createPairingLink({ route }: Args<'createPairingLink'>): Promise<null> {
-    if (linkRoutesOf(this.#deps).includes(route)) await this.linking.offer(route);
+  async createPairingLink({ medium }: Args<'createPairingLink'>): Promise<null> {
+    if (pairingMediaOf(this.#deps).includes(medium)) await this.linking.offer(medium);
     return null;
   }
 

@@ -14,7 +14,7 @@ import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
-import { linkRoutesOf } from './link-routes.ts';
+import { pairingMediaOf } from './pairing-media.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
@@ -54,8 +54,8 @@ export class LazyDeviceService {
   }
 
   view(): DevicesView {
-    const routes = linkRoutesOf(this.#deps);
-    if (this.loaded !== null) return { ...this.loaded.view(), routes };
+    const media = pairingMediaOf(this.#deps);
+    if (this.loaded !== null) return { ...this.loaded.view(), media };
     const { defaultName: name, kind } = this.#deps;
     const self = {
       id: '',
@@ -71,7 +71,7 @@ export class LazyDeviceService {
       openInvites: 0,
     };
     const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
-    return { list: [self], routes, ...idle };
+    return { list: [self], media, ...idle };
   }
 
   /** Joins groups as a further device of the user, in the background. False if that could not be saved. */

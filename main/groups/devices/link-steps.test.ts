@@ -44,7 +44,7 @@ async function askedOffer() {
   const prefix = async () => ok('');
   const offer = new PairingInitiator({
     pairing,
-    route: 'computer',
+    medium: 'computer',
     reach,
     prefix,
     grant,

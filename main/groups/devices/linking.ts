@@ -2,7 +2,7 @@
 import { network } from '#platform/network';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
+import type { DeviceLinks, DevicesView, PairingMedium } from '../../../shared/ipc/devices.ts';
 import { meansInvalidInvite, type PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -57,15 +57,15 @@ export class Linking {
   }
 
   /** Starts linking on the existing device, which shows a pairing link. */
-  async offer(route: LinkRoute): Promise<void> {
+  async offer(medium: PairingMedium): Promise<void> {
     const { deviceStore, manager, pairing } = this.#deps;
     const ended = this.end();
     const initiator = new PairingInitiator({
       pairing,
-      route,
-      reach: this.#reachFor(route),
-      prefix: () => this.#prefixFor(route),
-      grant: (device) => this.#grant(device, route),
+      medium,
+      reach: this.#reachFor(medium),
+      prefix: () => this.#prefixFor(medium),
+      grant: (device) => this.#grant(device, medium),
       onChanged: () => manager.notifyChanged(),
     });
     this.#initiator = initiator;
@@ -182,35 +182,35 @@ export class Linking {
   }
 
   /** Chooses whether the pairing uses the DHT, and which relays. It uses either only if one of the user's groups does already. */
-  #reachFor(route: LinkRoute): PairingInitiatorDeps['reach'] {
+  #reachFor(medium: PairingMedium): PairingInitiatorDeps['reach'] {
     const statuses = this.#deps.syncedGroups.all().map(({ status }) => status);
     const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
     const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
     return {
       usesNatTraversal:
-        route === 'computer' && statuses.some(({ natTraversal }) => natTraversal !== 'off'),
-      relays: route === 'wifi' ? [] : relays.map(({ url }) => url),
+        medium === 'computer' && statuses.some(({ natTraversal }) => natTraversal !== 'off'),
+      relays: medium === 'wifi' ? [] : relays.map(({ url }) => url),
     };
   }
 
-  async #prefixFor(route: LinkRoute): Promise<Result<string, PeerError>> {
+  async #prefixFor(medium: PairingMedium): Promise<Result<string, PeerError>> {
     const { servePage } = this.#deps;
     const site = this.#deps.site();
-    if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
-    if (route !== 'wifi' || servePage === undefined) return ok('');
+    if (medium === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
+    if (medium !== 'wifi' || servePage === undefined) return ok('');
     if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);
     const page = await servePage(PAIRING_REF);
     return page.ok ? ok(`${page.value}#`) : page;
   }
 
   /** Records the confirmed device and makes its invites. It is persisted before they are sent, so that it can always be retired. */
-  #grant(device: DeviceProfile, route: LinkRoute): ReturnType<PairingInitiatorDeps['grant']> {
+  #grant(device: DeviceProfile, medium: PairingMedium): ReturnType<PairingInitiatorDeps['grant']> {
     const { deviceStore, syncedGroups, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
-      const isAtPage = route === 'wifi';
+      const isAtPage = medium === 'wifi';
       deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage });
       const offers = await makeOffers(this.#deps, device, syncedGroups.all());
       deviceStore.save();

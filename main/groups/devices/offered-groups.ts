@@ -2,7 +2,7 @@
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
-import { joinRouteOf } from '../opening-attempt/join-route.ts';
+import { joinTargetOf } from '../opener/join-target.ts';
 import { isValidDeviceProof } from './device-key.ts';
 import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
@@ -60,7 +60,7 @@ async function advanceOffer(
     .filter(
       ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
-  const isJoining = joinsTo(settingsStore, joinRouteOf({ invite: offer.invite })).length > 0;
+  const isJoining = joinsTo(settingsStore, joinTargetOf({ invite: offer.invite })).length > 0;
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > memberships.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -82,8 +82,8 @@ async function join(
   const { deviceStore, host, onJoining, settingsStore } = deps;
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
-  const route = joinRouteOf({ invite, isDevice: true });
-  const start = storeJoin(deps, { ref, requested, route });
+  const target = joinTargetOf({ invite, isDevice: true });
+  const start = storeJoin(deps, { ref, requested, target });
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();

@@ -9,7 +9,7 @@ import { pairingLinkOf } from '../../../shared/invites/pairing-link.ts';
 import type {
   PairingInitiatorStep,
   PairingInitiatorView,
-  LinkRoute,
+  PairingMedium,
 } from '../../../shared/ipc/devices.ts';
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -30,7 +30,7 @@ const ACKNOWLEDGEMENT_TIMEOUT_MS = 2 * 60_000;
 
 export interface PairingInitiatorDeps {
   readonly pairing: Pairing;
-  readonly route: LinkRoute;
+  readonly medium: PairingMedium;
   /** `usesNatTraversal`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
   readonly reach: { readonly usesNatTraversal: boolean; readonly relays: readonly string[] };
   /** The prefix of the pairing link: a web page's URL up to and including `#`, or an empty string. */
@@ -54,7 +54,7 @@ export class PairingInitiator {
   }
 
   get view(): PairingInitiatorView {
-    return { route: this.#deps.route, ...this.#step };
+    return { medium: this.#deps.medium, ...this.#step };
   }
 
   async start(): Promise<void> {

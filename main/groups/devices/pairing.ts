@@ -1,6 +1,6 @@
 /**
  * The channel over which two devices are linked: a temporary group of just these two, which has no chat messages and is not shown in
- * the group list. It works over every route that a group can use. Its invite gives access to nothing else, so the pairing link alone
+ * the group list. It works over every transport that a group can use. Its invite gives access to nothing else, so the pairing link alone
  * reveals nothing.
  */
 import type { PeerError, PeerKey } from '../../../shared/model.ts';

@@ -10,7 +10,7 @@ import {
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasStatement, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
-import { joinRouteOf } from '../opening-attempt/join-route.ts';
+import { joinTargetOf } from '../opener/join-target.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
@@ -140,7 +140,7 @@ export class ChatFinder {
     const { manager, settingsStore } = this.#deps;
     const stored =
       settingsStore.groups().find((group) => group.origin === origin) ??
-      settingsStore.joins().find((join) => joinRouteOf(join).groupId === origin);
+      settingsStore.joins().find((join) => joinTargetOf(join).groupId === origin);
     return stored === undefined ? null : manager.get(stored.ref);
   }
 

@@ -10,8 +10,8 @@ import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { joinRouteOf } from '../opening-attempt/join-route.ts';
-import { startParams } from '../opening-attempt/open-params.ts';
+import { joinTargetOf } from '../opener/join-target.ts';
+import { startParams } from '../opener/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -87,7 +87,7 @@ export async function joinChat(
     ...(hasOptedOut && { relays: [] }),
   });
   const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
-  const join = { ref, requested, route: joinRouteOf({ invite }) };
+  const join = { ref, requested, target: joinTargetOf({ invite }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
   if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOptedOut: true });

@@ -130,7 +130,7 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     session: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'earlyAuthor' | 'earlyMessages' | 'hasDraft' | 'shownTopic'> {
     const earlyMessages = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
-    const earlyAuthor = session.prefill?.name ?? '';
+    const earlyAuthor = session.opener.prefill?.name ?? '';
     return {
       ...this.#draftsOnCard(session.ref),
       ...(earlyMessages.length > 0 && { earlyMessages, earlyAuthor }),

@@ -84,7 +84,7 @@ async function quit(): Promise<void> {
 }
 
 async function draftIn(topic: string | null) {
-  await manager.get(group)?.showTopic({ topic });
+  await manager.get(group)?.selectTopic({ topic });
   const snapshot = await controller.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.draftTarget];
 }

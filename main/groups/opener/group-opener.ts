@@ -4,6 +4,7 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerError, PeerId, PersonKey, Seq } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -12,21 +13,18 @@ import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
+import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
-import { OpeningAttempt, type PeerReadyEvent } from '../opening-attempt/attempt.ts';
-import { isByMail, joinRouteOf, peerOptionsOf } from '../opening-attempt/join-route.ts';
-import {
-  type OpenParams,
-  type ReopenOverrides,
-  reopenParams,
-} from '../opening-attempt/open-params.ts';
+import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
+import { isByMail, joinTargetOf, peerOptionsOf } from './join-target.ts';
+import type { Prefill } from './onboarding-defaults.ts';
+import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './open-params.ts';
 import type { EarlyMessages } from '../group-drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
-import type { WritableSessionContext } from '../session-context.ts';
+import type { GroupLifecycle, SessionContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
 
@@ -35,6 +33,8 @@ export interface PeerWithGroup {
   readonly peerHandle: PeerHandle;
   readonly origin: string;
   readonly selfPerson: PersonKey;
+  /** The log may have lost entries, because the peer was opened on a fork. */
+  readonly wasTruncated: boolean;
   /** Ends the attempt. */
   readonly onFailed: (error: PeerError) => void;
 }
@@ -75,24 +75,50 @@ const DATA_IS_GONE: PeerError = {
   fatal: true,
 };
 
-export class GroupOpener {
-  readonly #context: WritableSessionContext;
+export class GroupOpener implements GroupLifecycle {
+  readonly #context: SessionContext;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
+  #phase: GroupPhase = { kind: 'opening' };
+  #attempt: OpeningAttempt | null = null;
+  #selfPerson: PersonKey | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
   #announcedFork: Uint8Array | null = null;
   #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    context: WritableSessionContext,
-    deps: GroupOpenerDeps,
-    listener: GroupOpenerListener,
-  ) {
+  constructor(context: SessionContext, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
     this.#context = context;
     this.#deps = deps;
     this.#listener = listener;
+  }
+
+  get phase(): GroupPhase {
+    return this.#phase;
+  }
+
+  get attempt(): OpeningAttempt | null {
+    return this.#attempt;
+  }
+
+  get selfPerson(): PersonKey | null {
+    return this.#selfPerson;
+  }
+
+  /** No attempt to open the group has been made yet. */
+  get isIdle(): boolean {
+    return this.#attempt === null && this.#phase.kind === 'opening';
+  }
+
+  /** The form values with which the group is being opened. */
+  get prefill(): Prefill | null {
+    return this.#attempt && prefillOf(this.#attempt.params);
+  }
+
+  /** Resolves once the peer has started or failed to. Opens the group if it is idle. */
+  async whenStarted(): Promise<void> {
+    await (this.isIdle ? this.reopenGroup() : this.#attempt?.started);
   }
 
   /** Why a new group could not be opened, for the form to show; otherwise null. */
@@ -103,36 +129,36 @@ export class GroupOpener {
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
   open(params: OpenParams): Promise<Result<null, FormError>> {
     const attempt = new OpeningAttempt(params);
-    this.#context.attempt = attempt;
+    this.#attempt = attempt;
     this.#failure = null;
-    const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
+    const invitedTo = params.target.kind === 'invite' ? params.target.groupId : null;
     this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
     // A group stays on screen while it is reopened.
-    if (this.#context.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     return attempt.start(() => this.#start(attempt));
   }
 
   /** Forks the group without members who never return, or follows another member's fork. */
-  fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
+  forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     const fork = forkRequestOf(how, this.#announcedFork);
     this.#announcedFork = null;
-    return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
+    return fork === null ? Promise.resolve(ok(null)) : this.reopenGroup({ fork });
   }
 
   /** Opens a stored group, after stopping its peer if that runs. */
-  async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+  async reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.stopPeer();
     const stored = this.#context.groupSettings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
-    if (this.#context.attempt !== null) return ok(null);
+    if (this.#attempt !== null) return ok(null);
     return this.open(reopenParams(stored, overrides));
   }
 
   /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
-    const { attempt } = this.#context;
-    this.#context.attempt = null;
+    const attempt = this.#attempt;
+    this.#attempt = null;
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
@@ -145,7 +171,7 @@ export class GroupOpener {
 
   /** False once the attempt was cancelled, replaced or ended. */
   #isCurrent(attempt: OpeningAttempt): boolean {
-    return attempt === this.#context.attempt;
+    return attempt === this.#attempt;
   }
 
   #trackShutdown(work: Promise<void>): Promise<unknown> {
@@ -154,7 +180,7 @@ export class GroupOpener {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { usesNatTraversal, fork, groupName, profile, route } = attempt.params;
+    const { usesNatTraversal, fork, groupName, profile, target } = attempt.params;
     const { amendStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
     const { ref, settingsStore } = this.#context;
     const data = settingsStore.folderOf(ref);
@@ -164,18 +190,18 @@ export class GroupOpener {
         ...profile,
         usesNatTraversal,
         groupName,
-        ...peerOptionsOf(route),
+        ...peerOptionsOf(target),
         logger,
         readMark,
         staysOpenAfterRemoval: true,
-        ...(route.kind === 'invite' && { earlyMessages }),
+        ...(target.kind === 'invite' && { earlyMessages }),
         ...(fork && { fork }),
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
       // The invite supplies the group's name until the log's first entries have arrived.
       (status) =>
-        amendStatus({ ...status, groupName: status.groupName || (route.link?.name ?? '') }),
+        amendStatus({ ...status, groupName: status.groupName || (target.invite?.name ?? '') }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;
@@ -194,7 +220,7 @@ export class GroupOpener {
   /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */
   #awaitsWelcome(): boolean {
     const joins = this.#context.settingsStore.joins();
-    return joins.some((join) => join.ref === this.#context.ref && isByMail(joinRouteOf(join)));
+    return joins.some((join) => join.ref === this.#context.ref && isByMail(joinTargetOf(join)));
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
@@ -222,14 +248,14 @@ export class GroupOpener {
   }
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
-    const isWaiting = stage === 'seeking-group' && this.#context.phase.kind === 'joining';
+    const isWaiting = stage === 'seeking-group' && this.#phase.kind === 'joining';
     if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {
     if (!attempt.knowsGroup || attempt.fatalError !== null) return;
     void attempt.openGroup?.conversation.close();
-    this.#context.attempt = null;
+    this.#attempt = null;
     this.#setPhase({ kind: 'ended', error: null });
   }
 
@@ -240,13 +266,12 @@ export class GroupOpener {
     roots,
   }: Extract<PeerEvent, { kind: 'fork-announced' }>): void {
     this.#announcedFork = roots;
-    if (followsAutomatically) void this.fork('follow');
-    else if (this.#context.phase.kind === 'open')
-      this.#setPhase({ ...this.#context.phase, forkedBy: by });
+    if (followsAutomatically) void this.forkGroup({ how: 'follow' });
+    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
   #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
-    const isOpen = this.#context.phase.kind === 'open';
+    const isOpen = this.#phase.kind === 'open';
     // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
     if (isOpen && error.code === 'BLOCKED') return;
     // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
@@ -257,7 +282,7 @@ export class GroupOpener {
         kind: 'error-reported',
         payload: { ...error, message: warningText(error) },
       });
-    if (!isOpen && joinProgress.applyWarning(error) && this.#context.phase.kind === 'joining')
+    if (!isOpen && joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
       this.#setPhase(joinProgress.phase);
   }
 
@@ -294,14 +319,14 @@ export class GroupOpener {
     const isStored = this.#context.groupSettings !== null;
     if (isCurrent) {
       this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
-      this.#context.attempt = null;
+      this.#attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     await this.#trackShutdown(this.#discard(attempt));
     const failure = await openFailureOf(attempt.params, error, isStored);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
-      this.#context.phase = { kind: 'ended', error };
+      this.#phase = { kind: 'ended', error };
       this.#failure = failure;
       this.#deps.onOpenFailed();
     }
@@ -327,12 +352,13 @@ export class GroupOpener {
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const selfPerson = (this.#context.selfPerson = personKeyOf(ready));
+    const selfPerson = (this.#selfPerson = personKeyOf(ready));
     const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
     const openGroup = this.#deps.createOpenGroup({
       peerHandle,
       origin: ready.origin,
       selfPerson,
+      wasTruncated: attempt.params.fork !== undefined,
       onFailed,
     });
     if (await attempt.load(openGroup, stored?.topic, isCurrent))
@@ -340,9 +366,9 @@ export class GroupOpener {
   }
 
   #enterOpenPhase(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
-    const { phase, groupSettings } = this.#context;
+    const [phase, { groupSettings }] = [this.#phase, this.#context];
     const hasWaited =
-      groupSettings === null && phase.kind === 'joining' && params.route.kind !== 'device';
+      groupSettings === null && phase.kind === 'joining' && params.target.kind !== 'device';
     const { origin, id, key, port } = ready;
     const status = peerHandle.status();
     const self = rememberGroup(this.#context, params, ready, status);
@@ -359,7 +385,7 @@ export class GroupOpener {
   }
 
   #setPhase(phase: GroupPhase): void {
-    this.#context.phase = phase;
+    this.#phase = phase;
     this.#context.emit({ kind: 'phase-changed', payload: phase });
     this.#context.onCardChanged();
   }

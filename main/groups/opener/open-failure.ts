@@ -2,8 +2,8 @@
 import { network } from '#platform/network';
 import type { FormError } from '../../../shared/ipc/contract.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import type { Prefill } from '../opening-attempt/onboarding-defaults.ts';
-import { type OpenParams, prefillOf } from '../opening-attempt/open-params.ts';
+import type { Prefill } from './onboarding-defaults.ts';
+import { type OpenParams, prefillOf } from './open-params.ts';
 import { formErrorFor } from './form-errors.ts';
 
 export interface OpenFailure {
@@ -20,19 +20,19 @@ export async function openFailureOf(
   error: PeerError,
   isStored: boolean,
 ): Promise<OpenFailure> {
-  const { profile, route } = params;
+  const { profile, target } = params;
   const freePort =
     error.code === 'PORT_IN_USE'
       ? await network.nextFreePort(profile.host, profile.port + 1)
       : null;
   const context = {
-    byInvite: route.kind !== 'address',
-    withCode: route.code !== null,
+    byInvite: target.kind !== 'address',
+    withCode: target.code !== null,
     isReopening: isStored,
   };
   return {
     error: formErrorFor(error, profile, context, freePort),
     prefill: prefillOf(params),
-    deviceLink: route.kind === 'device' ? route.text : null,
+    deviceLink: target.kind === 'device' ? target.url : null,
   };
 }

@@ -2,7 +2,7 @@
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { isLoopbackHost } from '../../util/addresses.ts';
-import { ALL_INTERFACES } from '../opening-attempt/onboarding-defaults.ts';
+import { ALL_INTERFACES } from './onboarding-defaults.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupOpener } from './group-opener.ts';
 
@@ -31,10 +31,10 @@ export class ReachabilityRequests {
   }
 
   listenOnAllInterfaces(): Promise<ResponseTo<'listenOnAllInterfaces'>> {
-    return this.#opener.reopen({ host: ALL_INTERFACES });
+    return this.#opener.reopenGroup({ host: ALL_INTERFACES });
   }
 
   setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<ResponseTo<'setNatTraversal'>> {
-    return this.#opener.reopen({ usesNatTraversal: isOn });
+    return this.#opener.reopenGroup({ usesNatTraversal: isOn });
   }
 }

@@ -3,8 +3,8 @@ import type { PeerProfile } from '../../../shared/ipc/contract.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { PeerReadyEvent } from '../opening-attempt/attempt.ts';
-import type { OpenParams } from '../opening-attempt/open-params.ts';
+import type { PeerReadyEvent } from './attempt.ts';
+import type { OpenParams } from './open-params.ts';
 import type { SessionContext } from '../session-context.ts';
 
 /** Returns the profile with which the peer runs. */
@@ -17,7 +17,7 @@ export function rememberGroup(
   const name = params.profile.name ?? selfMemberOf(status)?.name ?? groupSettings?.name ?? '';
   const [profile, now] = [{ id, name, host, port }, wallNow()];
   const known = groupSettings ?? {
-    title: params.route.link?.name ?? '',
+    title: params.target.invite?.name ?? '',
     readTo: null,
     notificationLevel: null,
     people: {},

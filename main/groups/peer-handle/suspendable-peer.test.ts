@@ -291,6 +291,6 @@ test('quitting during a suspend does not reopen the peer', async () => {
 });
 
 test('presence for one peer is not broadcast', () => {
-  peer.sendEphemeral({ kind: 'has-read', seq: 1 }, 9);
-  expect(story).toEqual(['1 sends has-read to 9']);
+  peer.sendEphemeral({ kind: 'read-receipt', seq: 1 }, 9);
+  expect(story).toEqual(['1 sends read-receipt to 9']);
 });

@@ -37,7 +37,7 @@ test('the last-seen state of offline members is persisted', () => {
   const start = () => trackerOf({ stored });
   const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
   const presence = start();
-  presence.receive('ben', { kind: 'has-read', seq: 6 });
+  presence.receive('ben', { kind: 'read-receipt', seq: 6 });
   presence.updateOnline([ben]);
   vi.advanceTimersByTime(60_000);
   presence.trackStopping([ben]);

@@ -94,7 +94,7 @@ export class PresenceTracker {
 
   /** Handles a member's presence frame. */
   receive(device: PeerKey, frame: PresenceFrame): void {
-    if (frame.kind === 'has-read') {
+    if (frame.kind === 'read-receipt') {
       this.#update(device, { readTo: frame.seq });
       this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();

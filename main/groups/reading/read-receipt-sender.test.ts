@@ -16,5 +16,5 @@ test('continuous reading is throttled, and the last receipt has the final positi
   }
   vi.advanceTimersByTime(1_000);
   expect(sent.length).toBeLessThanOrEqual(8);
-  expect(sent.at(-1)).toEqual({ kind: 'has-read', seq: stored.readTo });
+  expect(sent.at(-1)).toEqual({ kind: 'read-receipt', seq: stored.readTo });
 });

@@ -19,7 +19,7 @@ export async function rekeyCopy(
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
-  await session.stopPeer();
+  await session.opener.stopPeer();
   const id = await rekeyFolder(settingsStore.folderOf(ref), personKeyOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));
   settingsStore.saveGroup({ ...stored, id: id.value });

@@ -164,7 +164,7 @@ export class RecoveryService {
       if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
       this.#recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
-      await session.reopen();
+      await session.opener.reopenGroup();
       return rekeyed;
     });
   }

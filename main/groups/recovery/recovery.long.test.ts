@@ -82,11 +82,11 @@ test('if the dead vote is needed, the restored device goes on without it, as the
   await untilOnlyDevice(ben, fresh, 'Choir');
   await fresh.say('Choir', 'back');
   expect(fresh.status('Choir').established).toBe(false);
-  valueOf(await fresh.group('Choir').forkGroup({ how: 'create' }));
+  valueOf(await fresh.group('Choir').opener.forkGroup({ how: 'create' }));
   // Ben is asked once he has missed the quorum for a while.
   vi.spyOn(performance, 'now').mockImplementation(() => now() + 15_000);
   await until(() => expect(ben.group('Choir').phase).toHaveProperty('forkedBy'));
-  valueOf(await ben.group('Choir').forkGroup({ how: 'follow' }));
+  valueOf(await ben.group('Choir').opener.forkGroup({ how: 'follow' }));
   await Promise.all([fresh.untilSettled('Choir'), ben.untilSettled('Choir')]);
   await until(() => expect(ben.texts('Choir')).toEqual(['back']));
   expect(

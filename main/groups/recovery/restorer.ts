@@ -129,7 +129,7 @@ export class Restorer {
     }
     if (!restoring.retires) return isCaughtUp;
     for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
-      await peer.devices.retire({ device: key, isLost: true });
+      await peer.devices.retire({ device: key, force: true });
     }
     // Revoke the invites of all other recovery files, because a thief may have made a file too.
     const ownInviteKeys = [

@@ -13,7 +13,7 @@ import {
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { JoinRoute } from '../opening-attempt/join-route.ts';
+import type { JoinTarget } from '../opener/join-target.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
@@ -28,8 +28,8 @@ export interface CardSource {
   readonly directChat: DirectCardFields;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
-  /** The current attempt's join route; null without one. */
-  readonly route: JoinRoute | null;
+  /** The current attempt's join target; null without one. */
+  readonly target: JoinTarget | null;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;
   /** False if this app stays out of every mailbox. */
@@ -40,18 +40,18 @@ export interface CardSource {
 
 /** The card without its draft state, which belongs to a window. */
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
-  const { conversation, error, phase, settings, ref, route, status } = source;
+  const { conversation, error, phase, settings, ref, target, status } = source;
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     settings?.title ??
-    route?.link?.name ??
+    target?.invite?.name ??
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
-    crossDeviceId: settings?.origin ?? route?.groupId ?? '',
+    crossDeviceId: settings?.origin ?? target?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),

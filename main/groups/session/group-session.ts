@@ -1,7 +1,6 @@
 /** One of the user's groups. It constructs and connects the group's parts, and answers the requests about the group as a whole. */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type {
-  FormError,
   GroupCard,
   GroupRef,
   GroupSnapshot,
@@ -10,24 +9,15 @@ import type {
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
-import type { Result } from '../../../shared/util/result.ts';
-import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { Prefill } from '../opening-attempt/onboarding-defaults.ts';
-import {
-  type OpenParams,
-  prefillOf,
-  type ReopenOverrides,
-} from '../opening-attempt/open-params.ts';
 import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
 import { EarlyMessages } from '../group-drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
 import { GroupOpener, type GroupOpenerDeps, type PeerWithGroup } from '../opener/group-opener.ts';
-import type { OpenFailure } from '../opener/open-failure.ts';
 import { ReachabilityRequests } from '../opener/reachability.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from './clock-offsets.ts';
@@ -58,13 +48,14 @@ export interface GroupSessionDeps extends SessionContextDeps {
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];
-  /** A new group could not be opened: see {@link GroupSession.openFailure}. */
+  /** A new group could not be opened: see `GroupOpener.failure`. */
   readonly onOpenFailed: () => void;
 }
 
 /** A stored group, or one that is being started or joined. */
 export class GroupSession {
   readonly ref: GroupRef;
+  readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
   readonly groupListPreferences: GroupListPreferences;
   readonly bookmarks: Bookmarks;
@@ -79,11 +70,10 @@ export class GroupSession {
   readonly #context: SessionContext;
   readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
-  readonly #opener: GroupOpener;
 
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
     this.ref = ref;
-    const context = (this.#context = new SessionContext(ref, deps));
+    const context = (this.#context = new SessionContext(ref, deps, () => this.opener));
     const {
       logger,
       notifier,
@@ -122,8 +112,8 @@ export class GroupSession {
       readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
-    this.#opener = new GroupOpener(context, openerDeps, this.#events);
-    this.reachability = new ReachabilityRequests(context, this.#opener);
+    this.opener = new GroupOpener(context, openerDeps, this.#events);
+    this.reachability = new ReachabilityRequests(context, this.opener);
   }
 
   get phase(): SessionContext['phase'] {
@@ -140,39 +130,6 @@ export class GroupSession {
 
   get peerHandle(): PeerHandle | null {
     return this.#context.peerHandle;
-  }
-
-  /** Why a new group could not be opened, for the form to show; otherwise null. */
-  get openFailure(): OpenFailure | null {
-    return this.#opener.failure;
-  }
-
-  /** The form values with which the group is being opened. */
-  get prefill(): Prefill | null {
-    const { attempt } = this.#context;
-    return attempt === null ? null : prefillOf(attempt.params);
-  }
-
-  /** No attempt to open the group has been made yet. */
-  get isIdle(): boolean {
-    return this.#context.attempt === null && this.phase.kind === 'opening';
-  }
-
-  open(params: OpenParams): Promise<Result<null, FormError>> {
-    return this.#opener.open(params);
-  }
-
-  reopen(overrides?: ReopenOverrides): Promise<Result<null, FormError>> {
-    return this.#opener.reopen(overrides);
-  }
-
-  stopPeer(mode?: StopMode): Promise<void> {
-    return this.#opener.stopPeer(mode);
-  }
-
-  /** Resolves once the peer has started or failed to. Opens the group if it is idle. */
-  async whenStarted(): Promise<void> {
-    await (this.isIdle ? this.reopen() : this.#context.attempt?.started);
   }
 
   get isAllRead(): boolean {
@@ -230,8 +187,8 @@ export class GroupSession {
       directChat: this.directChat.cardFields,
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,
-      route: this.#context.attempt?.params.route ?? null,
-      error: this.openFailure?.error ?? null,
+      target: this.opener.attempt?.params.target ?? null,
+      error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#deps.mailServerProvider ?? null) !== null,
     });
@@ -261,15 +218,7 @@ export class GroupSession {
     };
   }
 
-  forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
-    return this.#opener.fork(how);
-  }
-
-  reopenGroup(): Promise<Result<null, FormError>> {
-    return this.#opener.reopen();
-  }
-
-  async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
+  async selectTopic({ topic }: GroupArgs<'selectTopic'>): Promise<null> {
     this.#context.updateSettingsLater({ topic: topic ?? undefined });
     await this.#context.conversation?.selectTopic(topic);
     return null;

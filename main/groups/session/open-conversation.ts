@@ -15,7 +15,7 @@ export function openConversation(
     clockOffsets,
     readTracker,
   }: { readonly clockOffsets: ClockOffsets; readonly readTracker: ReadTracker },
-  { onFailed, origin, peerHandle, selfPerson }: PeerWithGroup,
+  { onFailed, origin, peerHandle, selfPerson, wasTruncated }: PeerWithGroup,
   { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
   const status = (): PeerStatus => context.lastStatus ?? peerHandle.status();
@@ -26,7 +26,7 @@ export function openConversation(
     views,
     folder: context.settingsStore.folderOf(context.ref),
     origin: bytesOfHex(origin),
-    wasTruncated: context.attempt?.params.fork !== undefined,
+    wasTruncated,
     readState: readTracker.storedState(),
     commit: peerHandle.status().commit,
     admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,

@@ -118,7 +118,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   #onEphemeral(from: PeerKey, frame: EphemeralFrame): void {
     const { presence, readTracker, traceSharing } = this.#parts;
-    if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(from, frame.seq);
+    if (frame.kind === 'read-receipt') readTracker.sync.onReadReceipt(from, frame.seq);
     if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
       traceSharing.receive(from, frame);
     else presence.receive(from, frame);

@@ -159,7 +159,7 @@ export const joinSchema = v.object({
   /** `[ID:]HOST:PORT` of members. */
   seeds: v.array(v.string()),
   invite: v.nullable(v.string()),
-  /** `invite` is a device link: see `JoinRoute`. */
+  /** `invite` is a device link: see `JoinTarget`. */
   isDevice: v.optional(v.boolean()),
   /** A join code; null without one. */
   code: v.nullable(v.string()),

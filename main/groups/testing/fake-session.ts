@@ -14,16 +14,8 @@ export function fakeSession({
     updateGroupLater: (_, change) => void Object.assign(stored, change),
     updateGroupNow: (_, change) => void Object.assign(stored, change),
   };
-  const session = new SessionContext('group', {
-    settingsStore,
-    emit: () => {},
-    onCardChanged: () => {},
-  });
-  return Object.assign(
-    session,
-    peer && {
-      phase: { kind: 'open' },
-      attempt: { peerHandle: peer, openGroup: { peerHandle: peer } },
-    },
-  );
+  const attempt = peer === undefined ? null : { peerHandle: peer, openGroup: { peerHandle: peer } };
+  const lifecycle = { phase: { kind: attempt ? 'open' : 'opening' }, attempt, selfPerson: null };
+  const deps = { settingsStore, emit: () => {}, onCardChanged: () => {} };
+  return new SessionContext('group', deps, () => lifecycle);
 }

@@ -73,7 +73,7 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   if (first.group !== second.group || before.rowGeneration !== after.rowGeneration) return null;
   // Don't merge if rows were skipped: the second change may contain rows that the first counted as skipped.
   if (before.skipped !== null || after.skipped !== null) return null;
-  // The first change's rows have moved to other positions.
+  // The first change's rows have moved to other indexes.
   if (after.isShifted === true) return null;
   const rows = [...before.rows, ...after.rows];
   const finalized = [...before.finalized, ...after.finalized];

@@ -32,7 +32,7 @@ interface Route<Table = object> {
 }
 
 /** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
-const ROUTES: readonly Route[] = [
+const ROUTES = [
   toApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.controller),
   toApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
   toApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
@@ -44,6 +44,7 @@ const ROUTES: readonly Route[] = [
   toApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
   toApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
   toSession(ipc.GROUP_REQUESTS, (session) => session),
+  toSession(ipc.OPENER_REQUESTS, (session) => session.opener),
   toSession(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
   toSession(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
   toSession(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
@@ -59,7 +60,12 @@ const ROUTES: readonly Route[] = [
   toPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
   toPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
   toPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
-];
+] as const;
+
+type NamesIn<Routed> = Routed extends Route<infer Table> ? keyof Table : never;
+
+/** The requests that have a route. `answerRequest` compiles only if all do. */
+type RoutedName = NamesIn<(typeof ROUTES)[number]>;
 
 /** Rejects with a text for the user if the arguments are invalid or the handler throws. */
 export async function answerRequest(
@@ -73,7 +79,7 @@ export async function answerRequest(
     throw new Error(t.errors.internal);
   }
   try {
-    const route = ROUTES.find(({ table }) => Object.hasOwn(table, name));
+    const route = ROUTES.find(({ table }) => Object.hasOwn(table, name satisfies RoutedName));
     return await must(route, 'every request has a route').answer(handlers, name, checked.value);
   } catch (error) {
     logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });

@@ -15,13 +15,9 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { isByMail, type JoinRoute, joinRouteOf } from '../opening-attempt/join-route.ts';
-import {
-  ALL_INTERFACES,
-  type Prefill,
-  proposeProfile,
-} from '../opening-attempt/onboarding-defaults.ts';
-import { joinParams, type OpenParams, startParams } from '../opening-attempt/open-params.ts';
+import { isByMail, type JoinTarget, joinTargetOf } from '../opener/join-target.ts';
+import { ALL_INTERFACES, type Prefill, proposeProfile } from '../opener/onboarding-defaults.ts';
+import { joinParams, type OpenParams, startParams } from '../opener/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -94,9 +90,9 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }: JoinForm): Promise<Result<null, FormError>> {
     if (isDeviceOrPairingLink(invite)) return err(deviceLinkError());
     const seeds = seed === '' ? [] : [seed];
-    const route = joinRouteOf({ seeds, invite: invite || null, code: code || null });
-    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
-    return this.#join(requested, route);
+    const target = joinTargetOf({ seeds, invite: invite || null, code: code || null });
+    if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return ok(null);
+    return this.#join(requested, target);
   }
 
   /**
@@ -105,11 +101,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async joinFromCommandLine(
     requested: RequestedProfile,
-    route: JoinRoute,
+    target: JoinTarget,
   ): Promise<Result<null, FormError>> {
-    if (this.#showMailJoin(route)) return ok(null);
-    if (isByMail(route)) return this.#join(requested, route);
-    return this.#open(joinParams(requested, route));
+    if (this.#showMailJoin(target)) return ok(null);
+    if (isByMail(target)) return this.#join(requested, target);
+    return this.#open(joinParams(requested, target));
   }
 
   /** Returns to the start screen with the values that the user had entered. */
@@ -117,7 +113,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'joining') return null;
     session.earlyMessages.write([]);
-    if (this.#window.selected === ref) this.showForm(session.prefill ?? {});
+    if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
     await this.#deps.manager.removeAndStop(session);
     return null;
   }
@@ -169,10 +165,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       else if (this.#window.selected === null) this.showForm({});
       return;
     }
-    const route = joinRouteOf({ invite });
-    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return;
+    const target = joinTargetOf({ invite });
+    if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = joinsTo(this.#deps.settingsStore, route);
+    const [older] = joinsTo(this.#deps.settingsStore, target);
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -182,7 +178,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async joinWithName(invite: string, name: string): Promise<void> {
     if (name === '') {
-      if (!(await this.#showGroupOf(joinRouteOf({ invite })))) this.showForm({ name, invite });
+      if (!(await this.#showGroupOf(joinTargetOf({ invite })))) this.showForm({ name, invite });
       return;
     }
     const form = { ...this.#view.proposed, name, seed: '', invite, code: '' };
@@ -192,7 +188,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Returns to the form after a failed join, with the error at its field. */
   backToForm(session: GroupSession): void {
-    const failure = session.openFailure;
+    const failure = session.opener.failure;
     if (failure !== null) this.showForm(failure.prefill, failure.error);
     void this.#deps.manager.removeAndStop(session);
   }
@@ -206,19 +202,19 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return proposed;
   }
 
-  #join(requested: RequestedProfile, route: JoinRoute): Promise<Result<null, FormError>> {
-    const renewed = renewMailJoin(this.#deps, { requested, route });
+  #join(requested: RequestedProfile, target: JoinTarget): Promise<Result<null, FormError>> {
+    const renewed = renewMailJoin(this.#deps, { requested, target });
     if (renewed === null)
       return this.#openAndSelect(requested.port, (ref, mayUseOtherPort) =>
-        beginJoin(this.#deps, { ref, requested, route }, mayUseOtherPort),
+        beginJoin(this.#deps, { ref, requested, target }, mayUseOtherPort),
       );
     this.#window.select(renewed.ref);
     return renewed.outcome;
   }
 
   /** Selects the unfinished join by mail that has this invite; false if there is none. */
-  #showMailJoin(route: JoinRoute): boolean {
-    const ref = mailJoinWith(this.#deps.settingsStore, route);
+  #showMailJoin(target: JoinTarget): boolean {
+    const ref = mailJoinWith(this.#deps.settingsStore, target);
     if (ref !== null) this.#window.select(ref);
     return ref !== null;
   }
@@ -251,11 +247,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
    * with the invite's seeds.
    */
-  async #showGroupOf({ link, text }: JoinRoute): Promise<boolean> {
-    const session = this.#deps.manager.findByInvite(text ?? '');
+  async #showGroupOf({ invite, url }: JoinTarget): Promise<boolean> {
+    const session = this.#deps.manager.findByInvite(url ?? '');
     if (session === null) return false;
     this.#window.select(session.ref);
-    if (!session.hasConnectedPeer) await session.reopen({ seeds: link?.seeds ?? [] });
+    if (!session.hasConnectedPeer) await session.opener.reopenGroup({ seeds: invite?.seeds ?? [] });
     return true;
   }
 }

@@ -206,7 +206,7 @@ export class WindowController
     const { settingsStore, manager } = this.#deps;
     const session = ref === null ? null : manager.get(ref);
     if ((ref !== null && session === null) || manager.isShutDown) return;
-    if (session !== null && session.openFailure !== null) {
+    if (session !== null && session.opener.failure !== null) {
       this.startScreen.backToForm(session);
       return;
     }
@@ -243,7 +243,7 @@ export class WindowController
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
-    await this.#deps.manager.get(ref)?.showTopic({ topic: null });
+    await this.#deps.manager.get(ref)?.selectTopic({ topic: null });
     this.onGroupEvent(ref, { kind: 'notification-clicked', payload: message });
   }
 

@@ -89,16 +89,16 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
     await authoriseNewPeer(control, { bearerInvite: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
-  expect(control.takeExpiredClaims(0)).toEqual([]);
+  expect(control.takeUnconfirmedPeers(0)).toEqual([]);
   now.hasQuorum = true;
   now.isCatchingUp = true;
-  expect(control.takeExpiredClaims(60_000)).toEqual([]);
+  expect(control.takeUnconfirmedPeers(60_000)).toEqual([]);
   now.isCatchingUp = false;
-  expect(control.takeExpiredClaims(60_000)).toEqual([]);
+  expect(control.takeUnconfirmedPeers(60_000)).toEqual([]);
   // A member delivers the admission record.
   control.roster.applyFinal({ ...admissionRecordOf(honest.admission, 1), seq: 2 });
-  expect(control.takeExpiredClaims(70_000)).toEqual([late.admission.joiner]);
-  expect(control.takeExpiredClaims(80_000)).toEqual([]);
+  expect(control.takeUnconfirmedPeers(70_000)).toEqual([late.admission.joiner]);
+  expect(control.takeUnconfirmedPeers(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(

@@ -209,7 +209,7 @@ export class AdmissionControl {
 
   /**
    * Authorises a peer whose claimed admission is not in the roster; even an expired invite lets a peer make that claim. With a quorum the peer
-   * must wait for the commit. Without one it is accepted provisionally, and {@link takeExpiredClaims} later reports false claims.
+   * must wait for the commit. Without one it is accepted provisionally, and {@link takeUnconfirmedPeers} later reports false claims.
    */
   #authoriseUnconfirmed(
     remote: AuthenticatedPeer,
@@ -233,7 +233,7 @@ export class AdmissionControl {
    * Returns the provisionally accepted peers that the roster still lacks after {@link CONFIRMATION_MS} with a quorum. Poll it; each peer is
    * returned once. `now` is monotonic.
    */
-  takeExpiredClaims(now: number): readonly PeerKey[] {
+  takeUnconfirmedPeers(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#upToDateSince = null;

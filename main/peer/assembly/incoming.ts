@@ -132,7 +132,7 @@ function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: Protoco
 }
 
 function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): void {
-  if (frame.kind === 'has-read') deps.readReceipts.receive(from, frame);
+  if (frame.kind === 'read-receipt') deps.readReceipts.receive(from, frame);
   else if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
   else if (!deps.diagnostics.handleEphemeral(from, frame))
     deps.lifecycle.emit({ kind: 'ephemeral', from, frame });

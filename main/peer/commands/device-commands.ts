@@ -12,18 +12,13 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
-import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
+import { encodeInvite, encodeKey, type SignedTerms } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
-import {
-  createInvite,
-  createRecoveryInvite,
-  type InviteLimits,
-  bearerInviteOf,
-} from '../keys/invite.ts';
+import { createInvite, createRecoveryInvite, bearerInviteOf } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
 
@@ -40,7 +35,7 @@ export interface DeviceCommandsDeps extends Pick<
 export interface RetireRequest {
   readonly device: PeerKey;
   /** Retires the device even if the quorum needs it. Nothing becomes final then until the group forks. */
-  readonly isLost?: boolean | undefined;
+  readonly force?: boolean | undefined;
 }
 
 /** The devices and invites that were added through a device, and that stay valid after its retirement. */
@@ -96,10 +91,10 @@ export class DeviceCommands {
     return ok({ ...membership.toInviteView(invite), link });
   }
 
-  #createInvite(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
+  #createInvite(terms: SignedTerms): ReturnType<typeof createRecoveryInvite> {
     const { identity } = this.#deps;
-    if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
-    const made = createInvite(identity, limits);
+    if (terms.device === 'recovery') return createRecoveryInvite(identity, terms);
+    const made = createInvite(identity, terms);
     return { made, bearerInvite: bearerInviteOf(identity, made) };
   }
 
@@ -115,7 +110,7 @@ export class DeviceCommands {
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
    * durable, or with the rejection.
    */
-  async retire({ device, isLost = false }: RetireRequest): Promise<SendOutcome> {
+  async retire({ device, force = false }: RetireRequest): Promise<SendOutcome> {
     const { group, outbox, runner, status } = this.#deps;
     if (device === group.self)
       return badCommand('a device can not retire itself: leave the group on it');
@@ -127,7 +122,7 @@ export class DeviceCommands {
       status.current().members.filter(({ key }) => key !== device),
     );
     if (olderAppsError !== null) return err(olderAppsError);
-    if (!isLost && runner.replica?.canDecideWithout(device) !== true) {
+    if (!force && runner.replica?.canDecideWithout(device) !== true) {
       return badCommand({
         message:
           'without that device nothing could become final: leave the group on it, or go on without it',

@@ -19,9 +19,10 @@ import {
   type Invite,
   INVITE_NONCE_BYTES,
   inviteSignedBytes,
+  readInviteTerms,
   type RecordedInvite,
-  readInviteLimits,
-  writeInviteLimits,
+  type SignedTerms,
+  writeInviteTerms,
 } from '../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -71,13 +72,10 @@ export interface ParsedInviteLink {
   readonly relays?: readonly string[];
 }
 
-/** An invite's expiry and number of uses, 0 for no limit, and whether it is for another device. */
-export type InviteLimits = Pick<Invite, 'device' | 'until' | 'uses'>;
-
 /** Creates an invite in the form that is recorded in the log. {@link bearerInviteOf} derives its private key again. */
 export function createInvite(
   maker: Identity,
-  { device, until, uses }: InviteLimits,
+  { device, until, uses }: SignedTerms,
 ): RecordedInvite {
   const nonce = secureRandomBytes(INVITE_NONCE_BYTES);
   const terms = {
@@ -95,7 +93,7 @@ export function createInvite(
  */
 export function createRecoveryInvite(
   maker: Identity,
-  { until, uses }: InviteLimits,
+  { until, uses }: SignedTerms,
 ): { readonly made: RecordedInvite; readonly bearerInvite: BearerInvite } {
   const { privateKey, publicKey: key } = createIdentity();
   const terms = { key, device: 'recovery' as const, until, uses };
@@ -243,7 +241,7 @@ function encodeBearerInvite({
 }: ParsedInviteLink): string {
   const w = new ByteWriter();
   w.key(invite.maker);
-  writeInviteLimits(w, invite);
+  writeInviteTerms(w, invite);
   w.bytes(invite.signature);
   w.bytes(privateKey);
   if (invite.device !== undefined) w.key(person ?? invite.maker);
@@ -254,13 +252,13 @@ function decodeBearerInvite(
   bytes: Uint8Array,
 ): Pick<ParsedInviteLink, 'bearerInvite' | 'person'> | null {
   const r = new ByteReader(bytes);
-  const [maker, limits] = [r.key(), readInviteLimits(r)];
+  const [maker, terms] = [r.key(), readInviteTerms(r)];
   const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
-  const owner = limits.device && { person: r.key() };
+  const owner = terms.device && { person: r.key() };
   r.end();
   if (r.error !== null) return null;
   const key = identityFromPrivateKey(privateKey).publicKey;
-  return { bearerInvite: { invite: { maker, key, ...limits, signature }, privateKey }, ...owner };
+  return { bearerInvite: { invite: { maker, key, ...terms, signature }, privateKey }, ...owner };
 }
 
 /** Finds and decodes the invite link in a text; the error says what is wrong with it. */

@@ -36,7 +36,7 @@ export class PushSubscriptionStore {
     return true;
   }
 
-  /** A subscription may arrive before its owner's admission, so those of strangers are kept while there is room. */
+  /** A subscription may arrive before its owner's admission, so those of unknown devices are kept, up to a limit. */
   merge(received: readonly SignedSubscription[]): void {
     const { group, mailStore } = this.#deps;
     const { subscriptions } = mailStore.data;

@@ -129,7 +129,7 @@ test('a restarted computer without a quorum still notifies', async () => {
 
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let localReadMark = 0;
-  const readMark = () => ({ readTo: localReadMark, receipt: { kind: 'has-read', seq: 0 } });
+  const readMark = () => ({ readTo: localReadMark, receipt: { kind: 'read-receipt', seq: 0 } });
   const { ada, join, joinPhone, knows, service } = await startGroup(readMark);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [
@@ -144,7 +144,7 @@ test('a phone stays silent if its person has read the message on another device,
   await finalAt(ada, ben.messages.sendText({ text: 'Who brings bread?' }));
   // Ada reads on her computer, which tells nobody. Dora reads in a browser, which sends no pushes. Cleo does not read.
   localReadMark = ada.status().commit;
-  dora.sendReadReceipt({ kind: 'has-read', seq: localReadMark });
+  dora.sendReadReceipt({ kind: 'read-receipt', seq: localReadMark });
   await until(() => expect(phones[2].bodies()).toEqual(['peer_1: Who brings bread?']));
   expect(service.statuses).toEqual([201]);
 });

@@ -124,7 +124,7 @@ export class AccessEnforcer {
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   #disconnectUnconfirmed(): void {
     const { group, onlinePeers } = this.#deps;
-    const unconfirmed = group.admissionControl?.takeExpiredClaims(monotonicNow()) ?? [];
+    const unconfirmed = group.admissionControl?.takeUnconfirmedPeers(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;
     for (const [id, key] of onlinePeers.connected)
       if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);

@@ -465,7 +465,7 @@ function useRowVirtualizer(options: {
   const { from } = band;
   const total = totalRowCount(conversation);
   const count = Math.max(0, Math.min(band.to ?? total, total) - from + 1);
-  // Final rows are keyed by position, loaded or not, so that their measured height is retained.
+  // Final rows are keyed by row index, loaded or not, so that their measured height is retained.
   const getItemKey = useCallback(
     (index: number) => {
       const rowIndex = from + index;

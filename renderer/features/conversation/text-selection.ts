@@ -14,7 +14,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly RowIndex[] {
     .flatMap((slot) => (slot !== null && list.contains(slot) ? [rowIndexOf(slot)] : []));
 }
 
-/** The selected rows, if there are several. `last` is the position of the conversation's last row. */
+/** The selected rows, if there are several. `last` is the index of the conversation's last row. */
 export function selectedRowRange(list: HTMLElement | null, last: RowIndex): RowRange | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;

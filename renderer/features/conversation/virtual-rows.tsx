@@ -11,7 +11,7 @@ import {
   latestTimestampsAbove,
   newestMessageIndex,
   totalRowCount,
-  rowWithContext,
+  rowWithNeighbours,
 } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
@@ -65,9 +65,9 @@ export function VirtualRows(props: {
   const ids = new Set<string>();
   const slots = items.map(({ index, start }) => {
     const rowIndex = band.from + index;
-    const context = rowWithContext(conversation, rowIndex);
+    const context = rowWithNeighbours(conversation, rowIndex);
     const id = context.row.kind === 'placeholder' ? null : context.row.id;
-    // Key a repeated id by its position. A malicious leader may reuse an id, and React never removes the first of two elements with one
+    // Key a repeated id by its row index. A malicious leader may reuse an id, and React never removes the first of two elements with one
     // key.
     const isRepeated = id !== null && ids.has(id);
     if (id !== null) ids.add(id);
@@ -140,7 +140,7 @@ const Slot = memo(function Slot(props: SlotProps) {
   );
 });
 
-/** Position of the briefly highlighted jump target; `fade` ends the highlight. */
+/** Row index of the briefly highlighted jump target; `fade` ends the highlight. */
 function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly fade: () => void } {
   const scrollRequest = useChat((state) => state.scrollRequest);
   const [faded, setFaded] = useState<ScrollRequest | null>(null);

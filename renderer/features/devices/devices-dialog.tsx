@@ -70,7 +70,7 @@ function DeviceActions(props: {
           <Button onClick={() => void shareGroups()}>{t.devices.request.shareYes}</Button>
         </div>
       )}
-      <LinkButtons routes={props.devices.routes} />
+      <LinkButtons media={props.devices.media} />
       {self !== undefined && others.some(({ kind }) => kind === 'computer') && (
         <Button look="quiet" onClick={() => props.onRetire(self.id)}>
           {t.devices.move.button}
@@ -80,22 +80,22 @@ function DeviceActions(props: {
   );
 }
 
-function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
+function LinkButtons({ media }: Pick<DevicesView, 'media'>) {
   const { createPairingLink } = useActions();
   const hasGroups = useChat(({ app }) => app.groups.some(({ phase }) => phase === 'open'));
-  if (routes.length === 0) {
+  if (media.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
   }
-  const forPhone = routes.find((route) => route !== 'computer');
+  const forPhone = media.find((medium) => medium !== 'computer');
   return (
     <div className="device-links">
       {forPhone !== undefined && (
-        <Button onClick={() => void createPairingLink({ route: forPhone })}>
+        <Button onClick={() => void createPairingLink({ medium: forPhone })}>
           <Smartphone size={18} aria-hidden />
           {t.devices.addPhone}
         </Button>
       )}
-      <Button onClick={() => void createPairingLink({ route: 'computer' })}>
+      <Button onClick={() => void createPairingLink({ medium: 'computer' })}>
         <Laptop size={18} aria-hidden />
         {t.devices.linkComputer}
       </Button>

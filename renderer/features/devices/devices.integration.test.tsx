@@ -30,7 +30,7 @@ function device(id: string, part: Partial<DeviceView> = {}): DeviceView {
 
 function devices(part: Partial<DevicesView> = {}): DevicesView {
   const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
-  return { list: [device('Desktop', { isSelf: true })], routes: ['computer'], ...idle, ...part };
+  return { list: [device('Desktop', { isSelf: true })], media: ['computer'], ...idle, ...part };
 }
 
 function asked(fake: FakeBridge, name: string): readonly unknown[] {
@@ -45,7 +45,7 @@ test('the confirmation opens by itself, and an Enter that was meant for a messag
   const fake = createFakeBridge({ app: { ...appView(), devices: devices() } });
   renderApp(fake);
   await screen.findByRole('log');
-  const offer = { route: 'computer', kind: 'asking', name: 'Laptop', number: '123456' } as const;
+  const offer = { medium: 'computer', kind: 'asking', name: 'Laptop', number: '123456' } as const;
   act(() => fake.change({ ...appView(), devices: devices({ offer }) }));
   await screen.findByText('123 456');
   await userEvent.keyboard('{Enter}');

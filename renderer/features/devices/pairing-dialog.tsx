@@ -22,8 +22,8 @@ interface OfferProps {
 /** Closing the dialog keeps an unused link valid, but refuses a device that awaits confirmation. */
 export function PairingDialog(props: OfferProps & { readonly onClose: () => void }) {
   const { endLinking } = useActions();
-  const { kind, route } = props.offer;
-  const title = route === 'computer' ? t.devices.linkComputer : t.devices.addPhone;
+  const { kind, medium } = props.offer;
+  const title = medium === 'computer' ? t.devices.linkComputer : t.devices.addPhone;
   const close = (): void => {
     if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endLinking();
     props.onClose();
@@ -67,10 +67,10 @@ function Step({ devices, offer, onRetire }: OfferProps) {
     case 'waiting':
       return (
         <>
-          {offer.route === 'computer' ? (
+          {offer.medium === 'computer' ? (
             <LinkToCopy link={offer.link} />
           ) : (
-            <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
+            <PhoneCode link={offer.link} medium={offer.medium} media={devices.media} />
           )}
           <p>{texts.terms(formatTime(offer.until))}</p>
           <p className="field-hint">{texts.olderApps}</p>
@@ -103,7 +103,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
       return (
         <>
           <p role="status">{texts.linked(deviceName(offer))}</p>
-          {offer.route === 'site' && <p>{texts.allowNotifications}</p>}
+          {offer.medium === 'site' && <p>{texts.allowNotifications}</p>}
           <LeftOutGroups groups={devices.leftOut} />
           <Predecessors list={devices.list} onRetire={onRetire} />
           <div className="dialog-actions">{end(texts.done)}</div>
@@ -115,7 +115,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
           <p role="alert">{offer.message}</p>
           <div className="dialog-actions">
             {end(t.common.cancel)}
-            <Button look="primary" onClick={() => void createPairingLink({ route: offer.route })}>
+            <Button look="primary" onClick={() => void createPairingLink({ medium: offer.medium })}>
               {texts.again}
             </Button>
           </div>
@@ -149,23 +149,23 @@ function LinkToCopy({ link }: { readonly link: string }) {
 
 function PhoneCode(props: {
   readonly link: string;
-  readonly route: 'wifi' | 'site';
-  readonly routes: DevicesView['routes'];
+  readonly medium: 'wifi' | 'site';
+  readonly media: DevicesView['media'];
 }) {
   const { createPairingLink } = useActions();
   const texts = t.devices.offer;
-  const choices = props.routes.filter((route) => route !== 'computer');
+  const choices = props.media.filter((medium) => medium !== 'computer');
   return (
     <>
       {choices.length > 1 && (
         <div className="device-links">
-          {choices.map((route) => (
+          {choices.map((medium) => (
             <ToggleField
-              key={route}
-              radioGroup="route"
-              label={texts.routes[route]}
-              checked={route === props.route}
-              onChange={() => void createPairingLink({ route })}
+              key={medium}
+              radioGroup="medium"
+              label={texts.media[medium]}
+              checked={medium === props.medium}
+              onChange={() => void createPairingLink({ medium })}
             />
           ))}
         </div>
@@ -173,8 +173,8 @@ function PhoneCode(props: {
       <div className="device-code">
         <QrCode text={props.link} label={texts.code} />
       </div>
-      <p>{texts.scan[props.route]}</p>
-      {props.route === 'wifi' && <p className="field-hint">{texts.trust}</p>}
+      <p>{texts.scan[props.medium]}</p>
+      {props.medium === 'wifi' && <p className="field-hint">{texts.trust}</p>}
     </>
   );
 }

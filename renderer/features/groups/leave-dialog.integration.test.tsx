@@ -49,7 +49,7 @@ test.each([
     openInvites: 0,
   };
   const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
-  const devices = { list: [phone], routes: [], ...idle };
+  const devices = { list: [phone], media: [], ...idle };
   renderApp(createFakeBridge({ app: appView({ groups, devices }) }));
   await askToLeave(0);
   expect(screen.queryByText(t.devices.leavesAll) !== null).toBe(isSaid);

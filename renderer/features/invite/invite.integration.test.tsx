@@ -139,13 +139,13 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   const own = (...kinds) => {
     const list = kinds.map((kind) => ({ id: kind, kind, name: kind, isSelf: true }));
     const offer =
-      kinds.length > 1 ? null : { kind: 'waiting', route: 'site', link: onSite, until: 0 };
-    const devices = { list, routes: ['site'], leftOut: [], withheld: [], offer, request: null };
+      kinds.length > 1 ? null : { kind: 'waiting', medium: 'site', link: onSite, until: 0 };
+    const devices = { list, media: ['site'], leftOut: [], withheld: [], offer, request: null };
     act(() => fake.emit('app-changed', appView({ devices })));
   };
   own('computer');
   await press(t.mailbox.invite.addPhone);
-  expect(asked(fake, 'createPairingLink')).toMatchObject([{ args: { route: 'site' } }]);
+  expect(asked(fake, 'createPairingLink')).toMatchObject([{ args: { medium: 'site' } }]);
   await screen.findByRole('img', { name: t.devices.offer.code });
   own('computer', 'phone');
   await screen.findByRole('button', { name: t.invite.copy });

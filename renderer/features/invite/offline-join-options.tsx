@@ -16,13 +16,13 @@ export function OfflineJoinOptions({
   const { createPairingLink, openDialog } = useActions();
   const isOffered = useChat(
     ({ app: { devices } }) =>
-      devices?.routes.includes('site') === true &&
+      devices?.media.includes('site') === true &&
       devices.list.every(({ kind }) => kind === 'computer'),
   );
   if (!isOffered || !isSiteLink(link))
     return <p className="invite-hosts">{t.mailbox.invite.anyTime}</p>;
   const add = (): void => {
-    void createPairingLink({ route: 'site' });
+    void createPairingLink({ medium: 'site' });
     openDialog({ kind: 'devices', returnTo: 'invite' });
   };
   return (

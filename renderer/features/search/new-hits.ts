@@ -93,7 +93,7 @@ const matches = new WeakMap<
 /** Whether a hit's message was deleted or hidden after the search, including by a pending record. */
 export function isGoneSince(conversation: ConversationState, { row }: AnyHit): boolean {
   if (row.kind !== 'text' || !('seq' in row)) return false;
-  // In a topic view, this position holds a different row.
+  // In a topic view, this index holds a different row.
   const loaded = finalRowAt(conversation, row.rowIndex);
   const current = loaded?.id === row.id ? loaded : row;
   return isErasedOrHidden(rowAfter(current, conversation.foldedPending.changes.get(row.id) ?? []));

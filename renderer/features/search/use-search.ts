@@ -24,7 +24,7 @@ const PREFETCH_DISTANCE = 10;
 interface Result extends SearchResult {
   readonly query: string;
   readonly hasOlder: boolean;
-  /** The row generation to which the hits' positions refer. */
+  /** The row generation to which the hits' row indexes refer. */
   readonly rowGeneration: number;
   /** Highest final sequence number covered; 0 while older messages are still being indexed. */
   readonly searched: Seq;

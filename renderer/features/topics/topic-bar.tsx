@@ -16,7 +16,7 @@ import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import './topic-bar.css';
 
 export function TopicBar() {
-  const { run, showTopic } = useActions();
+  const { run, selectTopic } = useActions();
   const topics = useChat(topicsIn);
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
@@ -37,7 +37,7 @@ export function TopicBar() {
           type="button"
           className="topic"
           aria-current={shown === undefined}
-          onClick={() => void showTopic({ topic: null })}
+          onClick={() => void selectTopic({ topic: null })}
         >
           {t.topics.everything}
           <DraftMark topic={null} />
@@ -52,7 +52,11 @@ export function TopicBar() {
       {closed.length > 0 && (
         <MenuButton label={t.topics.closedOnes} icon={<Lock size={16} aria-hidden />}>
           {closed.map(({ id, name }) => (
-            <Menu.Item key={id} className="menu-item" onClick={() => void showTopic({ topic: id })}>
+            <Menu.Item
+              key={id}
+              className="menu-item"
+              onClick={() => void selectTopic({ topic: id })}
+            >
               <bdi>{sanitizeLine(name)}</bdi>
             </Menu.Item>
           ))}
@@ -72,7 +76,7 @@ export function TopicBar() {
 }
 
 function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
-  const { showTopic } = useActions();
+  const { selectTopic } = useActions();
   const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic.id));
   // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
@@ -89,7 +93,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       className="topic"
       aria-current={isShown}
       data-muted={isMuted}
-      onClick={() => void showTopic({ topic: topic.id })}
+      onClick={() => void selectTopic({ topic: topic.id })}
     >
       <bdi className="truncate">{sanitizeLine(topic.name)}</bdi>
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}

@@ -14,7 +14,7 @@ import './topic-bar.css';
 /** A click filters the conversation to this topic. Hidden while that filter is active. */
 export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable: boolean }) {
   const { isTabbable, topic } = props;
-  const { showTopic } = useActions();
+  const { selectTopic } = useActions();
   const name = useChat((state) =>
     state.conversation.topic === topic ? '' : sanitizeLine(topicById(state, topic)?.name ?? ''),
   );
@@ -25,7 +25,7 @@ export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable
       className="row-topic truncate"
       title={t.topics.show(name)}
       tabIndex={isTabbable ? 0 : -1}
-      onClick={() => void showTopic({ topic })}
+      onClick={() => void selectTopic({ topic })}
     >
       <bdi>{name}</bdi>
     </button>
@@ -64,11 +64,11 @@ export function MoveToTopicMenu(props: { readonly message: TextRow }) {
 
 /** Creates a topic and switches to it. */
 export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
-  const { getOrCreateTopic, showTopic } = useActions();
+  const { getOrCreateTopic, selectTopic } = useActions();
 
   async function open(name: string) {
     const opened = await getOrCreateTopic({ name });
-    if (opened.ok) await showTopic({ topic: opened.value });
+    if (opened.ok) await selectTopic({ topic: opened.value });
     return opened;
   }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { conversationOf, joinedRow, keyOf, SAMPLE_NOW, textRow } from '../../testing/samples.ts';
 import { conversationFromSnapshot } from './conversation.ts';
-import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';
+import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import { latestTimestampsAbove } from './rows.ts';
 
 const [YESTERDAY, TODAY] = [SAMPLE_NOW - DAY_MS, SAMPLE_NOW];
@@ -24,7 +24,7 @@ test.each([
   ['JJjjj', [null, null, [], [], [3, 4, 5]]],
 ])('three or more joins of one day share a line: %s', (letters, lines) => {
   const conversation = conversationFrom(letters);
-  expect(lines.map((_, index) => foldedJoinsAt(conversation, index + 1))).toEqual(
+  expect(lines.map((_, index) => collapsedJoinsAt(conversation, index + 1))).toEqual(
     lines.map((ids) => ids?.map((id) => keyOf(id)) ?? null),
   );
 });

@@ -8,7 +8,7 @@ import { type ConversationState, finalRowAt } from './conversation.ts';
  * Collapses three or more consecutive join rows of one day. Returns everybody who joined for the last row, an empty array for the earlier
  * rows, and null for a row that is not collapsed.
  */
-export function foldedJoinsAt(
+export function collapsedJoinsAt(
   conversation: ConversationState,
   rowIndex: RowIndex,
 ): readonly PersonKey[] | null {

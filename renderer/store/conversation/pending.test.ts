@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findNewHits } from '../../features/search/new-hits.ts';
 import { EMPTY_CONVERSATION, withOrder, withPendingMessages } from './conversation.ts';
-import { totalRowCount, rowWithContext } from './rows.ts';
+import { totalRowCount, rowWithNeighbours } from './rows.ts';
 
 const idOf = (n) => `message ${n}`;
 const keyOf = (n) => `member ${n}`;
@@ -25,7 +25,7 @@ const timesIn = ({ foldedPending }) => foldedPending.rows.map(({ sentAt }) => se
 const gapsIn = (conversation) =>
   Array.from(
     { length: totalRowCount(conversation) },
-    (_, i) => rowWithContext(conversation, i + 1).isBelowHistoryGap,
+    (_, i) => rowWithNeighbours(conversation, i + 1).isBelowHistoryGap,
   );
 
 test('detached messages stand below one gap line, until they are attached', () => {

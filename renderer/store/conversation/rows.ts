@@ -26,7 +26,7 @@ import type {
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
-import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';
+import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
@@ -95,12 +95,12 @@ export type ShownRow = MessageRow | SystemRow | PlaceholderRow;
 
 const PLACEHOLDER: PlaceholderRow = { kind: 'placeholder' };
 
-/** Final rows come first, then pending ones. Positions start at 1. */
+/** Final rows come first, then pending ones. Row indexes start at 1. */
 export function totalRowCount({ foldedPending, rowCount }: ConversationState): number {
   return rowCount + foldedPending.rows.length;
 }
 
-/** The row to display at a position: final, pending, or a placeholder if it is not loaded. */
+/** The row to display at an index: final, pending, or a placeholder if it is not loaded. */
 export function rowAt(conversation: ConversationState, rowIndex: RowIndex): ShownRow {
   const { foldedPending, rowCount } = conversation;
   if (rowIndex > rowCount) {
@@ -124,7 +124,7 @@ export interface RowWithNeighbours {
   /** Members whose pending admission is shown directly above or below the row. */
   readonly joinedAbove: readonly PersonKey[] | undefined;
   readonly joinedBelow: readonly PersonKey[] | undefined;
-  /** See {@link foldedJoinsAt}. */
+  /** See {@link collapsedJoinsAt}. */
   readonly collapsedJoins: readonly PersonKey[] | null;
   /** See {@link calendarTimeAt}. */
   readonly calendarTime: number;
@@ -136,7 +136,7 @@ export interface RowWithNeighbours {
   readonly isBelowTrailingProtocol: boolean;
 }
 
-export function rowWithContext(
+export function rowWithNeighbours(
   conversation: ConversationState,
   rowIndex: RowIndex,
 ): RowWithNeighbours {
@@ -147,7 +147,7 @@ export function rowWithContext(
     above: rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1),
     joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
     joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
-    collapsedJoins: foldedJoinsAt(conversation, rowIndex),
+    collapsedJoins: collapsedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
     trailingSummary: rowIndex === conversation.rowCount ? conversation.trailingSummary : null,
@@ -156,7 +156,7 @@ export function rowWithContext(
   };
 }
 
-/** The position of the newest loaded message; system rows may follow it. */
+/** The index of the newest loaded message; system rows may follow it. */
 export function newestMessageIndex(conversation: ConversationState): RowIndex {
   let rowIndex = totalRowCount(conversation);
   while (rowIndex > 1 && rowAt(conversation, rowIndex).kind === 'system') rowIndex -= 1;
@@ -189,7 +189,7 @@ export function newestOwnMessage(
   return found;
 }
 
-/** An inclusive range of row positions. */
+/** An inclusive range of row indexes. */
 export interface RowRange {
   readonly from: RowIndex;
   readonly to: RowIndex;
@@ -262,7 +262,7 @@ function toMessageRow(
 }
 
 /**
- * For each position in a range, the latest timestamp of any loaded row above it; 0 if there is none. Timestamps from
+ * For each row index in a range, the latest timestamp of any loaded row above it; 0 if there is none. Timestamps from
  * `until` on are ignored: they come from a wrong clock or a malicious peer. Scans the range and one page; other pages
  * cost one cached number each, unless they contain a future timestamp.
  */

@@ -1,5 +1,5 @@
 /**
- * The band: the range of row positions that the virtual list lays out. A browser cannot lay out a million rows, since
+ * The band: the range of row indexes that the virtual list lays out. A browser cannot lay out a million rows, since
  * an element is at most about 33 million pixels high. The band slides before the viewport nears its edge; rows keep
  * their keys, so the scroll position is preserved. Pure.
  */

@@ -40,7 +40,7 @@ export const devices = {
     leavesAll: 'Deine anderen Geräte verlassen sie auch.',
     offer: {
       preparing: 'Der Link wird erstellt …',
-      routes: { wifi: 'In diesem WLAN', site: 'Überall' },
+      media: { wifi: 'In diesem WLAN', site: 'Überall' },
       scan: {
         wifi: 'Richte die Kamera deines Handys auf diesen Code. Das Handy muss im selben WLAN sein und erreicht deine Gruppen nur, solange Lockstep hier läuft.',
         site: 'Richte die Kamera deines Handys auf diesen Code und öffne die Adresse, die sie zeigt.',

@@ -36,7 +36,7 @@ export const devices = {
     leavesAll: 'Your other devices leave it, too.',
     offer: {
       preparing: 'Making a link…',
-      routes: { wifi: 'In this Wi-Fi', site: 'Anywhere' },
+      media: { wifi: 'In this Wi-Fi', site: 'Anywhere' },
       scan: {
         wifi: 'Point your phone’s camera at this code. The phone must be in the same Wi-Fi, and reaches your groups only while Lockstep runs here.',
         site: 'Point your phone’s camera at this code, and open the address that it shows.',

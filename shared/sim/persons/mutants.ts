@@ -24,8 +24,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'kind-is-not-signed': {
     file: '../record/membership.ts',
-    find: 'writeTerms(writer, terms);',
-    replace: 'writeTerms(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
+    find: 'writeKeyAndTerms(writer, terms);',
+    replace: 'writeKeyAndTerms(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
   },
   'removal-spares-linked-devices': {
     file: '../record/roster/roster-state.ts',

@@ -59,7 +59,7 @@ test('it is shown in its topic', async () => {
   const late = { ...LATE, topic: TRIP.id };
   fake.emit('message-durable', late);
   expect(fake.requests).toContainEqual({
-    name: 'showTopic',
+    name: 'selectTopic',
     args: { group: 'lake', topic: TRIP.id },
   });
   const conversation = conversationOf([], { rowGeneration: 2, topic: TRIP.id });

@@ -56,7 +56,7 @@ function followMessage(
       if (pending === undefined) stop();
       once(`jump ${rowIndexOf(conversation, message)}`, () => actions.goToMessage(message));
     } else {
-      once(`topic ${topic}`, () => void actions.showTopic({ topic: topic ?? null }));
+      once(`topic ${topic}`, () => void actions.selectTopic({ topic: topic ?? null }));
     }
   }
 

@@ -249,7 +249,7 @@ export class BrowserHost {
     await this.#firstScreenReady;
     const session = this.#manager.get(ref);
     if (this.#window.selected !== ref) this.#window.select(ref);
-    await session?.whenStarted();
+    await session?.opener.whenStarted();
     return null;
   }
 
@@ -359,6 +359,6 @@ export class BrowserHost {
     const first = storedGroup ?? this.#settingsStore.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
-    if (first === storedGroup) await this.#manager.get(first.ref)?.reopen();
+    if (first === storedGroup) await this.#manager.get(first.ref)?.opener.reopenGroup();
   }
 }

@@ -63,7 +63,7 @@ async function browser({ isAdmitted = true } = {}) {
   await store.saveMetadata(METADATA);
   if (isAdmitted) await store.saveGroup(GROUP, null);
   const write = (...ops) => store.write({ number: 1, ops, urgent: true });
-  return { ...handlers, load, saved, store, write };
+  return { ...handlers, load, nodes, saved, store, write };
 }
 
 test('restores the key, the promise, own files, and own messages that are not final', async () => {
@@ -89,6 +89,13 @@ test('restores the key of a browser that still waits for its admission', async (
   const { load, store } = await browser({ isAdmitted: false });
   await store.close();
   expect((await load()).stored).toEqual({ metadata: METADATA, group: null, durable: null });
+});
+
+test('the metadata keep the keys that released versions have stored', async () => {
+  const { nodes, store } = await browser();
+  await store.close();
+  const { usesNatTraversal: anywhere, ...others } = METADATA;
+  expect(nodes.get('/g/membership').value.metadata).toEqual({ ...others, anywhere });
 });
 
 test('acknowledges a message only once the membership is on disk, and forgets a refused one', async () => {

@@ -5,6 +5,7 @@
  * A write reaches the log only after the membership is on disk, so no write is acknowledged before that.
  */
 import type {
+  FolderMetadata,
   LogStore,
   LogStoreHandlers,
   LogStoreOpener,
@@ -12,11 +13,18 @@ import type {
 } from '../../../main/peer/storage/log-store.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { PeerError } from '../../../shared/model.ts';
+import { fromFormat, type InFormat, toFormat } from '../../../shared/util/rename-keys.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 import { type StoredMembership, MembershipTracker, restoringOps } from './membership-tracker.ts';
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
+
+const METADATA_NAMES = { usesNatTraversal: 'anywhere' } as const;
+
+type MembershipDocument = Omit<StoredMembership, 'metadata'> & {
+  readonly metadata: InFormat<FolderMetadata, typeof METADATA_NAMES> | null;
+};
 
 export function withMembershipBackup(
   openLog: LogStoreOpener,
@@ -35,21 +43,28 @@ export function withMembershipBackup(
 
 function readMembership(tree: Documents, path: string): StoredMembership | null {
   const node = tree.get(path);
-  return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
+  const value = node?.kind === 'document' ? (node.value as MembershipDocument | null) : null;
+  return (
+    value && { ...value, metadata: value.metadata && fromFormat(value.metadata, METADATA_NAMES) }
+  );
 }
 
 /** Rolls back to the old membership if the write fails, so that a message that was reported as refused is not sent later. */
 async function writeMembership(
   tree: Documents,
   path: string,
-  value: StoredMembership,
+  membership: StoredMembership,
 ): Promise<void> {
-  const before = readMembership(tree, path);
+  const before = tree.get(path) ?? { kind: 'document', value: null };
+  const value = {
+    ...membership,
+    metadata: membership.metadata && toFormat(membership.metadata, METADATA_NAMES),
+  };
   tree.set(path, { kind: 'document', value });
   try {
     await tree.saved();
   } catch (error) {
-    tree.set(path, { kind: 'document', value: before });
+    tree.set(path, before);
     throw error;
   }
 }

@@ -20,7 +20,7 @@ import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
-/** Persisted in IndexedDB in this shape, so fields may be added but never renamed or changed. */
+/** Persisted in IndexedDB: a field that is renamed, at any depth, must be translated in membership-store.ts. */
 export interface StoredMembership {
   readonly metadata: FolderMetadata | null;
   readonly group: StoredGroup | null;

@@ -1,6 +1,7 @@
 /** JSON commands for the user's other devices. A device is identified by its public key. */
 import * as v from 'valibot';
 import { devicesOf, personKeyOf } from '../../../../shared/persons.ts';
+import { memberToJson } from '../../../../shared/status/json.ts';
 import {
   fieldlessCommand,
   jsonCommand,
@@ -22,7 +23,9 @@ export function jsonDeviceCommands(): JsonCommandTable {
     devices: fieldlessCommand(({ events, peer, correlationId }) => {
       const status = peer.status();
       const person = personKeyOf(status);
-      const devices = devicesOf(person, status.members).map((device) => ({ ...device, person }));
+      const devices = devicesOf(person, status.members).map((device) =>
+        memberToJson({ ...device, person }),
+      );
       events.reply('devices', { person, devices, invites: peer.devices.invites() }, correlationId);
     }),
     retire: recordCommand(
@@ -30,7 +33,7 @@ export function jsonDeviceCommands(): JsonCommandTable {
         device: stringField('"retire" needs the key of a "device"'),
         lost: v.optional(v.boolean('"lost" is true or false'), false),
       }),
-      ({ device, lost }, { peer }) => peer.devices.retire({ device, isLost: lost }),
+      ({ device, lost }, { peer }) => peer.devices.retire({ device, force: lost }),
     ),
   };
 }

@@ -1,7 +1,7 @@
 /** Whole apps without their windows, in the test's process: real peers, SQLite and settings. They can quit, crash and start again. */
 import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
-import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import type { DevicesView, PairingMedium } from '../../../../shared/ipc/devices.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import { hasLeftOrWasRemoved } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
@@ -226,8 +226,8 @@ export class TestApp {
     group.readTracker.state.markRead({ seq: group.snapshot().conversation.seq });
   }
 
-  async offerLink(route: LinkRoute = 'computer'): Promise<string> {
-    await this.devices.requests.createPairingLink({ route });
+  async offerLink(medium: PairingMedium = 'computer'): Promise<string> {
+    await this.devices.requests.createPairingLink({ medium });
     const { offer } = this.view;
     return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
   }

@@ -22,6 +22,6 @@ export function measureDuration(
     onDuration(player.duration);
   };
   player.addEventListener('durationchange', onChange);
-  // A playing element reaches the end without seeking.
+  // Seeking past the end makes the browser compute the duration. Don't seek during playback, which gets there anyway.
   if (player.paused) player.currentTime = PAST_THE_END;
 }

@@ -14,12 +14,12 @@ import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { ForkRequest } from '../../peer/peer-options.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import type { GroupSettings, StoredJoin } from '../settings/settings-schema.ts';
-import { type JoinRoute, joinRouteOf } from './join-route.ts';
+import { type JoinTarget, joinTargetOf } from './join-target.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 export interface OpenParams {
   /** Of kind `address` when founding or reopening. */
-  readonly route: JoinRoute;
+  readonly target: JoinTarget;
   readonly profile: Omit<PeerProfile, 'name'> & {
     /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
@@ -50,7 +50,7 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
 
 export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
-    route: joinRouteOf({}),
+    target: joinTargetOf({}),
     usesNatTraversal: null,
     profile: { ...requested, id: requested.id ?? FOUNDER_ID },
     isIdUserTyped: requested.id !== null,
@@ -59,10 +59,10 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
   };
 }
 
-export function joinParams(requested: RequestedProfile, route: JoinRoute): OpenParams {
-  const seeds = [...route.seeds, ...(route.link?.seeds ?? [])];
+export function joinParams(requested: RequestedProfile, target: JoinTarget): OpenParams {
+  const seeds = [...target.seeds, ...(target.invite?.seeds ?? [])];
   return {
-    route,
+    target,
     groupName: null,
     usesNatTraversal: null,
     profile: { ...requested, id: requested.id ?? randomJoinerId() },
@@ -77,7 +77,7 @@ export function joinParams(requested: RequestedProfile, route: JoinRoute): OpenP
  */
 export function resumeJoinParams(join: StoredJoin): OpenParams {
   const { host, id, name, pickedId = null } = join;
-  const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, joinRouteOf(join));
+  const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, joinTargetOf(join));
   return { ...params, isIdUserTyped: id !== null };
 }
 
@@ -91,7 +91,7 @@ export function reopenParams(
   // dials them.
   const profile = { id, name: null, host, port: 0, ...profileOverrides };
   return {
-    route: joinRouteOf({ seeds }),
+    target: joinTargetOf({ seeds }),
     groupName: null,
     usesNatTraversal: usesNatTraversal ?? null,
     profile,
@@ -102,7 +102,7 @@ export function reopenParams(
 }
 
 /** The values that the user entered, to prefill the form again. */
-export function prefillOf({ isIdUserTyped, profile, route }: OpenParams): Prefill {
+export function prefillOf({ isIdUserTyped, profile, target }: OpenParams): Prefill {
   const { host, id, name, port } = profile;
   const requested = {
     id: isIdUserTyped ? id : null,
@@ -110,16 +110,16 @@ export function prefillOf({ isIdUserTyped, profile, route }: OpenParams): Prefil
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...requested, invite: route.kind === 'invite' ? route.text : '' };
+  return { ...requested, invite: target.kind === 'invite' ? target.url : '' };
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
-export function inviteSummary({ link, text }: JoinRoute): NonNullable<JoiningPhase['invited']> {
-  if (link === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, bearerInvite } = link;
+export function inviteSummary({ invite, url }: JoinTarget): NonNullable<JoiningPhase['invited']> {
+  if (invite === null) return { by: '', to: '', until: 0 };
+  const { by = '', name, people, bearerInvite } = invite;
   // The maker of a device link is the user.
   return {
-    by: hasDeviceInvite(text) ? '' : by,
+    by: hasDeviceInvite(url) ? '' : by,
     to: name,
     ...(people && { people }),
     until: bearerInvite.invite.until,

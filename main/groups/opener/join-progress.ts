@@ -31,8 +31,8 @@ export class JoinProgress {
   }
 
   get phase(): JoiningPhase {
-    const { route, joinLabel } = this.#params;
-    const invited = route.kind !== 'address' && { invited: inviteSummary(route) };
+    const { target, joinLabel } = this.#params;
+    const invited = target.kind !== 'address' && { invited: inviteSummary(target) };
     return {
       kind: 'joining',
       joinLabel,
@@ -68,7 +68,7 @@ export class JoinProgress {
 
   #applyUnreachable(error: PeerError): boolean {
     // Ignore a wrong host if the invite also has a DHT address, because a wrong local address fails before the DHT has answered.
-    const seeds = this.#params.route.link?.seeds ?? [];
+    const seeds = this.#params.target.invite?.seeds ?? [];
     if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
