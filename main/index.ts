@@ -64,7 +64,7 @@ import { suspendOnSleep } from './app/system/sleep.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
-import { Updates } from './app/updates/updates.ts';
+import { UpdateChecker } from './app/updates/updates.ts';
 import { setMenu } from './app/window/menu.ts';
 import { configureSpellCheck } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
@@ -429,11 +429,11 @@ function openWebRtc(): ReturnType<typeof createWebRtcAnswerer> {
 }
 
 /** Starts checking for updates, if this build has a release URL. */
-function openUpdates(changed: () => void): Updates {
+function openUpdates(changed: () => void): UpdateChecker {
   const canSelfInstall = canInstall(process.resourcesPath);
   const loadUpdater = async () =>
     (await import('./app/updates/updater.ts')).createUpdater(logger, canSelfInstall);
-  const updates = new Updates({
+  const updates = new UpdateChecker({
     load: releases === null ? null : loadUpdater,
     canInstall: canSelfInstall,
     quit: () => app.quit(),

@@ -1006,7 +1006,7 @@ describe('groups', () => {
     await userEvent.click(await screen.findByRole('button', { name: /^Chiara/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
     // Another admin removes the member first.
-    const left = members.map((one) => (one.key === keyOf(3) ? { ...one, removed: true } : one));
+    const left = members.map((one) => (one.key === keyOf(3) ? { ...one, excluded: true } : one));
     act(() => fake.emit('status-changed', status({ members: left as typeof members })));
     expect(screen.queryByRole('dialog')).toBeNull();
     const people = within(screen.getByRole('tabpanel', { name: 'People' }));

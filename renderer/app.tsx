@@ -102,7 +102,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     location.hash === START_GROUP_FRAGMENT ? { mode: 'start' } : {},
   );
   const earlyChat = useChat(chatAwaitingAdmissionId);
-  const isLinking = useChat(({ app }) => (app.devices?.request ?? null) !== null);
+  const isLinking = useChat(({ app }) => (app.devices?.responder ?? null) !== null);
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;
   useEffect(() => {

@@ -18,7 +18,7 @@ test('lists the members whose apps lack a feature, except former members', () =>
     { ...member, name: 'has another one', features: 2 },
     { ...member, name: 'has the first release', voter: false },
     { ...member, name: 'has left', departed: true },
-    { ...member, name: 'was removed', removed: true },
+    { ...member, name: 'was removed', excluded: true },
     { ...member, name: 'was never let in', uninvited: true },
   ];
   expect(membersWithout(2, members).map(({ name }) => name)).toEqual([

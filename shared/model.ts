@@ -172,7 +172,7 @@ export interface MemberDevice extends Member {
   readonly linkedBy?: PeerKey;
   /** When the device was linked, by the admitting member's clock: milliseconds since 1970. */
   readonly linkedAt?: number;
-  /** Set together with `removed` if the device is retired while its person remains a member. */
+  /** Set together with `excluded` if the device is retired while its person remains a member. */
   readonly retired?: true;
   /** The member is in the newest voter set. */
   readonly voter: boolean;
@@ -188,9 +188,9 @@ export interface MemberDevice extends Member {
   /** The member can remove others and appoint admins. */
   readonly admin?: true;
   /** An admin has removed the member, or the device is retired. */
-  readonly removed?: true;
+  readonly excluded?: true;
   /** The person who removed the member or retired the device. */
-  readonly removedBy?: PersonKey;
+  readonly excludedBy?: PersonKey;
   /** The log has no admission for this member. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
   /** Features of the member's app (features.ts); absent if it has none. */
@@ -217,20 +217,20 @@ export interface MemberPerson extends Omit<
   readonly key: PersonKey;
 }
 
-type Standing = Pick<MemberDevice, 'departed' | 'removed' | 'uninvited'>;
+type Standing = Pick<MemberDevice, 'departed' | 'excluded' | 'uninvited'>;
 
 /** Whether the device may connect and write: it was admitted, and is neither removed nor retired. One that has left may return. */
-export function isAuthorised({ removed, uninvited }: Standing): boolean {
-  return removed !== true && uninvited !== true;
+export function isAuthorised({ excluded, uninvited }: Standing): boolean {
+  return excluded !== true && uninvited !== true;
 }
 
-export function hasLeftOrWasRemoved({ departed, removed }: Standing): boolean {
-  return departed === true || removed === true;
+export function isFormerMember({ departed, excluded }: Standing): boolean {
+  return departed === true || excluded === true;
 }
 
 /** Whether the member was admitted, and has neither left nor been removed. */
 export function isCurrentMember(member: Standing): boolean {
-  return isAuthorised(member) && !hasLeftOrWasRemoved(member);
+  return isAuthorised(member) && !isFormerMember(member);
 }
 
 /** Whether a peer is connected, and the failure detector does not suspect it. */

@@ -1,4 +1,5 @@
-import { isMentioned, notifies } from './mute.ts';
+import { isMentioned } from './mentions.ts';
+import { notifies } from './mute.ts';
 import { expect, test } from 'vitest';
 
 test.each([

@@ -1,5 +1,4 @@
 /** Which messages notify, on the desktop and by push: a group's notification level, overridden for a while by a timed mute. */
-import type { Mention, PersonKey } from './model.ts';
 import { DAY_MS, HOUR_MS } from './util/durations.ts';
 
 /** Notification level: none, mentions and replies only, or all messages. */
@@ -31,15 +30,4 @@ export function notificationLevelAt(mute: StoredMute, now: number): Notification
 /** `isMention`: the message mentions the user, or replies to one of their messages. */
 export function notifies(level: NotificationLevel, isMention: boolean): boolean {
   return level === 'all' || (level === 'calls' && isMention);
-}
-
-/** An unsigned text may be forged, so it mentions nobody. */
-export function isMentioned(
-  {
-    hasInvalidSignature,
-    mentions = [],
-  }: { readonly hasInvalidSignature?: true; readonly mentions?: readonly Mention[] },
-  person: PersonKey,
-): boolean {
-  return hasInvalidSignature !== true && mentions.some(({ who }) => who === null || who === person);
 }

@@ -1,12 +1,7 @@
 /** Mentions and the disambiguation of display names. */
+import { mentionCandidates, mentionsIn } from './mentions.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
-import {
-  displayNamesOf,
-  mentionCandidates,
-  mentionsIn,
-  seniorNamesakeOf,
-  windowNamesOf,
-} from './names.ts';
+import { displayNamesOf, seniorNamesakeOf, windowNamesOf } from './names.ts';
 import { expect, test } from 'vitest';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
@@ -181,21 +176,21 @@ test.each([
 });
 
 test.each([
-  [[{ removed: true }], ['Ben']],
+  [[{ excluded: true }], ['Ben']],
   [
-    [{ removed: true }, {}, {}],
+    [{ excluded: true }, {}, {}],
     ['Ben (1)', 'Ben', 'Ben (3)'],
   ],
   [
-    [{ removed: true }, { removed: true }, {}],
+    [{ excluded: true }, { excluded: true }, {}],
     ['Ben (1)', 'Ben (2)', 'Ben'],
   ],
   [
-    [{}, { removed: true }, {}],
+    [{}, { excluded: true }, {}],
     ['Ben', 'Ben (2)', 'Ben (3)'],
   ],
   [
-    [{ removed: true }, {}, { name: 'Ben (1)' }],
+    [{ excluded: true }, {}, { name: 'Ben (1)' }],
     ['Ben (1)', 'Ben', 'Ben (1) (1)'],
   ],
 ])('a removal frees a name in the window: %j', (fields, names) => {

@@ -2,7 +2,7 @@
 import {
   type DeviceOrPersonKey,
   firstDeviceOf,
-  hasLeftOrWasRemoved,
+  isFormerMember,
   type MemberDevice,
   type MemberPerson,
   type PeerId,
@@ -74,14 +74,14 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
   const first = devices.find((device) => device.key === firstDeviceOf(key));
   if (first !== undefined && devices.length === 1 && first.retired !== true)
     return { ...first, key };
-  const current = devices.filter((member) => !hasLeftOrWasRemoved(member));
+  const current = devices.filter((member) => !isFormerMember(member));
   const primary =
     current.find(({ learner }) => learner !== true) ??
     current[0] ??
     devices.find(({ retired }) => retired !== true);
   const { address, admittedAt, id, invitedBy, name, nameSeq } =
     primary ?? (devices[0] as MemberDevice);
-  const { admin, departed, learner, removed, removedBy } = primary ?? {};
+  const { admin, departed, learner, excluded, excludedBy } = primary ?? {};
   const { admissionSeq, invitedWith, joinSeq } = first ?? {};
   const { colour, picture } = primary ?? (devices[0] as MemberDevice);
   const optionalFields = {
@@ -95,10 +95,10 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberPerson 
     invitedWith,
     joinSeq,
     learner,
-    removed,
-    removedBy,
+    excluded,
+    excludedBy,
     nameSeq,
-  };
+  } satisfies Partial<Record<keyof MemberPerson, unknown>>;
   return {
     key,
     id,

@@ -40,7 +40,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await ada.page.keyboard.press('Escape');
 
   await ben.page.getByRole('button', { name: t.settings.title }).click();
-  await ben.page.getByLabel(t.settings.showReading).uncheck();
+  await ben.page.getByLabel(t.settings.readReceipts).uncheck();
   await ben.saveScreenshots('settings');
   await ben.page.keyboard.press('Escape');
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startVoter } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { hasLeftOrWasRemoved } from '../../shared/model.ts';
+import { isFormerMember } from '../../shared/model.ts';
 import { axeViolations } from './axe.ts';
 import { finalTexts, groupOnSite, joinOnSite, shownTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
@@ -123,7 +123,7 @@ test('a browser whose storage was erased comes back by its recovery file, throug
   await button(app, restore.next).click();
   await button(app, restore.go).click();
   await expect.poll(() => shownTexts(phone)).toEqual(['Before']);
-  const current = () => ada.status().members.filter((member) => !hasLeftOrWasRemoved(member));
+  const current = () => ada.status().members.filter((member) => !isFormerMember(member));
   await expect
     .poll(() =>
       current()

@@ -12,7 +12,7 @@ import { copyOfFolder, SILENT, startPeer, until, valueOf } from '../../main/peer
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { webSockets } from '../../main/platform/websocket.ts';
-import { hasLeftOrWasRemoved } from '../../shared/model.ts';
+import { isFormerMember } from '../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../shared/persons.ts';
 import { releasesSince } from './releases.ts';
 
@@ -131,9 +131,7 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
       const own = fresh.status('Choir');
       const devices = devicesOf(personKeyOf(own), ben.status('Choir').members);
       expect(devices).toHaveLength(3);
-      expect(devices.filter((member) => !hasLeftOrWasRemoved(member))).toMatchObject([
-        { key: own.key },
-      ]);
+      expect(devices.filter((member) => !isFormerMember(member))).toMatchObject([{ key: own.key }]);
     });
     expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);
   });

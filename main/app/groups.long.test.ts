@@ -721,7 +721,7 @@ describe('joining', () => {
     // No member was connected, and the link's addresses may be newer.
     expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
     const { id, key } = statusAt(1);
-    const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
+    const self = { id, key, name: 'Ada', address: '', voter: false, excluded: true } as const;
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), members: [self] } });
     expect(manager.findByInvite(link)).toBeNull();
     fakePeer.emit({ kind: 'status', status: statusAt(1) });

@@ -61,7 +61,7 @@ test.each<[string, unknown, unknown]>([
   const asked = ask(frame, link, mainFrame === undefined ? frame : mainFrame);
   await expect(asked).rejects.toThrow('Lockstep could not do that. The log says why.');
   expect(opened).toEqual([]);
-  expect(logged.join()).toContain('request-from-foreign-frame');
+  expect(logged.join()).toContain('request-from-stranger');
 });
 
 test('a request for an unknown group gets the fallback answer', async () => {

@@ -15,7 +15,7 @@ export function serveRequests(handlers: RequestHandlers, logger: Logger): void {
   for (const name of REQUEST_NAMES) {
     ipcMain.handle(name, async (event, args: unknown) => {
       if (isFromPage(event)) return answerRequest({ name, args }, handlers, logger);
-      logger.warn('request-from-foreign-frame', { name, url: event.senderFrame?.url ?? '' });
+      logger.warn('request-from-stranger', { name, url: event.senderFrame?.url ?? '' });
       throw new Error(t.errors.internal);
     });
   }

@@ -23,7 +23,7 @@ import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ViewClient } from '../view/view-client.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
-import type { Updates } from './updates/updates.ts';
+import type { UpdateChecker } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
 
 /** Timeout for a notification to show and for a worker to end. */
@@ -41,7 +41,10 @@ export interface ShutdownOptions {
   readonly tray: Pick<TrayIcon, 'applySettings'>;
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
-  readonly updates: Pick<Updates, 'cancelInstall' | 'installIfAccepted' | 'isQuittingToInstall'>;
+  readonly updates: Pick<
+    UpdateChecker,
+    'cancelInstall' | 'installIfAccepted' | 'isQuittingToInstall'
+  >;
   /** Suspends all peers, and resumes them if the user turns out to be still active. */
   readonly suspend: () => void;
 }

@@ -8,7 +8,7 @@ import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { WebClientHosting } from './web-client-hosting.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
-const BROWSER = { learner: true, departed: false, removed: false };
+const BROWSER = { learner: true, departed: false, excluded: false };
 
 /** One run of the app. `taken`: the ports that other programs have. */
 function startApp(folder: string, members: object[] = [], taken = new Set<number>()) {
@@ -47,7 +47,7 @@ test('after a restart it is back on the same port, but only for browser members'
   const first = startApp(folder, [], new Set([8601]));
   await first.pages.serve('a');
   expect(first.ports[0]).toBeGreaterThan(8601);
-  expect(startApp(folder, [{ ...BROWSER, removed: true }, {}]).ports).toEqual([]);
+  expect(startApp(folder, [{ ...BROWSER, excluded: true }, {}]).ports).toEqual([]);
   expect(startApp(folder, [BROWSER]).ports).toEqual(first.ports);
 });
 

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import { hasLeftOrWasRemoved, type PeerError } from '../../shared/model.ts';
+import { isFormerMember, type PeerError } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
@@ -30,7 +30,7 @@ const storedSchema = v.object({
 });
 type Stored = v.InferOutput<typeof storedSchema>;
 
-export interface PhonePagesDeps {
+export interface WebClientHostingDeps {
   readonly host: Pick<PageHost, 'attach' | 'start' | 'url'>;
   readonly settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
   /** Empty while the group is not open. */
@@ -40,13 +40,13 @@ export interface PhonePagesDeps {
 
 /** Starts the page server on demand, and lets browsers reach only the groups whose page the user has asked for. */
 export class WebClientHosting implements GroupListener {
-  readonly #deps: PhonePagesDeps;
+  readonly #deps: WebClientHostingDeps;
   readonly #stored: JsonDocument<Stored>;
   /** The groups that browsers can reach now. */
   readonly #servedGroups = new Set<GroupRef>();
   #starting: Promise<Result<number, PageHostFailure>> | null = null;
 
-  constructor(deps: PhonePagesDeps) {
+  constructor(deps: WebClientHostingDeps) {
     this.#deps = deps;
     const { damage, folder } = deps.settingsStore;
     const defaults: Stored = { port: FIRST_PORT, groups: [] };
@@ -100,7 +100,7 @@ export class WebClientHosting implements GroupListener {
   #hasBrowserMembers(group: GroupRef): boolean {
     return this.#deps
       .membersOf(group)
-      .some((member) => member.learner === true && !hasLeftOrWasRemoved(member));
+      .some((member) => member.learner === true && !isFormerMember(member));
   }
 
   async #start(): Promise<Result<number, PageHostFailure>> {

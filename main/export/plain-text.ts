@@ -3,7 +3,7 @@
  * indented, so a message cannot spoof another member's line.
  */
 import { t } from '../../shared/i18n/texts.ts';
-import type { Row } from '../../shared/view/row.ts';
+import { isMessageRow, type Row } from '../../shared/view/row.ts';
 import {
   type ExportRowBatch,
   type ExportSource,
@@ -15,7 +15,6 @@ import {
   exportedName,
   exportedRowText,
   exportedTopicLabel,
-  isExportedMessage,
   linesBelow,
   localDayAndTime,
   sanitizeExportText,
@@ -42,7 +41,7 @@ function linesOf(
   const { day, time } = localDayAndTime(row.writtenAt);
   const start = `#${row.seq === NO_SEQ ? '?' : row.seq} ${day} ${time} `;
   const words = exportedRowText(row, names).replaceAll(LINE_BREAKS, '\n    ');
-  if (!isExportedMessage(row)) return `${start}${words}\n`;
+  if (!isMessageRow(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
   const parent = text?.replyTo === undefined ? undefined : replyTargets.get(text.replyTo);
   const topic = exportedTopicLabel(row, topics);

@@ -59,11 +59,6 @@ export function sanitizeExportText(text: string): string {
     .replaceAll(CONTROLS, '\ufffd');
 }
 
-/** Whether the row is a message rather than a notice about an action. */
-export function isExportedMessage({ kind }: Row): boolean {
-  return kind === 'text' || kind === 'erased' || kind === 'hidden' || kind === 'unknown';
-}
-
 /** The local date and time, `2026-12-17` and `12:30`; both empty for an invalid timestamp. */
 export function localDayAndTime(at: number): { readonly day: string; readonly time: string } {
   const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);

@@ -1,7 +1,7 @@
 /** The HTML export format: a self-contained page without scripts or external resources. */
 import { language, locale, t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
-import type { Row } from '../../shared/view/row.ts';
+import { isMessageRow, type Row } from '../../shared/view/row.ts';
 import {
   type ExportRowBatch,
   type ExportSource,
@@ -14,7 +14,6 @@ import {
   exportedFileLabel,
   exportedRowText,
   exportedTopicLabel,
-  isExportedMessage,
   linesBelow,
   localDayAndTime,
   sanitizeExportText,
@@ -104,7 +103,7 @@ class PageWriter {
       : '';
     if (beginsDay) this.#day = day;
     this.#previous = row;
-    if (!isExportedMessage(row)) return section + this.#systemRow(row);
+    if (!isMessageRow(row)) return section + this.#systemRow(row);
     const header = sharesHeader ? '' : this.#header(row, isOfOtherDay);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
@@ -116,7 +115,7 @@ class PageWriter {
 
   #sharesHeader(row: Row): boolean {
     const previous = this.#previous;
-    if (previous === null || !isExportedMessage(previous) || previous.author !== row.author)
+    if (previous === null || !isMessageRow(previous) || previous.author !== row.author)
       return false;
     return (
       previous.topic === row.topic &&

@@ -17,9 +17,9 @@ import { forwardFile } from './forward-file.ts';
 import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
-import { forward, type Forwarded, LazyService } from './user/lazy-service.ts';
+import { forward, type LazyHandlers, LazyService } from './user/lazy-service.ts';
 import type { DraftListener } from './draft-manager/draft-manager.ts';
-import { Windows } from './user/windows.ts';
+import { OpenWindows } from './user/windows.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const SERVICE_LOAD_DELAY_MS = 1_000;
@@ -30,10 +30,10 @@ export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'
   Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
 
 export class UserServices implements GroupListener, DraftListener {
-  readonly windows = new Windows();
+  readonly windows = new OpenWindows();
   readonly devices: LazyDeviceService;
   readonly direct: LazyDirectService['requests'];
-  readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
+  readonly recovery: LazyHandlers<typeof RECOVERY_REQUESTS>;
   readonly #logger: UserServicesDeps['logger'];
   readonly #manager: UserServicesDeps['manager'];
   readonly #direct: LazyDirectService;
@@ -143,14 +143,14 @@ export class UserServices implements GroupListener, DraftListener {
 }
 
 function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
-  const people = members.map(({ departed, features, key, name, person, picture, removed }) => [
+  const people = members.map(({ departed, features, key, name, person, picture, excluded }) => [
     key,
     name,
     person,
     picture,
     features,
     departed,
-    removed,
+    excluded,
   ]);
   return JSON.stringify([direct, mailbox?.state, progress === null, people]);
 }

@@ -326,12 +326,12 @@ export class Lab {
     this.#broken ??= faults[0] ?? null;
     this.#checkTimer ??= setTimeout(() => {
       this.#checkTimer = null;
-      this.#emitVerdict();
+      this.#emitCheckResult();
     }, CHECK_DELAY_MS);
   }
 
   /** Reports the verdict if it has changed. */
-  #emitVerdict(): void {
+  #emitCheckResult(): void {
     const faults = [
       ...this.#checker.check(),
       ...this.#recovered.flatMap(({ peer, held }) => this.#checker.checkRecovered(peer, held)),

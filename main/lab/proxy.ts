@@ -90,7 +90,7 @@ class Pipe {
 }
 
 /** A connection's two sockets and directions. One made during a cut has only the dialling socket. */
-interface Connection {
+interface ProxiedConnection {
   readonly ends: readonly Socket[];
   readonly pipes: readonly Pipe[];
 }
@@ -99,7 +99,7 @@ interface Connection {
 export class ChaosProxy {
   readonly #server: Server;
   readonly #target: () => Address | null;
-  readonly #connections = new Set<Connection>();
+  readonly #connections = new Set<ProxiedConnection>();
   readonly #faults: Record<ProxyDirection, ProxyFaults> = { out: NO_FAULTS, back: NO_FAULTS };
 
   /** Listens on loopback; port 0 picks a free port. `target` is called for each connection and may not be known yet. */
@@ -176,7 +176,7 @@ export class ChaosProxy {
     this.#track({ ends: [client, server], pipes: [out, back] });
   }
 
-  #track(connection: Connection): void {
+  #track(connection: ProxiedConnection): void {
     this.#connections.add(connection);
     for (const end of connection.ends) {
       end.setNoDelay(true);
@@ -187,12 +187,12 @@ export class ChaosProxy {
   }
 
   /** If a socket closes while its direction is blackholed, the other side does not see the close until the fault is removed. */
-  #onClose(connection: Connection, failed: boolean): void {
+  #onClose(connection: ProxiedConnection, failed: boolean): void {
     if (connection.ends.every(({ destroyed }) => destroyed)) this.#end(connection);
     else if (failed && !this.#swallows) this.#end(connection);
   }
 
-  #end(connection: Connection): void {
+  #end(connection: ProxiedConnection): void {
     this.#connections.delete(connection);
     for (const pipe of connection.pipes) pipe.close();
     for (const end of connection.ends) if (!end.destroyed) end.resetAndDestroy();

@@ -15,7 +15,7 @@ import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import type { Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
-import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
+import { type DatabasePin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
@@ -125,7 +125,10 @@ async function servePin(socket: Socket, folder: string): Promise<void> {
 /**
  * Asks the process that runs on this folder to pin its database, or that of one of its groups; null if no process does.
  */
-export async function pinRunningDatabase(folder: string, group?: string): Promise<Pin | null> {
+export async function pinRunningDatabase(
+  folder: string,
+  group?: string,
+): Promise<DatabasePin | null> {
   let socket: Socket;
   try {
     socket = connectTo(folder);

@@ -48,7 +48,7 @@ export class ListsTable {
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
   trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
-    this.#sql.addGone.run(seq, JSON.stringify({ kind: STORED_DEPARTURE, author }));
+    this.#sql.addDeparture.run(seq, JSON.stringify({ kind: STORED_DEPARTURE, author }));
     return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
   }
 
@@ -91,7 +91,7 @@ function prepare(db: SqlDatabase) {
       `INSERT INTO steps (seq, id, list, author, label, step)
        SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND substr(body, 1, 1) = x'04'`,
     ),
-    addGone: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
+    addDeparture: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
     listsWith: db
       .prepare('SELECT place FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
       .pluck(),

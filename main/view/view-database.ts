@@ -4,8 +4,8 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
+import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
-import { isMentioned } from '../../shared/mute.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../shared/view/changes.ts';

@@ -4,10 +4,10 @@ import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState, GroupListSearch } from './chat-state.ts';
+import type { DialogState, GroupListSearchState } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
-import type { TextRow } from './conversation/rows.ts';
+import type { ShownText } from './conversation/rows.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';
 
 export interface ChatActions
@@ -23,14 +23,14 @@ export interface ChatActions
   /** Has the composer append a text to its draft. */
   readonly setTextToAppend: (text: string) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
-  readonly forwardMessage: (message: TextRow) => Promise<void>;
+  readonly forwardMessage: (message: ShownText) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
   readonly ensureMessageLoaded: (message: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
   readonly goToMessage: (message: MessageId, keepsReturnPosition?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
   readonly openMessage: (group: GroupRef, message: MessageId) => void;
-  readonly setGroupListSearch: (change: Partial<GroupListSearch>) => void;
+  readonly setGroupListSearch: (change: Partial<GroupListSearchState>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
    * Jumps to the row with this sequence number and highlights it briefly. With `keepsReturnPosition` the jump continues a series,

@@ -106,7 +106,7 @@ export interface ListFormDraft {
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */
-export interface GroupListSearch {
+export interface GroupListSearchState {
   readonly query: string;
   /** A command has requested the focus for the field, which has not taken it yet. */
   readonly isFocusRequested: boolean;
@@ -181,7 +181,7 @@ export interface ChatState {
   readonly scrollRequest: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
   readonly searchRequest: OpenSearchRequest | null;
-  readonly groupListSearch: GroupListSearch;
+  readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;
   /** Null while no dialog is open. */

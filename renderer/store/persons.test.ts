@@ -1,7 +1,7 @@
 /** What people read counts persons, and what counts copies or votes names devices. */
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { mentionsIn } from '../../shared/names.ts';
+import { mentionsIn } from '../../shared/mentions.ts';
 import { keyOf, member, peer, snapshot, status } from '../testing/samples.ts';
 import { holdersOf, ownerNamesOf, readersOf } from './conversation/holders.ts';
 import {
@@ -58,7 +58,7 @@ test('a person stays in the list when their first device is retired, or all are,
     });
     return [...online, ...offline].map(({ name }) => name);
   };
-  const [retired, removed] = [{ removed: true, retired: true }, { removed: true }];
+  const [retired, removed] = [{ excluded: true, retired: true }, { excluded: true }];
   expect(namesWith({}, retired)).toEqual(['Ann', 'Ben']);
   expect(namesWith({}, retired, {}, retired)).toEqual(['Ann', 'Ben']);
   expect(namesWith({}, removed, {}, removed)).toEqual(['Ann']);

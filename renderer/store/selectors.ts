@@ -6,7 +6,7 @@ import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   type DeviceOrPersonKey,
   firstDeviceOf,
-  hasLeftOrWasRemoved,
+  isFormerMember,
   isLive,
   type MemberDevice,
   type MemberPerson,
@@ -131,7 +131,7 @@ export function deviceOwnerLabel(status: PeerStatus, key: PeerKey): string {
   const name = authorName(status, key);
   const hasOthers =
     devicesOf(personOf(key, status.members), status.members).filter(
-      (member) => !hasLeftOrWasRemoved(member),
+      (member) => !isFormerMember(member),
     ).length > 1;
   return hasOthers ? t.people.deviceOf(name) : name;
 }
@@ -207,7 +207,7 @@ export function isAdmin(status: PeerStatus | null): boolean {
 /** The admin who removed the user from the group; null if the user was not removed. */
 export function removerName(status: PeerStatus | null): string | null {
   const self = selfMemberOf(status);
-  return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
+  return self?.excluded === true ? authorName(status, self.excludedBy ?? '') : null;
 }
 
 /** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
@@ -228,7 +228,7 @@ export function peopleOf(status: PeerStatus): {
 } {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
-  const members = status.members.filter((member) => !hasLeftOrWasRemoved(member));
+  const members = status.members.filter((member) => !isFormerMember(member));
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const devices = members.map((member): Person => {
     const { id, key } = member;
@@ -272,7 +272,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
     devices.toSorted((a, b) => weight(a) - weight(b)).map((device) => [device.key, device]),
   );
   return personsOf(status.members)
-    .filter((member) => !hasLeftOrWasRemoved(member))
+    .filter((member) => !isFormerMember(member))
     .map(
       ({ id, key }) =>
         best.get(key) ?? {
@@ -304,7 +304,7 @@ export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = statusQuorumOf(status);
   if (absent.length > OFFLINE_NAMES_MAX) return '';
   const voters = status.members.filter(
-    (member) => anyOneOf.includes(member.id) && !hasLeftOrWasRemoved(member),
+    (member) => anyOneOf.includes(member.id) && !isFormerMember(member),
   );
   const names = new Set(voters.map(({ key }) => deviceOwnerLabel(status, key)));
   return t.or([...names].toSorted(t.compare));

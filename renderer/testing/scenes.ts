@@ -512,7 +512,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'gone-on': () =>
     talk(1234, { status: status(alone), phase: { ...openPhase(), forkedBy: keyOf(2) } }),
   removed: () => {
-    const self = { ...member(1), voter: true, removed: true, removedBy: keyOf(2) } as const;
+    const self = { ...member(1), voter: true, excluded: true, excludedBy: keyOf(2) } as const;
     const others = [2, 3].map((id) => ({ ...member(id), voter: true }));
     return talk(1234, { status: status({ members: [self, ...others], peers: [], leader: null }) });
   },

@@ -1,5 +1,5 @@
 /** Helpers for invite links: their seed addresses, and the message in which they are shared. */
-import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
+import { findInvite, type InviteLinkFields } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/util/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { addressScopeOf } from './address-scope.ts';
@@ -38,7 +38,7 @@ export function isSiteLink(link: string): boolean {
   return /^https?:/.test(link);
 }
 
-function parseLink(link: string): InviteLink | null {
+function parseLink(link: string): InviteLinkFields | null {
   const found = findInvite(link, ok);
   return found.ok ? found.value : null;
 }

@@ -2,7 +2,7 @@
 import { platformKeyLabels } from '../hooks/use-shortcuts.ts';
 import './keys.css';
 
-export function Keys({ chord }: { readonly chord: string }) {
+export function KeyChord({ chord }: { readonly chord: string }) {
   return (
     <span className="keys">
       {platformKeyLabels(chord).map((key) => (

@@ -28,7 +28,7 @@ interface Head {
   readonly plain: string[];
 }
 
-interface Verdict {
+interface AuthorGuess {
   readonly isNotice: boolean;
   /** The labels that belong to names. */
   readonly labels: ReadonlySet<string>;
@@ -54,7 +54,7 @@ const segmenter = lazy(() => new Intl.Segmenter(undefined, { granularity: 'word'
 export class WhatsAppAuthors {
   readonly #colon: RegExp;
   readonly #heads = new Map<string, Head>();
-  readonly #verdicts = new Map<Head, Verdict>();
+  readonly #verdicts = new Map<Head, AuthorGuess>();
   readonly #names = new Map<string, string>();
   readonly #reported = new Set<string>();
 
@@ -109,7 +109,7 @@ export class WhatsAppAuthors {
     return { author: this.#nameOf(author), text: isLabelled ? after : text, isGroup, isDoubtful };
   }
 
-  #verdictOn(head: Head): Verdict {
+  #verdictOn(head: Head): AuthorGuess {
     const cached = this.#verdicts.get(head);
     if (cached !== undefined) return cached;
     const parts = head.name.split(' ');
@@ -161,7 +161,7 @@ export class WhatsAppAuthors {
  * Decides whether a head's labels are parts of names. A person may begin some messages with `PS:`, but hardly all of them. Many
  * labels that never repeat, such as weekdays, are taken as one person's message text.
  */
-function namesUnder({ labels, plain, proven }: Head): Omit<Verdict, 'isNotice'> {
+function namesUnder({ labels, plain, proven }: Head): Omit<AuthorGuess, 'isNotice'> {
   const labelled = [...labels.values()].reduce((sum, count) => sum + count, 0);
   const areNames =
     proven.size > 0 ||

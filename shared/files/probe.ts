@@ -13,11 +13,11 @@ import { orientationOfPng } from './png.ts';
 import { readSniffHead, sniffMedia } from './sniff.ts';
 import type { Size } from './webp.ts';
 
-export type Probed = Pick<Attachment, 'height' | 'media' | 'width'>;
+export type ProbedMedia = Pick<Attachment, 'height' | 'media' | 'width'>;
 
 const NO_SIZE = { width: 0, height: 0 } as const;
 
-export async function probe(source: ByteSource): Promise<Probed> {
+export async function probe(source: ByteSource): Promise<ProbedMedia> {
   const head = await readSniffHead(source);
   const kind = sniffMedia(head);
   if (kind === null) return { media: 'file', ...NO_SIZE };
@@ -48,7 +48,7 @@ function isTurned(type: string, head: Uint8Array): boolean {
   return type === 'image/avif' && headerOfHeif(head)?.isTurned === true;
 }
 
-async function probeMovie(source: ByteSource, head: Uint8Array): Promise<Probed> {
+async function probeMovie(source: ByteSource, head: Uint8Array): Promise<ProbedMedia> {
   // An audiobook may have the pictures of its chapters in a video track.
   if (/^M4[ABP]/.test(brandsOf(head)[0] ?? '')) return { media: 'sound', ...NO_SIZE };
   const box = (await topBoxesOf(source)).find(({ type }) => type === 'moov');

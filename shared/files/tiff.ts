@@ -23,7 +23,7 @@ const ENTRY_BYTES = 12;
 /** The fixed cost of a directory in the work budget, which bounds the number of directories. */
 const DIRECTORY_COST = 64;
 
-interface Entry {
+interface IfdEntry {
   readonly at: number;
   readonly tag: number;
   readonly valueAt: number;
@@ -89,7 +89,7 @@ class Tiff {
     if (this.#budget < 0) throw new RangeError('directories or values overlap');
   }
 
-  entriesAt(directory: number): readonly Entry[] {
+  entriesAt(directory: number): readonly IfdEntry[] {
     const length = this.u16(directory);
     if (directory < 8) throw new RangeError('a directory lies in the header');
     this.spend(DIRECTORY_COST + length * ENTRY_BYTES);
@@ -104,8 +104,8 @@ class Tiff {
   /** Zeroes the values of the unwanted entries, and closes their gaps in the directory. */
   remove(
     directory: number,
-    entries: readonly Entry[],
-    isUnwanted: (entry: Entry) => boolean,
+    entries: readonly IfdEntry[],
+    isUnwanted: (entry: IfdEntry) => boolean,
   ): void {
     const end = directory + 2 + entries.length * ENTRY_BYTES;
     let to = directory + 2;

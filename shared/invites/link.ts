@@ -17,7 +17,7 @@ declare const URLSearchParams: new (query: string) => {
   getAll: (name: string) => string[];
 };
 
-export interface InviteLink {
+export interface InviteLinkFields {
   /** The link without its surrounding text. */
   readonly link: string;
   /** Base64url. */
@@ -25,7 +25,7 @@ export interface InviteLink {
   /** For a fork: the original group id, to which its records stay bound, base64url. Null if the field is absent or damaged. */
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
-  readonly ticket: string;
+  readonly encodedInvite: string;
   /** The group's name when the link was made, and its creator's. Neither is authenticated. */
   readonly name: string;
   readonly by: string;
@@ -38,8 +38,8 @@ export interface InviteLink {
 
 /** A group id of 16 bytes. The unused bits of the last character must be 0, so that each id has one encoding. */
 const GROUP = /^[\w-]{21}[AQgw]$/;
-/** For each kind of link, the query field with the ticket and its pattern: 138 bytes, or 171 for a device. */
-const TICKETS = {
+/** For each kind of link, the query field with the invite and its pattern: 138 bytes, or 171 for a device. */
+const INVITE_FIELDS = {
   join: { field: 'invite', form: /^[\w-]{184}$/ },
   device: { field: 'ticket', form: /^[\w-]{228}$/ },
 } as const;
@@ -59,7 +59,7 @@ export function hasDeviceInvite(text: string): boolean {
  */
 export function findInvite<Read>(
   text: string,
-  read: (link: InviteLink) => Result<Read, string>,
+  read: (link: InviteLinkFields) => Result<Read, string>,
   kind: LinkKind = 'join',
 ): Result<Read, string> {
   let first: Result<Read, string> | null = null;
@@ -76,15 +76,15 @@ export function findInvite<Read>(
   );
 }
 
-function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
+function readQuery(query: string, kind: LinkKind): Result<InviteLinkFields, string> {
   // Unknown fields are ignored, for forward compatibility.
   const fields = new URLSearchParams(query);
   const [group = '', ...otherGroups] = fields.getAll('group');
   if (!GROUP.test(group) || otherGroups.length > 0) {
     return err('the group in the invite link is damaged or missing');
   }
-  const [ticket = '', ...otherTickets] = fields.getAll(TICKETS[kind].field);
-  if (!TICKETS[kind].form.test(ticket) || otherTickets.length > 0) {
+  const [encodedInvite = '', ...otherInvites] = fields.getAll(INVITE_FIELDS[kind].field);
+  if (!INVITE_FIELDS[kind].form.test(encodedInvite) || otherInvites.length > 0) {
     return err('the secret in the invite link is damaged or missing');
   }
   const [name, by] = [nameIn(fields.get('name')), nameIn(fields.get('by'))];
@@ -94,7 +94,7 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
     link,
     groupId: group,
     origin: GROUP.test(origin) ? origin : null,
-    ticket,
+    encodedInvite,
     name,
     by,
     people: kind === 'join' ? parseInvitePeople(fields.get('people') ?? '') : null,

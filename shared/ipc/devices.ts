@@ -78,8 +78,8 @@ export interface DevicesView {
   readonly leftOut: readonly LeftOutGroup[];
   /** The names of the groups that the user has chosen not to share with their other devices. */
   readonly withheld: readonly string[];
-  readonly offer: PairingInitiatorView | null;
-  readonly request: PairingResponderView | null;
+  readonly initiator: PairingInitiatorView | null;
+  readonly responder: PairingResponderView | null;
   /** While this device retires: the names of the groups that no other device has caught up with. */
   readonly retiringFrom: readonly string[] | null;
 }

@@ -24,7 +24,7 @@ const sending = v.object({
   batchSize: integer(0, Number.MAX_SAFE_INTEGER),
 });
 
-export type Sending = v.InferOutput<typeof sending>;
+export type PendingSend = v.InferOutput<typeof sending>;
 
 /** The metadata stored with the content. */
 export const draftFile = {

@@ -1,7 +1,7 @@
 /**
  * The part of a letter that is about sealed blobs. It follows the push section, where older apps don't look.
  *
- *     has · wants · tried offer 4 · flag 1 · [recipients · key 32 · parts · signer 32 · seq 8 · hash 32 · signature 64]
+ *     has · wants · tried pointer 4 · flag 1 · [recipients · key 32 · parts · signer 32 · seq 8 · hash 32 · signature 64]
  */
 import type { PeerKey, Seq } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -40,8 +40,8 @@ export interface BlobSection {
   /** The files that the sender is trying to download, and that no server has. */
   readonly wants: readonly number[];
   /** The last history pointer that the sender has loaded or given up, by {@link historyPointerIdOf}; 0 if none. */
-  readonly triedOffer: number;
-  readonly offer: HistoryPointer | null;
+  readonly triedPointer: number;
+  readonly pointer: HistoryPointer | null;
 }
 
 export function historyPointerIdOf({ parts: [first = '0'] }: HistoryPointer): number {
@@ -50,17 +50,17 @@ export function historyPointerIdOf({ parts: [first = '0'] }: HistoryPointer): nu
 
 export function writeBlobSection(
   w: ByteWriter,
-  { has, offer, triedOffer, wants }: BlobSection,
+  { has, pointer, triedPointer, wants }: BlobSection,
 ): void {
   writeShortIds(w, has);
   writeShortIds(w, wants);
-  w.u32(triedOffer);
-  w.u8(Number(offer !== null));
-  if (offer === null) return;
-  const { by, hash, seq, signature } = offer.checkpoint;
-  writeShortIds(w, offer.to);
-  w.key(offer.key);
-  writePartHashes(w, offer.parts);
+  w.u32(triedPointer);
+  w.u8(Number(pointer !== null));
+  if (pointer === null) return;
+  const { by, hash, seq, signature } = pointer.checkpoint;
+  writeShortIds(w, pointer.to);
+  w.key(pointer.key);
+  writePartHashes(w, pointer.parts);
   w.key(by);
   w.u53(seq);
   for (const hex of [hash, signature.slice(0, 64), signature.slice(64)]) w.key(hex);
@@ -70,8 +70,8 @@ export function readBlobSection(r: ByteReader): BlobSection {
   return {
     has: readShortIds(r, HAS_MAX),
     wants: readShortIds(r, WANTS_MAX),
-    triedOffer: r.u32(),
-    offer: r.flag()
+    triedPointer: r.u32(),
+    pointer: r.flag()
       ? {
           to: readShortIds(r, RECIPIENTS_MAX),
           key: r.key(),

@@ -138,7 +138,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
   writeMember(w, letter.sender);
   w.u53(letter.sentAt);
   writeShortIds(w, letter.recipients);
-  writeReceipt(w, letter.receipt);
+  writeStorageReceipt(w, letter.receipt);
   writeOptional(w, letter.segment, (segment) => writeSegment(w, segment));
   const checkpoints = letter.checkpoints.slice(-CHECKPOINTS_MAX);
   w.u8(checkpoints.length);
@@ -171,7 +171,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     sender: readMember(r),
     sentAt: r.u53(),
     recipients: readShortIds(r, RECIPIENTS_MAX),
-    receipt: readReceipt(r),
+    receipt: readStorageReceipt(r),
     segment: r.flag() ? readSegment(r) : null,
     checkpoints: readList(r, r.u8(), CHECKPOINTS_MAX, readCheckpoint),
     messages: r.flag() ? readMessages(r) : [],
@@ -186,7 +186,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }
 
-function writeReceipt(w: ByteWriter, receipt: StorageReceipt): void {
+function writeStorageReceipt(w: ByteWriter, receipt: StorageReceipt): void {
   w.u53(receipt.commit);
   writeEpoch(w, receipt.promised);
   w.u53(receipt.coveredTo);
@@ -201,7 +201,7 @@ function writeReceipt(w: ByteWriter, receipt: StorageReceipt): void {
   w.u53(receipt.readTo);
 }
 
-function readReceipt(r: ByteReader): StorageReceipt {
+function readStorageReceipt(r: ByteReader): StorageReceipt {
   return {
     commit: r.u53(),
     promised: readEpoch(r),

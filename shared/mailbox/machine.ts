@@ -24,7 +24,7 @@ import { Pacing } from './pacing.ts';
 import {
   type PlannerDecision,
   type DueSubscriptions,
-  type Job,
+  type PostJob,
   Planner,
   type Planning,
   type PlannerInput,
@@ -435,7 +435,7 @@ export class MailMachine {
   }
 
   /** The push subscriptions for a job's letter. A welcome carries all; any other letter except a second copy carries the new ones. */
-  subscriptionsFor(job: Job, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
+  subscriptionsFor(job: PostJob, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
     const all = subscriptionsOf(this.#state, this.#group);
     const { unposted, repair } = this.#dueSubscriptions(wall);
     const due =
@@ -467,7 +467,7 @@ export class MailMachine {
    * Call it just before a job's letter is signed. Returns the letter's time and refill flag. If the letter goes to all devices, its receipt
    * is no longer due; mail that arrives afterwards makes another receipt due.
    */
-  begin(job: Job, { wall }: Now): { readonly sentAt: number; readonly wantsRefill: boolean } {
+  begin(job: PostJob, { wall }: Now): { readonly sentAt: number; readonly wantsRefill: boolean } {
     const state = this.#state;
     if (state.clock > wall + 2 * CLOCK_ERROR_MS) {
       // This device's clock was far ahead, so discard the stored letter times, which are wrong too.
@@ -482,7 +482,7 @@ export class MailMachine {
   }
 
   /** Whether all devices get the receipt in a job's letter. */
-  #isForAll({ kind, relays }: Job): boolean {
+  #isForAll({ kind, relays }: PostJob): boolean {
     return kind !== 'welcome' && relays.some((relay) => this.#group.relays.includes(relay));
   }
 
@@ -505,7 +505,7 @@ export class MailMachine {
   }
 
   /** Records the result of posting a job's letter. Returns whether each of its events is stored on a relay. */
-  finish(job: Job, letter: LetterSummary, events: readonly PostedEvent[], now: Now): boolean {
+  finish(job: PostJob, letter: LetterSummary, events: readonly PostedEvent[], now: Now): boolean {
     const state = this.#state;
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
       if (this.#isForAll(job)) this.requireReceipt(letter.receipt.wantsRefill ? 'refill' : 'due');

@@ -36,7 +36,7 @@ const REPOST_WINDOW_MS = 2 * RETENTION_MS;
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
  * - `under-replicated`: a copy on one of `relays` is missing. `isResponsible`: this peer has written or posted the record.
  */
-export type Need =
+export type PostingNeed =
   | { readonly kind: 'acknowledged' | 'fetchable' | 'unposted' | 'repair' }
   | {
       readonly kind: 'under-replicated';
@@ -209,7 +209,11 @@ export class PostingNeeds {
     }
   }
 
-  #needOf(lacking: readonly AbsentRecipient[], deposits: readonly Deposit[], isOwn: boolean): Need {
+  #needOf(
+    lacking: readonly AbsentRecipient[],
+    deposits: readonly Deposit[],
+    isOwn: boolean,
+  ): PostingNeed {
     if (lacking.length === 0) return { kind: 'acknowledged' };
     if (deposits.length === 0) return { kind: 'unposted' };
     const isResponsible =
@@ -239,7 +243,10 @@ export class PostingNeeds {
    * The need of each message of `pending`, which must be in author order. `committed` holds the last ids of the receipts' ranges, if they are
    * in this peer's committed log. A last id that is neither committed nor pending here is newer than anything that this peer has.
    */
-  ofMessages(pending: readonly Message[], committed: ReadonlySet<MessageId>): readonly Need[] {
+  ofMessages(
+    pending: readonly Message[],
+    committed: ReadonlySet<MessageId>,
+  ): readonly PostingNeed[] {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
@@ -259,7 +266,7 @@ export class PostingNeeds {
     });
   }
 
-  ofSubscription(subscription: SignedSubscription): Need {
+  ofSubscription(subscription: SignedSubscription): PostingNeed {
     const id = subscriptionIdOf(subscription);
     const lacking = this.#absent.filter((absent) =>
       lacksSubscription(absent.progress, subscription),
@@ -282,7 +289,7 @@ export class PostingNeeds {
   }
 
   /** The need of each entry from {@link firstSeq} to the commit index. */
-  ofEntries(): readonly Need[] {
+  ofEntries(): readonly PostingNeed[] {
     const first = this.firstSeq;
     const { commit } = this.#group;
     const own = new Set(this.#state.own.map(({ seq }) => seq));

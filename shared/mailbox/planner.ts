@@ -5,7 +5,7 @@ import type { ClaimUrgency } from '../push/push-scheduler.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import { must } from '../util/assert.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
-import type { Need, PostingNeeds } from './needs.ts';
+import type { PostingNeed, PostingNeeds } from './needs.ts';
 import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
 import type { MailDeviceInfo, MailGroup, MailState } from './state.ts';
@@ -64,13 +64,13 @@ export interface PlannerInput {
   readonly space: LetterBudget;
 }
 
-export type Job = { readonly task: MailTask; readonly relays: readonly string[] } & (
+export type PostJob = { readonly task: MailTask; readonly relays: readonly string[] } & (
   | { readonly kind: 'records'; readonly selection: Selection }
   | { readonly kind: 'welcome'; readonly device: MailDeviceInfo }
   | { readonly kind: 'receipt' }
 );
 
-export type PlannerDecision = Job | { readonly kind: 'wait'; readonly until: number };
+export type PlannerDecision = PostJob | { readonly kind: 'wait'; readonly until: number };
 
 /** Yields a seq, and is resumed with the committed entries from there on: at least one, and as many as are cheap to read. */
 export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
@@ -100,8 +100,8 @@ export interface PlannerParts {
 export class Planner {
   readonly #parts: PlannerParts;
   readonly #situation: PlannerInput;
-  readonly #messageNeeds: readonly Need[];
-  readonly #entryNeeds: readonly Need[];
+  readonly #messageNeeds: readonly PostingNeed[];
+  readonly #entryNeeds: readonly PostingNeed[];
   readonly #firstSeq: Seq;
   #wakeAt: number;
 
@@ -126,9 +126,9 @@ export class Planner {
     return job ?? { kind: 'wait', until: this.#wakeAt };
   }
 
-  *#news(): Planning<Job | null> {
+  *#news(): Planning<PostJob | null> {
     const { hasQuorum, isPoster } = this.#situation;
-    const isUnposted = ({ kind }: Need): boolean => kind === 'unposted';
+    const isUnposted = ({ kind }: PostingNeed): boolean => kind === 'unposted';
     const delayMs = isPoster ? 0 : NON_POSTER_DELAY_MS;
     const waitsForSeq = hasQuorum && !this.#parts.pacing.isPageHidden;
     const takesMessages = this.#isReady(
@@ -143,7 +143,7 @@ export class Planner {
     return { kind: 'records', task, selection, relays: this.#parts.group.relays };
   }
 
-  #welcome(): Job | null {
+  #welcome(): PostJob | null {
     const { group, needs, pacing } = this.#parts;
     const { canWelcome, isPoster, now, relays } = this.#situation;
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
@@ -177,7 +177,7 @@ export class Planner {
   }
 
   /** Plans a letter without records, posted only to carry its Web Push section. */
-  #push(): Job | null {
+  #push(): PostJob | null {
     const { group, subscriptions } = this.#parts;
     const { relays } = group;
     const { claimUrgency } = this.#situation;
@@ -192,13 +192,13 @@ export class Planner {
       : null;
   }
 
-  #blobNews(): Job | null {
+  #blobNews(): PostJob | null {
     const isReady =
       this.#isReady('blobs', this.#situation.hasBlobNews, 0) && this.#hasSpareTokens();
     return isReady ? { kind: 'receipt', task: 'blobs', relays: this.#parts.group.relays } : null;
   }
 
-  *#repair(): Planning<Job | null> {
+  *#repair(): Planning<PostJob | null> {
     const { group, state } = this.#parts;
     const { bytes, day } = state.refill;
     const hasBudget =
@@ -215,7 +215,7 @@ export class Planner {
   }
 
   /** Plans a missing copy, but only on a relay that has a rate-limit token now: a waiting post would hold up new messages. */
-  *#copy(): Planning<Job | null> {
+  *#copy(): Planning<PostJob | null> {
     const { now, relays } = this.#situation;
     const underReplicated = [...this.#messageNeeds, ...this.#entryNeeds].filter(
       (need) => need.kind === 'under-replicated',
@@ -240,7 +240,7 @@ export class Planner {
     return null;
   }
 
-  #receipt(): Job | null {
+  #receipt(): PostJob | null {
     const { group, state } = this.#parts;
     if (!this.#isReady('receipt', state.receipt !== 'none', 0) || !this.#hasSpareTokens())
       return null;
@@ -287,9 +287,12 @@ export class Planner {
   }
 
   /** Fills a letter that begins with the first due entry. Null if no record is due. */
-  *#select(isDue: (need: Need) => boolean, takesMessages = true): Planning<Selection | null> {
+  *#select(
+    isDue: (need: PostingNeed) => boolean,
+    takesMessages = true,
+  ): Planning<Selection | null> {
     const { pending, space } = this.#situation;
-    const urgencyOf = (need: Need | undefined, mayBeDue = true): Urgency => {
+    const urgencyOf = (need: PostingNeed | undefined, mayBeDue = true): Urgency => {
       if (need === undefined || need.kind === 'acknowledged') return 'acknowledged';
       return mayBeDue && isDue(need) ? 'due' : 'repeat';
     };

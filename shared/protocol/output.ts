@@ -7,7 +7,7 @@
  */
 import type { ProtocolFrame, ProvisionalRun, Submit, Tentative } from './frames.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
-import type { ReplicaState } from './state.ts';
+import { type ReplicaState, writable } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
 import { framedBytes } from './wire/entry-codec.ts';
 
@@ -40,7 +40,7 @@ export type AfterWrite =
   | { readonly kind: 'durable'; readonly message: Message };
 
 /** Progress of the writes handed to the host, and the actions deferred until they are durable. */
-export interface Writes {
+export interface WriteProgress {
   /** Number of the last write. */
   last: number;
   /** Number of the last urgent one. */
@@ -71,14 +71,14 @@ export function emptyOutput(): OutputBuffer {
 /** Returns the accumulated output and starts a new buffer. */
 export function takeOutput(s: ReplicaState): OutputBuffer {
   const out = s.out as OutputBuffer;
-  (s as { out: ReplicaState['out'] }).out = emptyOutput();
+  writable(s).out = emptyOutput();
   return out;
 }
 
 /** Turns the buffered operations into the next numbered write; null if there are none. */
 export function numberWrite(s: ReplicaState, { ops, urgent }: OutputBuffer): Write | null {
   if (ops.length === 0) return null;
-  const writes = s.writes as Writes;
+  const writes = s.writes as WriteProgress;
   writes.last += 1;
   if (urgent) writes.lastUrgent = writes.last;
   return { number: writes.last, ops, urgent };
@@ -86,7 +86,7 @@ export function numberWrite(s: ReplicaState, { ops, urgent }: OutputBuffer): Wri
 
 /** The disk has stored every write up to this number. */
 export function trackStored(s: ReplicaState, upTo: number): void {
-  const writes = s.writes as Writes;
+  const writes = s.writes as WriteProgress;
   writes.lastDurable = Math.max(writes.lastDurable, upTo);
 }
 
@@ -95,7 +95,7 @@ export function runDeferredActions(
   s: ReplicaState,
   perform: (s: ReplicaState, action: AfterWrite) => void,
 ): void {
-  const writes = s.writes as Writes;
+  const writes = s.writes as WriteProgress;
   let done = 0;
   while (done < writes.deferredActions.length) {
     const next = writes.deferredActions[done];
@@ -115,7 +115,7 @@ export function write(s: ReplicaState, op: WriteOp, urgent = true): void {
 
 /** Defers `action` until all urgent writes queued so far are durable. */
 export function afterWrites(s: ReplicaState, action: AfterWrite): void {
-  const writes = s.writes as Writes;
+  const writes = s.writes as WriteProgress;
   writes.deferredActions.push({
     write: s.out.urgent ? writes.last + 1 : writes.lastUrgent,
     action,
@@ -134,7 +134,7 @@ export function sendAfterWrites(s: ReplicaState, to: PeerId, frame: ProtocolFram
 
 /** Cancels deferred ACKs that cover entries after this seq, which are being truncated (S1). */
 export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
-  const writes = s.writes as Writes;
+  const writes = s.writes as WriteProgress;
   writes.deferredActions = writes.deferredActions.filter(
     ({ action }) =>
       action.kind !== 'send' || action.frame.kind !== 'ack' || action.frame.seq <= after,
@@ -200,7 +200,7 @@ export function read(s: ReplicaState, request: Read): void {
 
 /** A new request number, for a peer or the disk. */
 export function nextRequest(s: ReplicaState): number {
-  (s as { lastRequestNumber: number }).lastRequestNumber += 1;
+  writable(s).lastRequestNumber += 1;
   return s.lastRequestNumber;
 }
 

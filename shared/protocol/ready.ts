@@ -56,7 +56,7 @@ export interface Checkpoint {
 }
 
 /** Input from the mailbox. The host has verified ids and signatures. */
-export type Mail =
+export type MailInput =
   /** Messages in any order; each ends up ordered, pending or `detached`, unless this peer has it already. */
   | { readonly kind: 'messages'; readonly messages: readonly Message[] }
   /** Names and addresses, as in ADDRESSES. */
@@ -78,7 +78,7 @@ export type Input =
   /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'activity'; readonly from: PeerId }
   | { readonly kind: 'frame'; readonly from: PeerId; readonly frame: ProtocolFrame }
-  | { readonly kind: 'mail'; readonly mail: Mail }
+  | { readonly kind: 'mail'; readonly mail: MailInput }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
   /** A message from the local user; the core emits a `durable` event once it is on disk. */

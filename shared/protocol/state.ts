@@ -12,7 +12,7 @@ import type { Candidacy } from './election/candidacy.ts';
 import { Log } from './log.ts';
 import type { MembershipState } from './membership/membership.ts';
 import type { VoterIds, LogSummary } from './frames.ts';
-import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
+import { type OutputBuffer, type WriteProgress, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
 import { isQuorum } from './quorum.ts';
 import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
@@ -151,7 +151,7 @@ export class ReplicaState {
 
   // output.ts
   readonly out: ReadonlyPart<OutputBuffer> = emptyOutput();
-  readonly writes: ReadonlyPart<Writes> = {
+  readonly writes: ReadonlyPart<WriteProgress> = {
     last: 0,
     lastUrgent: 0,
     lastDurable: 0,
@@ -371,4 +371,11 @@ function hex(value: number, digits: number): string {
 /** Exponential backoff, milliseconds: doubles `ms` for each failure, at most {@link DOUBLINGS_MAX} times. */
 export function exponentialBackoffMs(ms: number, failures: number): number {
   return ms * 2 ** Math.min(failures, DOUBLINGS_MAX);
+}
+
+/** For the one module that may set a field of the state: the field's comment names it. */
+export function writable(s: ReplicaState): {
+  -readonly [Key in keyof ReplicaState]: ReplicaState[Key];
+} {
+  return s;
 }

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 test.each([
   ['on', {}, 'always', 'while-computer-on'],
   ['on', { learner: true }, 'always', 'never'],
-  ['on', { removed: true }, 'always', 'never'],
+  ['on', { excluded: true }, 'always', 'never'],
   ['on', { departed: true }, 'always', 'never'],
   ['joining', { learner: true }, 'always', 'while-computer-on'],
   ['opted-out', {}, 'never', 'never'],

@@ -48,7 +48,7 @@ export type DirectNews = { readonly chat: string } & (
 );
 
 /** A reason for a push notification. All kinds except `text` are addressed to one device, and count as mentions. */
-export type Alert = {
+export type PushAlert = {
   /** The id of the record that caused the alert; null if there is no record that the device could have. */
   readonly id: MessageId | null;
   readonly author: PeerKey;
@@ -69,7 +69,7 @@ export type Alert = {
   | { readonly kind: 'admission' }
 );
 
-export type TextAlert = Extract<Alert, { kind: 'text' }>;
+export type TextAlert = Extract<PushAlert, { kind: 'text' }>;
 
 /** Another device with a subscription, at one moment. */
 export interface PushSubscriber {
@@ -85,7 +85,7 @@ export interface PushSubscriber {
   /** Another device of the person is online. */
   readonly isOnlineElsewhere: boolean;
   /** Whether the device has stored the record, or its person has written or read it. */
-  readonly knows: (alert: Alert) => boolean;
+  readonly knows: (alert: PushAlert) => boolean;
 }
 
 /**
@@ -97,15 +97,15 @@ export type ClaimUrgency = 'none' | 'own' | 'shared';
 export interface DuePush {
   readonly subscriber: PushSubscriber;
   /** The newest mention, or else the newest alert. */
-  readonly shown: Alert;
-  readonly alerts: readonly Alert[];
+  readonly shown: PushAlert;
+  readonly alerts: readonly PushAlert[];
   readonly failures: number;
 }
 
 /** The alerts of one kind that are waiting to be pushed to one device. Times are monotonic. */
 interface Batch {
   readonly device: PeerKey;
-  readonly alerts: readonly Alert[];
+  readonly alerts: readonly PushAlert[];
   readonly firstAt: number;
   readonly lastAt: number;
   readonly notBefore: number;
@@ -122,12 +122,16 @@ interface OwnClaim {
   readonly queuedFor: Set<PeerKey>;
 }
 
-function isMention(alert: Alert, { person }: PushSubscriber): boolean {
+function isMention(alert: PushAlert, { person }: PushSubscriber): boolean {
   return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
 }
 
 /** The alerts that pass the subscriber's notification settings, and that the subscriber doesn't know of yet. */
-function wantedBy(subscriber: PushSubscriber, alerts: readonly Alert[], wall: number): Alert[] {
+function wantedBy(
+  subscriber: PushSubscriber,
+  alerts: readonly PushAlert[],
+  wall: number,
+): PushAlert[] {
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
   return alerts.filter((alert) => {
@@ -142,7 +146,7 @@ export class PushScheduler {
   readonly #subscribers: () => readonly PushSubscriber[];
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
-  readonly #sent = new WeakSet<Alert>();
+  readonly #sent = new WeakSet<PushAlert>();
   /**
    * When any peer last sent a push notification to each device, keyed by `shortKeyOf`. On the wall clock, because the monotonic one stands
    * still while this device sleeps.
@@ -259,7 +263,7 @@ export class PushScheduler {
   }
 
   /** Queues an alert that no other peer knows of, and that therefore needs no claim in a letter. */
-  add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
+  add(device: PeerKey, alert: PushAlert, now: Now, delayMs = 0): void {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
     if (alert.kind !== 'admission' || !this.#awaitingWelcome.delete(device)) return;
     // The admission's push replaces the queued pushes for chat messages. Only mentions and the admitter's own messages are queued again.
@@ -334,7 +338,7 @@ export class PushScheduler {
   onFailed({ alerts, failures, subscriber }: DuePush, now: Now, isStopping: boolean): void {
     this.#pushedAt.delete(shortKeyOf(subscriber.key));
     const givesUp = subscriber.pushedBy === 'claimant' && (failures > 0 || isStopping);
-    const isReleased = (alert: Alert): alert is TextAlert =>
+    const isReleased = (alert: PushAlert): alert is TextAlert =>
       givesUp && alert.kind === 'text' && !this.#sent.has(alert);
     this.#ledger.release(alerts.filter(isReleased));
     const waitMs = RETRIES_MS[failures];
@@ -377,7 +381,7 @@ export class PushScheduler {
    * Whether a guest has already pushed this text: its author and the device were both guests when it was written, and guests notify
    * each other. False for a mention, because guests don't detect mentions.
    */
-  #wasPushedByGuest(device: PeerKey, alert: Alert): boolean {
+  #wasPushedByGuest(device: PeerKey, alert: PushAlert): boolean {
     const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
     if (alert.kind !== 'text') return false;
     return (
@@ -390,7 +394,7 @@ export class PushScheduler {
 
   #enqueue(
     device: PeerKey,
-    all: readonly Alert[],
+    all: readonly PushAlert[],
     now: Now,
     { failures = 0, isThrottled = false, notBefore = 0 }: Partial<Batch>,
   ): void {

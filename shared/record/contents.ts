@@ -24,6 +24,7 @@ import {
   writeAttachment,
 } from '../files/attachment.ts';
 import { graphemesOf } from '../markup/truncate.ts';
+import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../mentions.ts';
 import {
   type Edit,
   type Features,
@@ -33,7 +34,6 @@ import {
   NAME_BYTES_MAX,
   type Reaction,
 } from '../model.ts';
-import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../names.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../protocol/wire/key.ts';

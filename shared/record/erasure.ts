@@ -17,7 +17,7 @@ import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
 import { deletedIdIn, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
 
 /** A deletion embedded in an erased record. Its author is the erased record's author, or the device that a DEVICE_DELETION names. */
-type Deletion = Omit<Message, 'id'>;
+type DeletionProof = Omit<Message, 'id'>;
 
 /** The device that must have signed `deletion`; null if that is no deletion of this message. */
 function deleterOf(
@@ -56,7 +56,7 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
 }
 
 /** The deletion embedded in an erased message; null if there is none that targets this message. */
-export function deletionIn(message: Pick<Message, 'author' | 'id' | 'body'>): Deletion | null {
+export function deletionIn(message: Pick<Message, 'author' | 'id' | 'body'>): DeletionProof | null {
   const { body } = message;
   const at = isErased(body) ? chainedLength(body) : null;
   if (at === null || body.length < at + HEAD_BYTES) return null;

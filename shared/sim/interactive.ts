@@ -94,7 +94,7 @@ export class InteractiveRun {
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
       this.broken = `${error.rule}: ${error.message}`;
-      this.#sim.traceVerdict(this.broken);
+      this.#sim.traceCheckResult(this.broken);
     }
   }
 }

@@ -100,7 +100,7 @@ export abstract class SimCluster {
   /** Inputs given to replicas so far. */
   steps = 0;
   #processes = 0;
-  #lastVerdict: CheckResult | null = null;
+  #lastCheckResult: CheckResult | null = null;
 
   constructor(
     core: CoreUnderTest,
@@ -153,15 +153,15 @@ export abstract class SimCluster {
   }
 
   /** Traces the checkers' verdict whenever it changes. */
-  traceVerdict(broken: string | null = null): void {
+  traceCheckResult(broken: string | null = null): void {
     if (!this.#isTraced) return;
     const { finalIds, open } = this.checkers;
-    const last = this.#lastVerdict;
+    const last = this.#lastCheckResult;
     const hasChanged =
       last?.final !== finalIds.size || last.open !== open.size || last.broken !== broken;
     if (!hasChanged) return;
-    this.#lastVerdict = { final: finalIds.size, open: open.size, broken };
-    this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#lastVerdict });
+    this.#lastCheckResult = { final: finalIds.size, open: open.size, broken };
+    this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#lastCheckResult });
   }
 
   /** Traces a network partition; hosts are given by index. */
@@ -261,7 +261,7 @@ export abstract class SimCluster {
     return this.config;
   }
 
-  /** How a process that starts now treats mail. */
+  /** The mailbox options for a replica that is starting. */
   protected mailStartOf(_host: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
     return {};
   }
@@ -460,7 +460,7 @@ export abstract class SimCluster {
     for (const entry of ready.committed) this.checkers.onDelivered(host, entry);
     this.coverage.delivered += ready.committed.length;
     for (const event of withExitsLast(ready.events)) this.onEvent(host, event);
-    this.traceVerdict();
+    this.traceCheckResult();
     if (ready.addresses !== null) {
       host.wants = new Set([...host.seeds, ...ready.addresses.map(({ id }) => id)]);
       this.network.redial(host);

@@ -12,6 +12,8 @@ const STATUS_JSON_NAMES = {
 
 export const MEMBER_JSON_NAMES = {
   admissionSeq: 'admitted',
+  excluded: 'removed',
+  excludedBy: 'removedBy',
   isHeardOnlyByOthers: 'heard',
   joinSeq: 'joined',
   nameSeq: 'since',

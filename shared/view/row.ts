@@ -69,6 +69,11 @@ export type MessageRowContent =
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */
   | { readonly kind: 'hidden'; readonly by: PersonKey };
 
+/** Whether a row is a message, and not a change in the group. */
+export function isMessageRow(row: Row): row is Extract<Row, Pick<MessageRowContent, 'kind'>> {
+  return row.kind === 'text' || row.kind === 'unknown' || isErasedOrHidden(row);
+}
+
 /** Whether a message is deleted or hidden. */
 export function isErasedOrHidden({ kind }: Pick<Row, 'kind'>): boolean {
   return kind === 'erased' || kind === 'hidden';

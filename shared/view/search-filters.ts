@@ -13,7 +13,7 @@ import {
 } from './search-text.ts';
 
 /** A message with its content, final or pending. */
-export type AnyTextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
+export type TextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
 
 /** Queries such as `#1042` or a date jump to a single final row. */
 const JUMP_QUERY = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
@@ -27,7 +27,7 @@ export function searchFilterOf(
   nameOf: (author: PersonKey) => string,
   allTopics: readonly TopicView[],
   startOf: (day: string) => number,
-): ((row: AnyTextRow) => boolean) | null {
+): ((row: TextRow) => boolean) | null {
   const wanted = parseSearch(query);
   if (isEmptySearch(wanted) || JUMP_QUERY.test(query)) return null;
   const { after, before, from, has, hasLink } = wanted;

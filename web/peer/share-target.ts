@@ -6,7 +6,7 @@
 /** The cache's name and its one key. The service worker deletes only the caches of builds. */
 const SHARE = 'share';
 
-export interface Share {
+export interface SharedContent {
   readonly text: string;
   readonly files: readonly File[];
 }
@@ -26,7 +26,7 @@ export async function storeShare(request: Request): Promise<Response> {
 }
 
 /** Null if none is waiting, or if the browser has no caches. */
-export async function takeShare(): Promise<Share | null> {
+export async function takeShare(): Promise<SharedContent | null> {
   try {
     const stored = await caches.match(SHARE, { cacheName: SHARE });
     if (stored === undefined) return null;
@@ -38,7 +38,7 @@ export async function takeShare(): Promise<Share | null> {
   }
 }
 
-export function shareIn(form: FormData): Share {
+export function shareIn(form: FormData): SharedContent {
   const [title = '', text = '', url = ''] = ['title', 'text', 'url'].map((name) => {
     const value = form.get(name);
     return typeof value === 'string' ? value.trim() : '';

@@ -83,8 +83,8 @@ const full: Letter = {
   blobs: {
     has: [1],
     wants: [2],
-    triedOffer: 3,
-    offer: {
+    triedPointer: 3,
+    pointer: {
       to: [1],
       key: keyOf(5),
       parts: [keyOf(6)],

@@ -1,7 +1,7 @@
 import type { UpdateCheckResult } from 'electron-updater';
 import { expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { releaseHighlights, Updates, type UpdatesOptions } from './updates.ts';
+import { releaseHighlights, UpdateChecker, type UpdatesOptions } from './updates.ts';
 
 const NOTES = `### Files
 
@@ -28,7 +28,7 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
     quitAndInstall: note('replaced'),
   };
   const logger = createLogger({ level: 'silent' });
-  const made = new Updates({
+  const made = new UpdateChecker({
     load: async () => updater,
     canInstall: true,
     logger,

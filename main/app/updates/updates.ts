@@ -31,7 +31,7 @@ export interface UpdatesOptions {
 }
 
 /** Checks for a new version daily, and installs it on quit once the user has accepted it. */
-export class Updates {
+export class UpdateChecker {
   readonly #options: UpdatesOptions;
   #available: AvailableUpdate | null = null;
   #isAccepted = false;

@@ -20,7 +20,7 @@ import { describeStale } from '../../peer/data-folder/stale-folder.ts';
 import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
-import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
+import type { DatabasePin } from '../../peer/storage/sqlite-log-store.ts';
 import { parseDataFolder, splitPositional, type SubcommandResult } from './subcommand.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../../platform/control-socket.ts';
 
@@ -86,7 +86,7 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
     // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
     const path = join(GROUPS_FOLDER, entry.name);
-    const pin = (): Promise<Pin | null> => pinRunningDatabase(root, entry.name);
+    const pin = (): Promise<DatabasePin | null> => pinRunningDatabase(root, entry.name);
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await fsyncPath(join(to, GROUPS_FOLDER));
   }
@@ -102,7 +102,7 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
 async function copyGroup(
   folder: string,
   to: string,
-  pin: () => Promise<Pin | null>,
+  pin: () => Promise<DatabasePin | null>,
 ): Promise<readonly string[]> {
   makePrivateFolder(to);
   const warnings: string[] = [];
@@ -120,7 +120,7 @@ async function copyGroup(
   return warnings;
 }
 
-async function copyDatabase(folder: string, to: string, pin: Pin | null): Promise<void> {
+async function copyDatabase(folder: string, to: string, pin: DatabasePin | null): Promise<void> {
   if (pin === null) {
     const refusal = copyClosedDatabase(folder, to);
     if (refusal === null) return;

@@ -1,5 +1,5 @@
 /** The terminal's commands for the user's other devices. */
-import { hasLeftOrWasRemoved, type MemberDevice } from '../../../shared/model.ts';
+import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, type SlashCommandTable, usageError } from './command.ts';
@@ -36,7 +36,7 @@ function describe(device: MemberDevice, self: string): string {
   const details = [
     key === self ? 'this one' : address || 'a browser',
     linkedAt === undefined ? 'the first' : `linked ${new Date(linkedAt).toISOString()}`,
-    ...(hasLeftOrWasRemoved(device) ? [retired === true ? 'retired' : 'has left'] : []),
+    ...(isFormerMember(device) ? [retired === true ? 'retired' : 'has left'] : []),
   ];
   return `-- ${id}: ${details.join(', ')}`;
 }
@@ -45,7 +45,7 @@ async function retire(peer: Peer, argument: string): Promise<Lines> {
   const [, id, lost] = /^(\d+)(\s+lost)?$/.exec(argument) ?? [];
   const found = peer
     .status()
-    .members.filter((member) => String(member.id) === id && member.removed !== true);
+    .members.filter((member) => String(member.id) === id && member.excluded !== true);
   const [device] = found;
   if (device === undefined || found.length > 1)
     return usageError('/retire takes the id of one device; /devices lists yours');

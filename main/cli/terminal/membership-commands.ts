@@ -107,7 +107,7 @@ async function changeMember(peer: Peer, nameOrId: string, command: string): Prom
   const found = personsOf(members).filter((person) => {
     const ids = devicesOf(person.key, members).map(({ id }) => String(id));
     return (
-      person.removed !== true && [person.name, displayNameOf(person), ...ids].includes(nameOrId)
+      person.excluded !== true && [person.name, displayNameOf(person), ...ids].includes(nameOrId)
     );
   });
   const [member, second] = found;

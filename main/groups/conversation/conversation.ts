@@ -14,7 +14,7 @@ import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
+import type { TextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
 import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
@@ -256,7 +256,7 @@ export class Conversation {
   }
 
   /** The user's pending messages and cached rows that were written at `time` or later. */
-  ownMessagesSince(time: number): readonly AnyTextRow[] {
+  ownMessagesSince(time: number): readonly TextRow[] {
     return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
       row.kind === 'text' && row.author === this.#deps.selfPerson && row.writtenAt >= time
         ? row

@@ -1,7 +1,7 @@
 /** Selects the other members' records that the notifier needs: new messages, and corrections (edits, deletions and hidings). */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
+import { isMentioned } from '../../../shared/mentions.ts';
 import type { MessageId, PersonKey, TopicId } from '../../../shared/model.ts';
-import { isMentioned } from '../../../shared/mute.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import {
   type Correction,

@@ -30,7 +30,7 @@ test('somebody else’s recovery file gets none of the groups that were here, an
   await until(() => expect(mallory.groupNames).toContain('Later'));
   await until(() => expect(ada.recovery.view()?.file?.opens).toContain('Later'));
   expect(peerIn(ada, 'Choir').devices.invites()).toEqual([]);
-  expect(ada.view).toMatchObject({ withheld: ['Choir'], request: { kind: 'sharing' } });
+  expect(ada.view).toMatchObject({ withheld: ['Choir'], responder: { kind: 'sharing' } });
 
   expect(await mallory.recovery.restoreFromFile(await makeFile(ben))).toMatchObject({
     error: { message: t.devices.request.alreadyLinked },

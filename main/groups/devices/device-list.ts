@@ -1,6 +1,6 @@
 /** Builds the rows of *My devices* from the rosters of all groups. A device is listed even if it has sent no profile. */
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
-import { hasLeftOrWasRemoved, isInviteUsable } from '../../../shared/model.ts';
+import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import type { DeviceState } from './device-store.ts';
 import { isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 
@@ -23,7 +23,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
     const profile = id === state.self.id ? state.self : known;
     const entries = all.flatMap((membership) =>
       membership.ownDevices
-        .filter((member) => member.device === id && !hasLeftOrWasRemoved(member))
+        .filter((member) => member.device === id && !isFormerMember(member))
         .map((member) => ({ ...membership, member })),
     );
     return {

@@ -61,8 +61,8 @@ export class DeviceRetirer {
     const { session, ownDevices, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
     const toRetire = ownDevices.filter(
-      ({ device, key, removed }) =>
-        retired.has(device) && key !== status.key && removed !== true && !this.#handled.has(key),
+      ({ device, key, excluded }) =>
+        retired.has(device) && key !== status.key && excluded !== true && !this.#handled.has(key),
     );
     for (const { key } of toRetire)
       if ((await peer.devices.retire({ device: key, force: true })).ok) this.#handled.add(key);
@@ -116,7 +116,7 @@ export function abandonedKeysIn(
   const voters = status.voterSets.flat();
   return ownDevices
     .filter(
-      ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
+      ({ id, key, excluded }) => key !== status.key && excluded !== true && !voters.includes(id),
     )
     .filter(({ device }) => hasLeftAllGroups(device, all))
     .map(({ key }) => key);

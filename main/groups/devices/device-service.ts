@@ -74,15 +74,15 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const shared = includingUnshared.filter(({ ref }) => syncedGroups.isShared(ref));
     const { retired } = syncedGroups.trust(shared);
     const list = listDevices({ state, all: includingUnshared, retired, now: wallNow() });
-    const { offer, request } = this.linking.view;
-    const isBeforeGrant = offer !== null && offer.kind !== 'linked';
+    const { initiator, responder } = this.linking.view;
+    const isBeforeGrant = initiator !== null && initiator.kind !== 'linked';
     const targets = isBeforeGrant
-      ? [DEVICE_BY_MEDIUM[offer.medium]]
+      ? [DEVICE_BY_MEDIUM[initiator.medium]]
       : list.flatMap(({ id }) => state.devices[id] ?? []);
     return {
       list,
-      offer,
-      request,
+      initiator,
+      responder,
       leftOut: this.#leftOut(shared, targets),
       withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
       retiringFrom: state.isMoving ? shared.map(({ session }) => session.card().name) : null,
@@ -113,7 +113,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async createPairingLink({ medium }: Args<'createPairingLink'>): Promise<null> {
-    if (pairingMediaOf(this.#deps).includes(medium)) await this.linking.offer(medium);
+    if (pairingMediaOf(this.#deps).includes(medium)) await this.linking.startPairing(medium);
     return null;
   }
 

@@ -119,7 +119,7 @@ export class DeviceSync {
     if (membership === null) return 'later';
     const { ownDevices, status } = membership;
     // Accept notes only from the user's devices, departed ones included, because any member can seal a note for this device.
-    const author = ownDevices.find((member) => member.key === key && member.removed !== true);
+    const author = ownDevices.find((member) => member.key === key && member.excluded !== true);
     if (author === undefined)
       return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';

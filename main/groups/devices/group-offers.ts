@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { hasLeftOrWasRemoved, isInviteUsable } from '../../../shared/model.ts';
+import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
@@ -145,7 +145,7 @@ export async function revokeIssued(
  */
 function isInviter({ ownDevices, syncState, status }: SyncedGroup, device: DeviceId): boolean {
   return (
-    ownDevices.find((member) => !hasLeftOrWasRemoved(member))?.key === status.key ||
+    ownDevices.find((member) => !isFormerMember(member))?.key === status.key ||
     Object.values(syncState.issued).includes(device)
   );
 }

@@ -10,7 +10,7 @@ import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
+import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
@@ -24,7 +24,7 @@ const SLEEP_DELAY_MAX_MS = 500;
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class LazyDeviceService {
-  readonly requests: Forwarded<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, {
+  readonly requests: LazyHandlers<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, {
     load: () => this.#load(),
   });
   readonly #deps: DeviceServiceDeps;
@@ -70,7 +70,13 @@ export class LazyDeviceService {
       descendants: [],
       openInvites: 0,
     };
-    const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
+    const idle = {
+      leftOut: [],
+      withheld: [],
+      initiator: null,
+      responder: null,
+      retiringFrom: null,
+    };
     return { list: [self], media, ...idle };
   }
 
@@ -84,7 +90,7 @@ export class LazyDeviceService {
     return this.loaded?.isUntrusted(ref) ?? false;
   }
 
-  /** See `Linking.withholdGroups`. */
+  /** Keeps this device's present groups from the user's other devices. False if it is linked already. */
   async withholdGroups(): Promise<boolean> {
     return (await this.#load()).linking.withholdGroups();
   }

@@ -19,7 +19,7 @@ describe('linking', () => {
     });
     expect(cut).toMatchObject({ error: { message: t.devices.request.damaged } });
     await icon.session.startScreen.showInvite(text);
-    expect([icon.view.request?.kind, icon.manager.list()]).toEqual(['question', []]);
+    expect([icon.view.responder?.kind, icon.manager.list()]).toEqual(['question', []]);
     await icon.devices.requests.acceptLinking({ name: 'Icon' });
     await untilInStep(tab, icon);
     expect([icon.people('Choir'), icon.people('Family')]).toEqual([['Ada'], ['Ada']]);
@@ -32,7 +32,7 @@ describe('linking', () => {
     const [first, second] = [await tab.devices.makeLinks(), await tab.devices.makeLinks()];
     await icon.paste(first.text);
     const failed = { kind: 'failed', message: t.devices.request.expired };
-    await until(() => expect([icon.view.request, icon.manager.list()]).toEqual([failed, []]));
+    await until(() => expect([icon.view.responder, icon.manager.list()]).toEqual([failed, []]));
     await icon.paste(second.text);
     await untilInStep(tab, icon);
   });
@@ -47,7 +47,7 @@ describe('linking', () => {
     await desktop.start();
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop', '']));
     await desktop.session.startScreen.showInvite((await stranger.devices.makeLinks()).text);
-    expect(desktop.view.request).toMatchObject({ message: t.devices.request.alreadyLinked });
+    expect(desktop.view.responder).toMatchObject({ message: t.devices.request.alreadyLinked });
     await desktop.retire('');
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
   });
@@ -67,9 +67,9 @@ describe('linking', () => {
     expect(link).toMatch(/^lockstep:\/\/link\?/);
     expect(link).not.toMatch(/Ada|Choir|Family/);
     const number = await desktop.askWith(link);
-    expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'Desktop', number });
+    expect(laptop.view.initiator).toMatchObject({ kind: 'asking', name: 'Desktop', number });
     await laptop.devices.requests.confirmDevice({ number: 'another' });
-    expect(laptop.view.offer?.kind).toBe('asking');
+    expect(laptop.view.initiator?.kind).toBe('asking');
     expect([desktop.manager.list(), readdirSync(desktop.store.folder).sort()]).toEqual([
       [],
       ['devices.json', PAIRING_REF],
@@ -103,11 +103,11 @@ describe('linking', () => {
       const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
       expect(await ada.session.startScreen.joinGroup({ ...form, invite })).toMatchObject(refusal);
       await ada.session.startScreen.showInvite(invite);
-      expect(ada.view.request).toEqual({ kind: 'question', usesInternet: false });
+      expect(ada.view.responder).toEqual({ kind: 'question', usesInternet: false });
       await ada.devices.requests.endLinking();
-      expect([ada.view.request, ada.manager.list()]).toEqual([null, []]);
+      expect([ada.view.responder, ada.manager.list()]).toEqual([null, []]);
     }
-    expect(trickster.view.offer?.kind).toBe('waiting');
+    expect(trickster.view.initiator?.kind).toBe('waiting');
     expect(mallory.status().members).toHaveLength(1);
     expect(await ada.devices.requests.beginLinking({ link: await linkOf(mallory) })).toMatchObject({
       error: { message: t.devices.request.isInvitation },

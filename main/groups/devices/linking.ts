@@ -46,18 +46,21 @@ export class Linking {
   #initiator: PairingInitiator | null = null;
   #responder: PairingResponder | null = null;
   /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
-  #notice: DevicesView['request'] = null;
+  #notice: DevicesView['responder'] = null;
 
   constructor(deps: LinkingDeps) {
     this.#deps = deps;
   }
 
-  get view(): Pick<DevicesView, 'offer' | 'request'> {
-    return { offer: this.#initiator?.view ?? null, request: this.#responder?.view ?? this.#notice };
+  get view(): Pick<DevicesView, 'initiator' | 'responder'> {
+    return {
+      initiator: this.#initiator?.view ?? null,
+      responder: this.#responder?.view ?? this.#notice,
+    };
   }
 
   /** Starts linking on the existing device, which shows a pairing link. */
-  async offer(medium: PairingMedium): Promise<void> {
+  async startPairing(medium: PairingMedium): Promise<void> {
     const { deviceStore, manager, pairing } = this.#deps;
     const ended = this.end();
     const initiator = new PairingInitiator({
@@ -113,9 +116,10 @@ export class Linking {
     const { manager, pairing } = this.#deps;
     const links = parsePairingOrDeviceLinks(text);
     if (!links.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: links.error });
-    const { offer, request } = this.view;
-    if (request?.kind === 'waiting') return ok(null);
-    const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
+    const { initiator, responder } = this.view;
+    if (responder?.kind === 'waiting') return ok(null);
+    const isOffering =
+      initiator !== null && initiator.kind !== 'linked' && initiator.kind !== 'failed';
     this.#responder = null;
     if (isOffering) this.#showError(t.devices.request.isOffering);
     else if (this.#isLinked) this.#showError(t.devices.request.alreadyLinked);

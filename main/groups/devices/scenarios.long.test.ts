@@ -221,7 +221,7 @@ describe('linking', () => {
     const desktop = await TestApp.open('Desktop', { dial });
     await desktop.askWith(await laptop.offerLink());
     await laptop.kill();
-    await until(() => expect(desktop.view.request).toMatchObject({ isSilent: true }));
+    await until(() => expect(desktop.view.responder).toMatchObject({ isSilent: true }));
     await desktop.devices.requests.endLinking();
     expect(desktop.manager.list()).toEqual([]);
 
@@ -248,12 +248,12 @@ describe('linking', () => {
     await second.session.startScreen.showInvite(link);
     await second.devices.requests.acceptLinking({ name: 'Second' });
     await until(() =>
-      expect(second.view.request).toEqual({ kind: 'failed', message: t.devices.request.expired }),
+      expect(second.view.responder).toEqual({ kind: 'failed', message: t.devices.request.expired }),
     );
-    expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'First' });
+    expect(laptop.view.initiator).toMatchObject({ kind: 'asking', name: 'First' });
     await laptop.devices.requests.endLinking();
     await until(() =>
-      expect(first.view.request).toEqual({ kind: 'failed', message: t.devices.request.refused }),
+      expect(first.view.responder).toEqual({ kind: 'failed', message: t.devices.request.refused }),
     );
     expect([first.manager.list(), laptop.deviceNames]).toEqual([[], ['Laptop']]);
   });
@@ -269,7 +269,7 @@ describe('linking', () => {
     expect(laptop.view.leftOut).toEqual([{ name: 'Old club', why: 'too-old', members: ['Ben'] }]);
     await until(() => expect(desktop.groupNames).toEqual(['Choir', 'Diary', 'Family']));
     await desktop.untilSettled('Family');
-    expect(desktop.view.request).toEqual({ kind: 'sharing' });
+    expect(desktop.view.responder).toEqual({ kind: 'sharing' });
     expect(desktop.view.withheld.toSorted()).toEqual(['Choir', 'Diary']);
     expect([desktop.status('Diary').members.length, desktop.view.list[1]?.awaited]).toEqual([1, 0]);
 

@@ -2,12 +2,7 @@
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
-import {
-  hasLeftOrWasRemoved,
-  isLive,
-  type MemberDevice,
-  type PeerKey,
-} from '../../../shared/model.ts';
+import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
@@ -18,7 +13,7 @@ import type { DeviceStore, GroupSyncState } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
-export interface OwnMember extends MemberDevice {
+export interface UserDevice extends MemberDevice {
   /** The device's id; the member's key until the device is identified. */
   readonly device: DeviceId;
 }
@@ -28,9 +23,9 @@ export interface SyncedGroup extends ActiveMembership {
   readonly settings: GroupSettings;
   readonly syncState: GroupSyncState;
   /** This device and all others that the user has ever had in this group, oldest first. */
-  readonly ownDevices: readonly OwnMember[];
+  readonly ownDevices: readonly UserDevice[];
   /** The user's other devices that are members now. */
-  readonly siblings: readonly OwnMember[];
+  readonly siblings: readonly UserDevice[];
 }
 
 /** What the multi-device classes share. */
@@ -79,7 +74,7 @@ export class SyncedGroups {
     const syncState = deviceStore.group(ref);
     const ownDevices = identifyDevices(status, syncState, deviceStore.state.self.id);
     const siblings = ownDevices.filter(
-      (member) => member.key !== status.key && !hasLeftOrWasRemoved(member),
+      (member) => member.key !== status.key && !isFormerMember(member),
     );
     return { ...running, ref, settings, syncState, ownDevices, siblings };
   }
@@ -97,7 +92,7 @@ function identifyDevices(
   status: PeerStatus,
   state: GroupSyncState,
   self: DeviceId,
-): readonly OwnMember[] {
+): readonly UserDevice[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
   return devicesOf(personKeyOf(status), status.members)
@@ -107,7 +102,7 @@ function identifyDevices(
       if (key === status.key) return { ...member, device: self };
       const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
       const device = taken.has(claimed) ? key : claimed;
-      if (!hasLeftOrWasRemoved(member)) taken.add(device);
+      if (!isFormerMember(member)) taken.add(device);
       return { ...member, device };
     });
 }

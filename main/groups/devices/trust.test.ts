@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 function group(offeredBy: string | undefined, ...names: string[]) {
   const ownDevices = ['desktop', ...names].map((name) => {
     const device = name.replace('-', '');
-    const isRetired = device !== name && { retired: true, removed: true, removedBy: 'ada' };
+    const isRetired = device !== name && { retired: true, excluded: true, excludedBy: 'ada' };
     return { device, key: `${device} in ${offeredBy}’s`, ...isRetired };
   });
   return {
@@ -52,7 +52,7 @@ test('a group stays untrusted when another device passes it on, and does not ret
 
 test('after any retirement, the groups of a device that has moved away are untrusted', () => {
   const real = group(undefined, '-tablet', 'laptop');
-  Object.assign(real.ownDevices[2], { departed: true, retired: true, removed: true });
+  Object.assign(real.ownDevices[2], { departed: true, retired: true, excluded: true });
   expect(judge([real, group('laptop', 'thief')], ['laptop']).trusted).toEqual([]);
 });
 

@@ -7,7 +7,7 @@
  * another device passes the offer on.
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { hasLeftOrWasRemoved, type MemberDevice } from '../../../shared/model.ts';
+import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { DeviceState, GroupSyncState } from './device-store.ts';
@@ -46,13 +46,13 @@ export function trustOf(known: KnownDevices, all: readonly GroupDevices[]): Trus
 function retiredIn({ ownDevices, status }: Omit<GroupDevices, 'syncState'>): readonly DeviceId[] {
   return ownDevices
     .filter(({ departed, retired }) => retired === true && departed !== true)
-    .flatMap(({ device, removedBy }) => (removedBy === personKeyOf(status) ? device : []));
+    .flatMap(({ device, excludedBy }) => (excludedBy === personKeyOf(status) ? device : []));
 }
 
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
 function hasLeftEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ ownDevices }) => ownDevices.filter(({ device }) => device === id));
-  return entries.length > 0 && entries.every(hasLeftOrWasRemoved);
+  return entries.length > 0 && entries.every(isFormerMember);
 }
 
 /** Computes the trusted devices as a fixed point: trust spreads from vouched devices through the groups that trusted devices have offered. */
@@ -69,8 +69,8 @@ function trustGiven(
   for (let before = -1; before < trusted.size;) {
     before = trusted.size;
     for (const { ownDevices, syncState } of all) {
-      for (const { device, key, removed } of ownDevices) {
-        if (removed === true || retired.has(device)) continue;
+      for (const { device, key, excluded } of ownDevices) {
+        if (excluded === true || retired.has(device)) continue;
         if (syncState.offeredBy.every(trusts) || trusts(device)) trusted.add(device).add(key);
       }
     }

@@ -2,7 +2,7 @@
 import { currentDevicesOf, partnerOf } from '../../../shared/direct-partner.ts';
 import {
   firstDeviceOf,
-  hasLeftOrWasRemoved,
+  isFormerMember,
   type PeerKey,
   type PersonKey,
   personKeyFrom,
@@ -229,7 +229,7 @@ export function isOpeningOrJoining({ phase }: GroupSession): boolean {
 export function isOrphan(chat: ActiveMembership): boolean {
   const { direct, members } = chat.status;
   const hasFounderDevice = members.some(
-    (member) => personKeyFrom(member.key) === direct?.founder && !hasLeftOrWasRemoved(member),
+    (member) => personKeyFrom(member.key) === direct?.founder && !isFormerMember(member),
   );
   return chatStageOf(chat) === 'inviting' && !hasFounderDevice;
 }

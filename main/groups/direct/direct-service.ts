@@ -44,14 +44,14 @@ import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from 
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
-import type { Windows } from '../user/windows.ts';
+import type { OpenWindows } from '../user/windows.ts';
 
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
-  readonly windows: Pick<Windows, 'isShown' | 'replace' | 'show'>;
+  readonly windows: Pick<OpenWindows, 'isShown' | 'replace' | 'show'>;
   readonly notifier: Pick<Notifier, 'onChatInvitation'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
   /** The page server for phones; null in a browser. */

@@ -19,7 +19,7 @@ test('first texts are not sealed for a device that was retired after its invitat
     peer: { history: { find: async () => ({ author: ada }) } },
   };
   const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));
-  const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
+  const members = [{ key: ben }, { key: stolen, person: ben, excluded: true, retired: true }];
   const carrier = { status: { members }, peer: { notes: { write } } };
   const offer: SentChatInvitation = {
     group: 'cd'.repeat(16),

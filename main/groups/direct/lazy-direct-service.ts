@@ -5,7 +5,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { forward, type Forwarded, LazyService } from '../user/lazy-service.ts';
+import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
 import type { DirectService, DirectServiceDeps } from './direct-service.ts';
 
 interface LazyDirectServiceDeps extends DirectServiceDeps {
@@ -14,7 +14,7 @@ interface LazyDirectServiceDeps extends DirectServiceDeps {
 }
 
 export class LazyDirectService {
-  readonly requests: Forwarded<typeof DIRECT_REQUESTS>;
+  readonly requests: LazyHandlers<typeof DIRECT_REQUESTS>;
   readonly #deps: LazyDirectServiceDeps;
   readonly #service: LazyService<DirectService>;
 

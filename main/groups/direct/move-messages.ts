@@ -9,7 +9,7 @@ import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;
 
-type Text = Extract<MessageRowContent, { kind: 'text' }> & {
+type TextToMove = Extract<MessageRowContent, { kind: 'text' }> & {
   readonly id: MessageId;
   readonly writtenAt: number;
 };
@@ -40,10 +40,10 @@ export async function moveMessages(
 export async function ownTextsIn(
   { session, peer, status }: ActiveMembership,
   source: OpenGroup,
-): Promise<Text[]> {
+): Promise<TextToMove[]> {
   // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.
   const { pending } = session.snapshot();
-  const texts = new Map<MessageId, Text>();
+  const texts = new Map<MessageId, TextToMove>();
   for (let from = 1; ; from += PAGE_ROWS) {
     const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
@@ -52,7 +52,7 @@ export async function ownTextsIn(
   for (const { id, payload, writtenAt } of pending) {
     if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, writtenAt });
   }
-  const own: Text[] = [];
+  const own: TextToMove[] = [];
   for (const text of texts.values()) {
     if ((await peer.history.find(text.id))?.author === status.key) own.push(text);
   }
@@ -60,7 +60,7 @@ export async function ownTextsIn(
 }
 
 function resend(
-  { file, id, list, text }: Text,
+  { file, id, list, text }: TextToMove,
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {

@@ -201,7 +201,7 @@ export class GroupOpener implements GroupLifecycle {
       (event) => this.#onPeerEvent(attempt, event),
       // The invite supplies the group's name until the log's first entries have arrived.
       (status) =>
-        amendStatus({ ...status, groupName: status.groupName || (target.invite?.name ?? '') }),
+        amendStatus({ ...status, groupName: status.groupName || (target.link?.name ?? '') }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;

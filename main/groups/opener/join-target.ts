@@ -5,16 +5,16 @@ import { hexOf } from '../../util/bytes.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 
 export type JoinTarget = Pick<PeerOptions, 'code' | 'seeds'> & {
-  /** The group id in `invite`, hex. */
+  /** The group id in `link`, hex. */
   readonly groupId: string | null;
 } & (
-    | { readonly kind: 'address'; readonly url: null; readonly invite: null }
+    | { readonly kind: 'address'; readonly url: null; readonly link: null }
     | {
         /** `device` is for a link from another of the user's devices, never for what the user has typed. */
         readonly kind: 'invite' | 'device';
         readonly url: string;
         /** Null if `url` is malformed; the peer reports the error. */
-        readonly invite: ParsedInviteLink | null;
+        readonly link: ParsedInviteLink | null;
       }
   );
 
@@ -23,12 +23,12 @@ type PeerTarget = Pick<PeerOptions, 'code' | 'deviceLink' | 'invite' | 'seeds'>;
 
 export function joinTargetOf(fields: Partial<StoredTarget>): JoinTarget {
   const { code = null, invite: url = null, isDevice, seeds = [] } = fields;
-  if (url === null) return { kind: 'address', seeds, code, url, invite: null, groupId: null };
+  if (url === null) return { kind: 'address', seeds, code, url, link: null, groupId: null };
   const asInvite = parseInvite(url);
   const parsed = asInvite.ok ? asInvite : parseDeviceLink(url);
-  const invite = parsed.ok ? parsed.value : null;
+  const link = parsed.ok ? parsed.value : null;
   const kind = isDevice === true ? 'device' : 'invite';
-  return { kind, seeds, code, url, invite, groupId: invite && hexOf(invite.groupId) };
+  return { kind, seeds, code, url, link, groupId: link && hexOf(link.groupId) };
 }
 
 export function storedTargetOf({ code, kind, seeds, url }: JoinTarget): StoredTarget {
@@ -41,6 +41,6 @@ export function peerOptionsOf({ code, kind, seeds, url }: JoinTarget): PeerTarge
 }
 
 /** Whether the join request also goes to the mailbox: the link names relays. */
-export function isByMail({ invite }: JoinTarget): boolean {
-  return invite?.relays !== undefined;
+export function isByMail({ link }: JoinTarget): boolean {
+  return link?.relays !== undefined;
 }

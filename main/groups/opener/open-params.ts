@@ -60,7 +60,7 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
 }
 
 export function joinParams(requested: RequestedProfile, target: JoinTarget): OpenParams {
-  const seeds = [...target.seeds, ...(target.invite?.seeds ?? [])];
+  const seeds = [...target.seeds, ...(target.link?.seeds ?? [])];
   return {
     target,
     groupName: null,
@@ -114,9 +114,9 @@ export function prefillOf({ isIdUserTyped, profile, target }: OpenParams): Prefi
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
-export function inviteSummary({ invite, url }: JoinTarget): NonNullable<JoiningPhase['invited']> {
-  if (invite === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, bearerInvite } = invite;
+export function inviteSummary({ link, url }: JoinTarget): NonNullable<JoiningPhase['invited']> {
+  if (link === null) return { by: '', to: '', until: 0 };
+  const { by = '', name, people, bearerInvite } = link;
   // The maker of a device link is the user.
   return {
     by: hasDeviceInvite(url) ? '' : by,

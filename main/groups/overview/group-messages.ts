@@ -15,7 +15,7 @@ import {
   rowAfter,
 } from '../../../shared/view/changes.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
+import { type TextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {
   type HighlightRange,
   matchSearchTerms,
@@ -93,14 +93,14 @@ function currentRows(
   return [...new Map(all.map((row) => [row.id, row])).values()];
 }
 
-function isText(row: Row | PendingMessageRow): row is AnyTextRow {
+function isText(row: Row | PendingMessageRow): row is TextRow {
   return row.kind === 'text';
 }
 
 function toListedMessage(
   { ref }: Source,
   names: DisplayNames,
-  row: AnyTextRow,
+  row: TextRow,
   marks: readonly HighlightRange[],
 ): ListedMessage {
   const { author, file, id, writtenAt } = row;

@@ -3,7 +3,7 @@
  * them in notes (state-notes.ts).
  */
 import {
-  hasLeftOrWasRemoved,
+  isFormerMember,
   type PeerId,
   type PeerKey,
   type Seq,
@@ -54,7 +54,7 @@ export class ReadMarkSync {
 
   onStatus(status: PeerStatus): void {
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
+    const own = devices.filter((member) => !isFormerMember(member));
     this.#ownDevices = new Set(own.map(({ key }) => key));
     const connectedOwnPeers = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
@@ -96,7 +96,7 @@ export class ReadMarkSync {
     const status = this.#context.lastStatus ?? this.#context.peerHandle?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter((member) => !hasLeftOrWasRemoved(member));
+    const own = devices.filter((member) => !isFormerMember(member));
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
   }
 

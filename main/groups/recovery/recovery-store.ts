@@ -46,7 +46,7 @@ const schema = v.object({
 });
 
 export type KnownRecoveryFile = v.InferOutput<typeof file>;
-export type Restoring = v.InferOutput<typeof restoring>;
+export type RestoreInProgress = v.InferOutput<typeof restoring>;
 type RecoveryState = v.InferOutput<typeof schema>;
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */

@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/texts.ts';
-import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
@@ -28,7 +28,7 @@ async function restored(
 /** The keys of the current devices of `app`'s user, as `witness` sees them. */
 function devicesAt(witness: TestApp, app: TestApp, group: string): readonly string[] {
   const devices = devicesOf(personKeyOf(app.status(group)), witness.status(group).members);
-  return devices.filter((member) => !hasLeftOrWasRemoved(member)).map(({ key }) => key);
+  return devices.filter((member) => !isFormerMember(member)).map(({ key }) => key);
 }
 
 const untilOnlyDevice = (witness: TestApp, app: TestApp, group: string) =>

@@ -3,7 +3,7 @@
  * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { hasLeftOrWasRemoved, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, selfMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
@@ -16,7 +16,7 @@ import type { ActiveMembership } from '../user/active-membership.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
-import type { RecoveryStore, Restoring } from './recovery-store.ts';
+import type { RecoveryStore, RestoreInProgress } from './recovery-store.ts';
 
 /** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
 const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
@@ -101,7 +101,7 @@ export class Restorer {
   async #tryFinishIn(
     group: ActiveMembership,
     restoreInvite: string,
-    restoring: Restoring,
+    restoring: RestoreInProgress,
   ): Promise<boolean> {
     const { session, origin, peer, status } = group;
     const self = selfMemberOf(status);
@@ -161,7 +161,7 @@ function isLost(
   self: MemberDevice,
   others: readonly MemberDevice[],
 ): boolean {
-  if (hasLeftOrWasRemoved(device)) return false;
+  if (isFormerMember(device)) return false;
   for (let ancestor: MemberDevice | undefined = device; ancestor !== undefined;) {
     const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = ancestor;
     if (linkedBy === self.key) return false;

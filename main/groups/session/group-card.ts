@@ -44,7 +44,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     settings?.title ??
-    target?.invite?.name ??
+    target?.link?.name ??
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
@@ -96,7 +96,7 @@ export function groupProblemOf(
 ): string | null {
   const self = selfMemberOf(status);
   if (self?.retired === true) return t.health.retired.label;
-  if (self?.removed === true) return t.health.removed.label;
+  if (self?.excluded === true) return t.health.removed.label;
   if (diverged) return t.health.diverged.label;
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;

@@ -173,7 +173,7 @@ export class GroupSession {
    */
   get hasMembershipEnded(): boolean {
     const { lastStatus, groupSettings } = this.#context;
-    const isRemoved = lastStatus !== null && selfMemberOf(lastStatus)?.removed === true;
+    const isRemoved = lastStatus !== null && selfMemberOf(lastStatus)?.excluded === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
     return isRefused || isRemoved || groupSettings?.diverged === true;

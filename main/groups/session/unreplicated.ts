@@ -34,7 +34,7 @@ export interface ReplicationState {
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
   const hasOtherMember = members.some((member) => member.key !== self && isCurrentMember(member));
   const isCutOff =
-    diverged || members.some((member) => member.key === self && member.removed === true);
+    diverged || members.some((member) => member.key === self && member.excluded === true);
   return hasOtherMember && !isCutOff;
 }
 

@@ -170,7 +170,7 @@ export const NO_FILES: Peer['files'] = {
   read: () => Promise.resolve(new Uint8Array(0)),
   stateOf: () => null,
   startImport: () => Promise.resolve(null),
-  want: () => {},
+  setDownloadRequested: () => {},
 };
 
 /** Membership commands of a group whose members never change. The user has one invite, with this link. */

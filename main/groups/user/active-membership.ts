@@ -1,5 +1,5 @@
 /** This device's membership in one group, as the code that works across groups sees it. */
-import { type InviteView, hasLeftOrWasRemoved } from '../../../shared/model.ts';
+import { type InviteView, isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -34,7 +34,7 @@ export function allActiveMemberships(
 }
 
 export function personCountOf({ status }: Pick<ActiveMembership, 'status'>): number {
-  return personsOf(status.members).filter((member) => !hasLeftOrWasRemoved(member)).length;
+  return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */

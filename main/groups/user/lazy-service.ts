@@ -3,7 +3,7 @@ import type { ResponseTo, Handlers, Args, RequestName } from '../../../shared/ip
 import type { Logger } from '../../util/logger.ts';
 
 /** The handlers of a request table, each of which loads the service first. */
-export type Forwarded<Table> = {
+export type LazyHandlers<Table> = {
   readonly [Name in keyof Table & RequestName]: (args: Args<Name>) => Promise<ResponseTo<Name>>;
 };
 
@@ -39,11 +39,11 @@ export class LazyService<Service> {
 export function forward<Table extends object>(
   table: Table,
   service: { readonly load: () => Promise<Handlers<Table>> },
-): Forwarded<Table> {
+): LazyHandlers<Table> {
   const handlers = Object.keys(table).map((name) => [
     name,
     async (args: never) =>
       ((await service.load()) as Record<string, (args: never) => unknown>)[name]?.(args),
   ]);
-  return Object.fromEntries(handlers) as Forwarded<Table>;
+  return Object.fromEntries(handlers) as LazyHandlers<Table>;
 }

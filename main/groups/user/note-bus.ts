@@ -38,7 +38,7 @@ export interface NoteBusDeps<Content> {
   readonly logger: Logger;
 }
 
-interface Subscription {
+interface NoteSubscription {
   readonly peer: Peer;
   readonly deferred: Map<MessageId, Note>;
   /** Absent until the stored notes have been read to their end. */
@@ -47,7 +47,7 @@ interface Subscription {
 
 export class NoteBus<Content> {
   readonly #deps: NoteBusDeps<Content>;
-  readonly #subscriptions = new Map<GroupRef, Subscription>();
+  readonly #subscriptions = new Map<GroupRef, NoteSubscription>();
 
   constructor(deps: NoteBusDeps<Content>) {
     this.#deps = deps;
@@ -77,7 +77,7 @@ export class NoteBus<Content> {
   async #subscribe(carrier: ActiveMembership): Promise<void> {
     const { channel, onLiveNote, onRead } = this.#deps;
     const { session, peer } = carrier;
-    const subscription: Subscription = { peer, deferred: new Map() };
+    const subscription: NoteSubscription = { peer, deferred: new Map() };
     this.#subscriptions.set(session.ref, subscription);
     const { commit, groupId: fork = '' } = peer.status();
     const next = Math.max(this.#firstUnread(carrier), commit + 1);

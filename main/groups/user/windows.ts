@@ -9,7 +9,7 @@ export interface WindowListener {
   readonly onJoinedAutomatically: (ref: GroupRef) => void;
 }
 
-export class Windows {
+export class OpenWindows {
   readonly #listeners: WindowListener[] = [];
 
   subscribe(listener: WindowListener): void {

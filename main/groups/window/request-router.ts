@@ -26,7 +26,7 @@ export interface RequestHandlers {
 
 type RouteHandler<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 
-interface Route<Table = object> {
+interface RequestRoute<Table = object> {
   readonly table: Table;
   readonly answer: RouteHandler<RequestHandlers>;
 }
@@ -62,7 +62,7 @@ const ROUTES = [
   toPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
 ] as const;
 
-type NamesIn<Routed> = Routed extends Route<infer Table> ? keyof Table : never;
+type NamesIn<Routed> = Routed extends RequestRoute<infer Table> ? keyof Table : never;
 
 /** The requests that have a route. `answerRequest` compiles only if all do. */
 type RoutedName = NamesIn<(typeof ROUTES)[number]>;
@@ -95,21 +95,27 @@ function call(handler: object, name: RequestName, args: object): unknown {
 function toApp<Table extends Partial<typeof ipc.REQUESTS>>(
   table: Table,
   handlerOf: (handlers: RequestHandlers) => NoInfer<Handlers<Table>>,
-): Route<Table> {
+): RequestRoute<Table> {
   return { table, answer: (handlers, name, args) => call(handlerOf(handlers), name, args) };
 }
 
 type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
 
-function toSession<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
+function toSession<Table>(
+  table: Table,
+  handlerOf: HandlerOf<GroupSession, Table>,
+): RequestRoute<Table> {
   return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
 }
 
-function toOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
+function toOpenGroup<Table>(
+  table: Table,
+  handlerOf: HandlerOf<OpenGroup, Table>,
+): RequestRoute<Table> {
   return { table, answer: withOpenGroup((open, name, args) => call(handlerOf(open), name, args)) };
 }
 
-function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
+function toPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): RequestRoute<Table> {
   const answer = withOpenGroup((open, name, args) =>
     runCommand(open.peerHandle, (peer) => call(handlerOf(peer), name, args) as never),
   );

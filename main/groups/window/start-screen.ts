@@ -247,11 +247,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
    * with the invite's seeds.
    */
-  async #showGroupOf({ invite, url }: JoinTarget): Promise<boolean> {
+  async #showGroupOf({ link, url }: JoinTarget): Promise<boolean> {
     const session = this.#deps.manager.findByInvite(url ?? '');
     if (session === null) return false;
     this.#window.select(session.ref);
-    if (!session.hasConnectedPeer) await session.opener.reopenGroup({ seeds: invite?.seeds ?? [] });
+    if (!session.hasConnectedPeer) await session.opener.reopenGroup({ seeds: link?.seeds ?? [] });
     return true;
   }
 }

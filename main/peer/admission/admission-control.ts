@@ -133,7 +133,7 @@ export class AdmissionControl {
   async authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { credentials, peer, remoteGroupId } = remote;
     const { key } = peer;
-    const removed = this.refusalIfRemoved(key);
+    const removed = this.refusalIfExcluded(key);
     if (removed !== null || this.#roster.isFinallyAuthorised(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
@@ -279,7 +279,7 @@ export class AdmissionControl {
   }
 
   /** The refusal for a removed member; null for every other key. */
-  refusalIfRemoved(key: PeerKey): Refusal | null {
+  refusalIfExcluded(key: PeerKey): Refusal | null {
     const removal = this.#roster.excluded.get(key);
     if (removal === undefined) return null;
     const isFinal = this.#roster.isExclusionFinal(key);

@@ -11,7 +11,7 @@ import {
 import { must } from '../../../shared/util/assert.ts';
 import { groupOf, type GroupRoots } from '../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../keys/identity.ts';
-import { type HeldInvite, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
+import { type InviteToCheck, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import type { StoredInvite, InviteStore } from '../keys/invite-store.ts';
 import { type ParsedInviteLink, admissionFor } from '../keys/invite.ts';
 import { type JoinCodeKeys, deriveJoinCodeKeys } from '../keys/join-code.ts';
@@ -20,7 +20,7 @@ import { KNOCK_KEYS_MAX } from '../network/connection/handshake.ts';
 import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../network/connections.ts';
 import { RecordVerifier } from '../record/verification.ts';
 
-export interface GivenInvite {
+export interface JoinSecrets {
   readonly inviteLink: ParsedInviteLink | null;
   /** In the form of `parseJoinCode`. */
   readonly code: string | null;
@@ -32,14 +32,14 @@ const NOT_A_MEMBER: Refusal = {
 };
 
 export class InviteCredentials {
-  readonly #given: GivenInvite;
+  readonly #given: JoinSecrets;
   readonly #store: InviteStore;
   readonly #identity: Identity;
   #localInvites: readonly StoredInvite[] = [];
   #derivingCodeKeys: Promise<JoinCodeKeys> | null = null;
   #codeKeys: JoinCodeKeys | null = null;
 
-  constructor(identity: Identity, given: GivenInvite, store: InviteStore) {
+  constructor(identity: Identity, given: JoinSecrets, store: InviteStore) {
     this.#identity = identity;
     this.#given = given;
     this.#store = store;
@@ -83,7 +83,7 @@ export class InviteCredentials {
     };
   }
 
-  /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
+  /** Requires proof of membership from the other side. Without it, any holder of an old invite could impersonate the group. */
   authorise(remote: AuthenticatedPeer): Refusal | null {
     return this.isMemberBySignatures(remote) ? null : NOT_A_MEMBER;
   }
@@ -128,7 +128,7 @@ export class InviteCredentials {
     );
   }
 
-  #heldInvites(): readonly HeldInvite[] {
+  #heldInvites(): readonly InviteToCheck[] {
     const { inviteLink } = this.#given;
     if (this.#codeKeys !== null) {
       const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);

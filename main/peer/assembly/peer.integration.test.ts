@@ -321,11 +321,11 @@ test('a removed peer stays readable, and can send nothing', async () => {
     if (event.kind !== 'status') return;
     const self = event.status.members.find(({ key }) => key === event.status.key);
     if (self?.voter === true) void ada.value.membership.removeMember({ who: self.key });
-    if (self?.removed === true) hears(event);
+    if (self?.excluded === true) hears(event);
   });
   if (!eve.ok) throw new Error(eve.error.message);
   expect(await removed).toMatchObject({
-    status: { leader: null, members: [{ removedBy: ada.value.status().key }, { id: 9 }] },
+    status: { leader: null, members: [{ excludedBy: ada.value.status().key }, { id: 9 }] },
   });
   expect(await eve.value.messages.sendText({ text: 'Why?' })).toMatchObject({ ok: false });
   expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
@@ -334,7 +334,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
   // It remembers the removal while no member is online.
   const again = await openPeer(options, () => {});
   const members = again.ok ? again.value.status().members : [];
-  expect(members[0]).toMatchObject({ id: 2, removed: true });
+  expect(members[0]).toMatchObject({ id: 2, excluded: true });
   if (again.ok) await again.value.close();
 });
 
@@ -354,7 +354,7 @@ test.each([false, true])(
       let isAsked = false;
       told = ({ members }) => {
         const eve = members.find(({ id, voter }) => id === 2 && voter);
-        if (eve?.removed === true) resolve();
+        if (eve?.excluded === true) resolve();
         else if (eve !== undefined && !isAsked) {
           isAsked = true;
           void membership.removeMember({ who: eve.key, revokesInvites });

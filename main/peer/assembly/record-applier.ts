@@ -6,7 +6,7 @@ import { recordTypeOf } from '../../../shared/record/record.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import { fatalError } from '../services/refusal-handler.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -93,7 +93,7 @@ export class RecordApplier {
     this.#notifyListeners(message, { stage, entry: null, isReplay });
   }
 
-  #notifyListeners(message: Message, arrival: Arrival): void {
+  #notifyListeners(message: Message, arrival: MessageArrival): void {
     const { group, outbox } = this.#deps;
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.

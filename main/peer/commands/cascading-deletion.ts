@@ -24,7 +24,7 @@ import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 
@@ -150,7 +150,7 @@ export class CascadingDeletion implements MessageListener {
    * Tracks the user's additions as they arrive, and deletes any whose message is already erased. That happens when a peer that was restored
    * from a backup receives its own edits of a deleted message.
    */
-  apply(message: Message, { isReplay, stage }: Arrival): void {
+  apply(message: Message, { isReplay, stage }: MessageArrival): void {
     const { author, body } = message;
     const { group } = this.#deps;
     if (stage === 'detached' || !group.isSelfPerson(author)) return;

@@ -4,7 +4,7 @@ import {
   type DeviceInviteKind,
   type InviteTerms,
   type InviteView,
-  hasLeftOrWasRemoved,
+  isFormerMember,
   isInviteUsable,
   type MemberDevice,
   type PeerError,
@@ -149,8 +149,7 @@ export class DeviceCommands {
     const devices = status
       .current()
       .members.filter(
-        (member) =>
-          member.key !== device && lineage.has(member.key) && !hasLeftOrWasRemoved(member),
+        (member) => member.key !== device && lineage.has(member.key) && !isFormerMember(member),
       );
     const invites = this.#deviceInvites()
       .filter((invite) => invite.device === 'recovery' && isInviteUsable(invite, wallNow()))

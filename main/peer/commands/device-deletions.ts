@@ -6,7 +6,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 /** How many deletions are kept for a retry: a target can arrive after its deletion, and a crash can lose an erasure. */
@@ -34,7 +34,7 @@ export class DeviceDeletions implements MessageListener {
   }
 
   /** Applies a device deletion. Also reapplies earlier deletions of `message`, because the replica has just stored it with its text. */
-  apply(message: Message, { isReplay }: Arrival): void {
+  apply(message: Message, { isReplay }: MessageArrival): void {
     const authorised = this.#retain(message);
     if (isReplay) return;
     if (authorised !== null) this.#erase(authorised);

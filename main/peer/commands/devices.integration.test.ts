@@ -1,5 +1,5 @@
 /** One person on several devices, with real peers. */
-import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../assembly/peer.ts';
 import {
@@ -16,7 +16,7 @@ import { expect, test } from 'vitest';
 
 function names(peer: Peer) {
   return personsOf(peer.status().members)
-    .filter((member) => !hasLeftOrWasRemoved(member))
+    .filter((member) => !isFormerMember(member))
     .map(({ name }) => name)
     .sort();
 }
@@ -51,9 +51,9 @@ test('a device links through another member, has the name and rights of its pers
   expect(await ben.peer.devices.retire({ device: ada })).toMatchObject({ ok: false });
   await finalAt(ben.peer, phone.peer.devices.retire({ device: ada }));
   expect(ben.peer.status().members[0]).toMatchObject({
-    removed: true,
+    excluded: true,
     retired: true,
-    removedBy: ada,
+    excludedBy: ada,
   });
   expect(names(ben.peer)).toEqual(['Ada', 'peer_2']);
 

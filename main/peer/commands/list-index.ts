@@ -23,7 +23,7 @@ import {
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { formerMemberIn } from '../../../shared/view/row.ts';
 import type { MemberLeftEvent } from '../../../shared/view/seats.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
@@ -37,7 +37,7 @@ export interface ListResult {
   readonly seq: Seq;
 }
 
-type ListChange = MessageChange | MemberLeftEvent;
+type IndexedListChange = MessageChange | MemberLeftEvent;
 
 const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([
   LIST_OPTION,
@@ -67,7 +67,7 @@ export class ListIndex implements MessageListener {
     this.#deps = deps;
   }
 
-  apply(message: Message, { entry }: Pick<Arrival, 'entry'>): void {
+  apply(message: Message, { entry }: Pick<MessageArrival, 'entry'>): void {
     const target = targetOf(message);
     if (target === null) return;
     const records = this.#recordsOf(target);
@@ -123,7 +123,7 @@ export class ListIndex implements MessageListener {
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
-  #resultAfter(list: Message, changes: readonly ListChange[], seq: Seq): ListResult | null {
+  #resultAfter(list: Message, changes: readonly IndexedListChange[], seq: Seq): ListResult | null {
     const author = this.#deps.group.personOf(list.author);
     const payload = verifiedPayloadOf(list, this.#deps.history.hasValidSignature);
     const content = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
@@ -155,12 +155,12 @@ export class ListIndex implements MessageListener {
   }
 
   /** Folds these entries into changes of the list, as the view does. */
-  #changesIn(records: readonly Entry[], list: Entry): readonly ListChange[] {
+  #changesIn(records: readonly Entry[], list: Entry): readonly IndexedListChange[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const { group, history } = this.#deps;
     const [view, verdicts] = [foldStateAfter(list.seq), group.roster.verdictsFrom(list.seq)];
     const { changes } = foldEntries(view, entries, history.hasValidSignature, verdicts);
-    return changes.flatMap((change): readonly ListChange[] => {
+    return changes.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];
       const author = formerMemberIn(change.row);
       return author === null ? [] : [{ kind: 'member-left', author }];

@@ -3,7 +3,7 @@ import { invitePeople, type InvitePeople } from '../../../shared/invites/people.
 import {
   type DeviceOrPersonKey,
   firstDeviceOf,
-  hasLeftOrWasRemoved,
+  isFormerMember,
   type InviteKey,
   type InviteTerms,
   type InviteView,
@@ -238,7 +238,7 @@ export class MembershipCommands {
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
-      .filter((member) => member.id !== id && !hasLeftOrWasRemoved(member))
+      .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;

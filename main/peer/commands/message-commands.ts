@@ -11,6 +11,7 @@ import {
   isValidThumbnail,
 } from '../../../shared/files/attachment.ts';
 import { isFileName } from '../../../shared/files/names.ts';
+import { mentionsIn } from '../../../shared/mentions.ts';
 import {
   BODY_BYTES_MAX,
   type Edit,
@@ -21,7 +22,6 @@ import {
   type SendOutcome,
   TEXT_BYTES_MAX,
 } from '../../../shared/model.ts';
-import { mentionsIn } from '../../../shared/names.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   encodeEdit,

@@ -6,7 +6,7 @@
  */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/files/attachment.ts';
-import { hasLeftOrWasRemoved, type MessageId } from '../../../shared/model.ts';
+import { isFormerMember, type MessageId } from '../../../shared/model.ts';
 import { encodeReducedPicture } from '../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -80,7 +80,7 @@ function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatu
   // Without a quorum, write only if all members can ignore the pending record: the first release shows a placeholder row for it. Link
   // previews or mail keys prove a newer app. Mail keys are checked too because a peer without the history knows no features.
   if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
-  const current = members.filter((member) => !hasLeftOrWasRemoved(member));
+  const current = members.filter((member) => !isFormerMember(member));
   const connected = new Set([
     key,
     ...peers.filter((peer) => peer.connected).map((peer) => peer.key),

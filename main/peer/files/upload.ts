@@ -14,7 +14,7 @@ const WANTED_BYTES_MAX = 8 * 1024 * 1024;
 /** Limit on a peer's outstanding requests, since tiny ones cost time too. */
 const WANTS_MAX = 10_000;
 
-type Want = Extract<FileFrame, { readonly kind: 'want' }>;
+type ChunkRequest = Extract<FileFrame, { readonly kind: 'want' }>;
 
 /** How long a peer's chunk buffer is retained after its last request. */
 const IDLE_MS = 2_000;
@@ -22,7 +22,7 @@ const NOTHING = new Uint8Array(0);
 
 /** A peer's outstanding requests. */
 interface Queue {
-  readonly wants: Want[];
+  readonly wants: ChunkRequest[];
   bytes: number;
 }
 
@@ -39,7 +39,7 @@ export class Uploader {
   }
 
   /** Queues a request. False if the peer exceeds the limits. */
-  enqueue(from: PeerId, want: Want): boolean {
+  enqueue(from: PeerId, want: ChunkRequest): boolean {
     const queue = this.#queues.get(from) ?? { wants: [], bytes: 0 };
     queue.wants.push(want);
     queue.bytes += want.length;

@@ -11,28 +11,28 @@ export function diskUsageOf(size: number): number {
   return inBlocks(size) + inBlocks(fileChunkCount(size) * DIGEST_BYTES);
 }
 
-interface Share {
+interface DiskShare {
   /** Bytes on disk plus bytes reserved for a download. */
   readonly bytes: number;
   /** The reserved part of `bytes`. */
   readonly reserved: number;
 }
 
-export const NO_SHARE: Share = { bytes: 0, reserved: 0 };
+export const NO_SHARE: DiskShare = { bytes: 0, reserved: 0 };
 
 export class QuotaUsage {
-  readonly #shares = new Map<string, Share>();
+  readonly #shares = new Map<string, DiskShare>();
   #total = NO_SHARE;
 
-  get total(): Share {
+  get total(): DiskShare {
     return this.#total;
   }
 
-  of(digest: string): Share {
+  of(digest: string): DiskShare {
     return this.#shares.get(digest) ?? NO_SHARE;
   }
 
-  set(digest: string, share: Share): void {
+  set(digest: string, share: DiskShare): void {
     const before = this.of(digest);
     this.#total = {
       bytes: this.#total.bytes - before.bytes + share.bytes,

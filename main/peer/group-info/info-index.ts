@@ -5,7 +5,7 @@ import type { MemberDevice, PersonKey, PictureView } from '../../../shared/model
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 export type InfoIndexDeps = Pick<ServiceParts, 'files' | 'group' | 'status'>;
@@ -25,7 +25,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
     this.info = new GroupInfo(deps.group.hasValidSignature);
   }
 
-  apply(message: Message, { entry, isReplay }: Arrival): void {
+  apply(message: Message, { entry, isReplay }: MessageArrival): void {
     const { group, status } = this.#deps;
     const hasChanged =
       entry === null

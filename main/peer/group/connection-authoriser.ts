@@ -53,7 +53,7 @@ export class ConnectionAuthoriser {
     const control = this.#deps.group.admissionControl;
     this.#trackOutdated(peer.key, features);
     const ban = hasLearnerFlag(features) ? this.refusalIfBrowsersForbidden(peer.key) : null;
-    if (ban !== null) return Promise.resolve(control?.refusalIfRemoved(peer.key) ?? ban);
+    if (ban !== null) return Promise.resolve(control?.refusalIfExcluded(peer.key) ?? ban);
     return (
       control?.authorise(remote) ?? Promise.resolve(this.#deps.inviteCredentials.authorise(remote))
     );

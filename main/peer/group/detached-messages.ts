@@ -9,7 +9,7 @@ import { deletedIdIn, isControlRecord } from '../../../shared/record/record.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
 import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { DetachedFile } from '../data-folder/detached-file.ts';
 import type { GroupState } from './group-state.ts';
@@ -121,7 +121,7 @@ export class DetachedMessages implements MessageListener {
   }
 
   /** A message that has become pending or final is detached no longer, and may let its successor attach. */
-  apply({ id }: Message, { isReplay, stage }: Arrival): void {
+  apply({ id }: Message, { isReplay, stage }: MessageArrival): void {
     if (!isReplay && stage !== 'detached') this.#trackArrival(id);
   }
 

@@ -99,7 +99,7 @@ export class MemberDescriber {
       device === undefined && this.#deps.directories.profile.nameSeqOf(key) !== null;
     return {
       ...(roster.admins.has(key) && { admin: true }),
-      ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),
+      ...(removal !== undefined && { excluded: true, excludedBy: roster.personOf(removal.author) }),
       ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
       ...(isUninvited && { uninvited: true }),
       ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),

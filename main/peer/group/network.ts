@@ -10,7 +10,7 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
-import type { Listening, Transport } from '../network/transport.ts';
+import type { ListenAddress, Transport } from '../network/transport.ts';
 import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../network/webrtc/signalling.ts';
 import { withWebRtc } from '../network/webrtc/webrtc-transport.ts';
@@ -48,7 +48,7 @@ export class PeerNetwork {
   readonly #deps: PeerNetworkDeps;
   readonly #gate: CatchUpGate;
   #connections: ConnectionManager | null = null;
-  #listening: Listening | null = null;
+  #listening: ListenAddress | null = null;
   #natTraversal: NatTraversalState;
   /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
   #isLoopbackOnly = false;
@@ -76,7 +76,7 @@ export class PeerNetwork {
     return this.#connections;
   }
 
-  get listening(): Listening | null {
+  get listening(): ListenAddress | null {
     return this.#listening;
   }
 

@@ -43,7 +43,7 @@ export interface GroupRoots {
 }
 
 export interface GroupIdentity {
-  /** {@link GROUP_ID_BYTES}; in every invite. */
+  /** The current group id, {@link GROUP_ID_BYTES} long. Every invite carries it. */
   readonly id: Uint8Array;
   /** The id before any fork, to which hashes and records are bound. Equals `id` if the group was never forked. */
   readonly origin: Uint8Array;

@@ -9,7 +9,7 @@ import { createIdentity } from './identity.ts';
 import {
   type InvalidInviteProof,
   encodeInvalidInviteProof,
-  type HeldInvite,
+  type InviteToCheck,
   verifyInvalidInviteProof,
 } from './invalid-invite-proof.ts';
 import { createInvite, bearerInviteOf, admissionFromBearerInvite } from './invite.ts';
@@ -19,7 +19,7 @@ import { expect, test } from 'vitest';
 const maker = createIdentity();
 const admin = createIdentity().publicKey;
 const bearerInvite = bearerInviteOf(maker, createInvite(maker, { until: 0, uses: 2 }));
-const held: HeldInvite = { groupId: testGroup.id, invite: bearerInvite.invite };
+const held: InviteToCheck = { groupId: testGroup.id, invite: bearerInvite.invite };
 
 function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };

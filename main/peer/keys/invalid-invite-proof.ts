@@ -35,7 +35,7 @@ export interface InvalidInviteProof {
 }
 
 /** What a joining peer knows of its invite. */
-export interface HeldInvite {
+export interface InviteToCheck {
   readonly invite: Pick<Invite, 'device' | 'key' | 'maker' | 'uses'>;
   /** The id of its group; null for a join code, which contains none. */
   readonly groupId: Uint8Array | null;
@@ -72,7 +72,7 @@ export type GroupSignatureCheck = (origin: Uint8Array, message: Message) => bool
 
 /** Whether `evidence`, an encoded {@link InvalidInviteProof}, proves that the held invite is no longer valid. */
 export function verifyInvalidInviteProof(
-  held: HeldInvite,
+  held: InviteToCheck,
   evidence: Uint8Array,
   hasValidSignature: GroupSignatureCheck,
 ): boolean {
@@ -81,7 +81,7 @@ export function verifyInvalidInviteProof(
   return isUsedUp(held, proof.uses) || isInvalidatedByRecords(held, proof, hasValidSignature);
 }
 
-function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
+function isUsedUp({ invite }: InviteToCheck, uses: readonly InviteUse[]): boolean {
   if (invite.uses === 0 || new Set(uses.map(({ joiner }) => joiner)).size < invite.uses)
     return false;
   return uses.every(({ signature, joiner }) =>
@@ -90,7 +90,7 @@ function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
 }
 
 function isInvalidatedByRecords(
-  { groupId, invite }: HeldInvite,
+  { groupId, invite }: InviteToCheck,
   { records, roots }: InvalidInviteProof,
   hasValidSignature: GroupSignatureCheck,
 ) {

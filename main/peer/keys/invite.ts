@@ -3,7 +3,7 @@
  * link is a bearer token: it contains the invite's private key, so anyone who has it can join while the invite is
  * valid. The error for a truncated or mistyped link names the damaged part.
  */
-import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
+import { findInvite, type InviteLinkFields } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import type { PeerId, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
@@ -271,7 +271,7 @@ export function parseDeviceLink(text: string): Result<ParsedInviteLink, string> 
   return findInvite(text, decodeUsableLink, 'device');
 }
 
-function decodeUsableLink(link: InviteLink): Result<ParsedInviteLink, string> {
+function decodeUsableLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
   const decoded = decodeLink(link);
   // A link with relays needs no seeds: a group of only browsers has no address to dial, and is reached through its mailbox.
   const hasNoSeedOrRelay =
@@ -284,8 +284,8 @@ export function parseInviteAllowingNoSeeds(text: string): Result<ParsedInviteLin
   return findInvite(text, decodeLink);
 }
 
-function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
-  const secret = decodeBearerInvite(bytesOfBase64Url(link.ticket));
+function decodeLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
+  const secret = decodeBearerInvite(bytesOfBase64Url(link.encodedInvite));
   if (secret === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;

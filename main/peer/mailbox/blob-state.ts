@@ -11,7 +11,7 @@ const checkpoint = v.object({
   hash,
   signature: v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/)),
 });
-const offer = v.object({ to: counts, key: hash, parts: hashes, checkpoint });
+const pointer = v.object({ to: counts, key: hash, parts: hashes, checkpoint });
 
 const upload = v.object({
   /** The hashes of the parts that have been sealed so far. */
@@ -38,9 +38,9 @@ const device = v.object({
   /** The device lacks more history than letters should carry. */
   isBehind: v.boolean(),
   /** A history pointer, from any member, that the device has not tried yet, with the `sentAt` of the letter that carried it. */
-  openOffer: v.nullable(v.object({ id: count, sentAt: count })),
+  openPointer: v.nullable(v.object({ id: count, sentAt: count })),
   /** When this peer last sealed a history for it. */
-  offeredAt: count,
+  announcedAt: count,
 });
 
 const ownHistory = v.object({
@@ -49,13 +49,13 @@ const ownHistory = v.object({
   madeAt: count,
   upload,
   /** The history pointer; null once a letter has announced it. */
-  offer: v.nullable(offer),
+  pointer: v.nullable(pointer),
 });
 
-const receivedOffer = v.object({
+const receivedPointer = v.object({
   from: hash,
   receivedAt: count,
-  offer,
+  pointer,
   /**
    * The seq up to which a trusted checkpoint covers the history's entries. It is stored because a partly loaded log may not show the
    * signer as a voter.
@@ -76,10 +76,10 @@ export const BLOB_STATE = v.object({
   /** The newest checkpoint signed by another voter whose seq is within this peer's committed log. */
   checkpoint: v.nullish(checkpoint, null),
   /** Each member's newest history pointer for this device. */
-  offers: v.optional(v.array(receivedOffer), () => []),
-  /** `wants` and `triedOffer` are the values that this device sends in its `BlobSection`. */
+  historyPointers: v.optional(v.array(receivedPointer), () => []),
+  /** `wants` and `triedPointer` are the values that this device sends in its `BlobSection`. */
   wants: v.optional(v.array(count), () => []),
-  triedOffer: v.optional(count, 0),
+  triedPointer: v.optional(count, 0),
   /** The senders of this device's welcomes, and the signers of the checkpoints in them. */
   welcomedBy: v.optional(hashes, () => []),
 });
@@ -87,7 +87,7 @@ export const BLOB_STATE = v.object({
 export type BlobState = v.InferOutput<typeof BLOB_STATE>;
 export type UploadState = v.InferOutput<typeof upload>;
 export type OwnHistory = v.InferOutput<typeof ownHistory>;
-export type ReceivedHistoryPointer = v.InferOutput<typeof receivedOffer>;
+export type ReceivedHistoryPointer = v.InferOutput<typeof receivedPointer>;
 
 /** A fork keeps only what is needed to delete this device's uploads. */
 export function blobStateAfterFork({ deletions, files, histories }: BlobState): BlobState {
@@ -109,7 +109,7 @@ export function deviceStateIn({ devices }: BlobState, key: string): v.InferOutpu
     wants: [],
     wantedAt: 0,
     isBehind: false,
-    openOffer: null,
-    offeredAt: 0,
+    openPointer: null,
+    announcedAt: 0,
   });
 }

@@ -8,20 +8,20 @@ test.each([
   'with a letter %i ms after it, a notice is reported %i times, whatever its event’s time',
   (offset, count) => {
     const errors = [];
-    const notices = new BrowserBanMail({
+    const refusalPoster = new BrowserBanMail({
       group: { knownGroup: {}, learners: {} },
       groupId: () => new Uint8Array(16),
       isLearner: true,
       lifecycle: { emit: (event) => errors.push(event) },
-      notices: {
+      refusalPoster: {
         post: (tag, content) =>
-          notices.receive({ tag, content, author: 'ada', createdAt: Date.now() + 90_000 }),
+          refusalPoster.receive({ tag, content, author: 'ada', createdAt: Date.now() + 90_000 }),
       },
       topology: { otherDevices: [{ nostr: 'ada' }] },
       mailStore: { data: { clock: 0, members: { ada: { letterAt: Date.now() + offset } } } },
     });
-    notices.post();
-    notices.report();
+    refusalPoster.post();
+    refusalPoster.report();
     expect(errors).toHaveLength(count);
   },
 );

@@ -19,8 +19,8 @@ import type { MailTopology } from './mail-topology.ts';
 import type { RefusalPoster } from './refusal-poster.ts';
 
 /** The least time between one peer's posts of ban mail. A joining browser accepts ban mail from up to this long before its request. */
-const NOTICE_INTERVAL_MS = 60_000;
-const NOTICE_BYTES = 32;
+const BAN_MAIL_INTERVAL_MS = 60_000;
+const BAN_MAIL_BYTES = 32;
 
 /**
  * The ban mail's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the event's timestamp is used,
@@ -39,7 +39,7 @@ export interface BrowserBanMailDeps {
   readonly groupId: () => Uint8Array | null;
   readonly isLearner: boolean;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
-  readonly notices: Pick<RefusalPoster, 'post'>;
+  readonly refusalPoster: Pick<RefusalPoster, 'post'>;
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
 }
@@ -85,7 +85,7 @@ export class BrowserBanMail {
     this.#unreportedBanAt = null;
     const outdatedAt =
       group.knownGroup === null
-        ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
+        ? (joining?.requestedAt || wallNow()) - BAN_MAIL_INTERVAL_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
     if (banAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
@@ -106,14 +106,14 @@ export class BrowserBanMail {
   }
 
   post(): void {
-    const { groupId, notices, mailStore } = this.#deps;
+    const { groupId, refusalPoster, mailStore } = this.#deps;
     const id = groupId();
-    if (id === null || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
+    if (id === null || monotonicNow() - this.#postedAt < BAN_MAIL_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
     // Put the time into the content, because in a burst of posts the event's timestamp runs ahead and can't be compared with `sentAt`.
     const w = new ByteWriter();
     w.u53(Math.max(wallNow(), mailStore.data.clock));
-    w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));
-    notices.post(banTagOf(id), w.take());
+    w.bytes(secureRandomBytes(BAN_MAIL_BYTES - w.length));
+    refusalPoster.post(banTagOf(id), w.take());
   }
 }

@@ -12,7 +12,7 @@ import {
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
 import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
-import type { Mail } from '../../../shared/protocol/ready.ts';
+import type { MailInput } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { CHECKPOINT } from '../../../shared/record/record-types.ts';
@@ -249,7 +249,7 @@ export class LetterApplier {
   /** Gives the replica each signer's highest checkpoint, without entries, so that the replica can compare it with its own log. */
   #applyCheckpoints(letters: readonly Letter[]): void {
     const { self } = this.#deps.group;
-    const highest = new Map<PeerKey, Extract<Mail, { kind: 'checkpoint' }>>();
+    const highest = new Map<PeerKey, Extract<MailInput, { kind: 'checkpoint' }>>();
     for (const letter of letters) {
       const promised = letter.sender.key === self ? letter.receipt.promised : null;
       for (const { by, hash, seq } of letter.checkpoints) {
@@ -285,7 +285,7 @@ export class LetterApplier {
     if (whole.length > 0) this.#feedReplica({ kind: 'messages', messages: this.#ordered(whole) });
   }
 
-  #feedReplica(mail: Mail): void {
+  #feedReplica(mail: MailInput): void {
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
     this.#deps.runner.runTurn();
   }

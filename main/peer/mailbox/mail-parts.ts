@@ -91,7 +91,7 @@ interface CommonDeps
 interface AdmissionParts {
   readonly admitter: MailAdmitter;
   readonly previewPoster: InvitePreviewPoster;
-  readonly notices: RefusalPoster;
+  readonly refusalPoster: RefusalPoster;
   readonly bans: BrowserBanMail;
   readonly refusals: JoinRefusalMail;
 }
@@ -199,14 +199,14 @@ function assembleAdmission(
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const { group, network, topology } = common;
-  const notices = new RefusalPoster(common);
+  const refusalPoster = new RefusalPoster(common);
   const bans = new BrowserBanMail({
     ...common,
-    notices,
+    refusalPoster,
     groupId: () => group.id,
     isLearner: network.isLearner,
   });
-  const refusals = new JoinRefusalMail({ group, notices, topology });
+  const refusals = new JoinRefusalMail({ group, refusalPoster, topology });
   const admitter = new MailAdmitter({
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
@@ -220,7 +220,7 @@ function assembleAdmission(
     },
   });
   const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pushSender.joinPushes });
-  return { admitter, previewPoster, notices, bans, refusals };
+  return { admitter, previewPoster, refusalPoster, bans, refusals };
 }
 
 /** Null for a member, and for a peer that has nothing to put into a join request, such as one that came with a join code. */

@@ -5,7 +5,7 @@
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
-import type { Job, RelayAvailability } from '../../../shared/mailbox/planner.ts';
+import type { PostJob, RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -41,14 +41,14 @@ export interface MailPosterDeps {
 }
 
 interface PostPlan {
-  readonly job: Job;
+  readonly job: PostJob;
   readonly snapshot: ReplicaSnapshot;
   readonly relays: readonly RelayAvailability[];
 }
 
 /** A letter whose envelopes are being posted. */
 interface OutgoingLetter {
-  readonly job: Job;
+  readonly job: PostJob;
   readonly letter: Letter;
   readonly fragments: readonly Uint8Array[];
   readonly devices: readonly MailDevice[];

@@ -1,6 +1,6 @@
 /** The Web Push interface that the mailbox uses to notify phones of posted mail. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
-import type { Job } from '../../../shared/mailbox/planner.ts';
+import type { PostJob } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { JoinPush } from '../../../shared/push/join-push.ts';
 import type { PushedMessage } from '../../../shared/push/notification.ts';
@@ -38,7 +38,7 @@ export interface MailPushSender {
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly claimUrgency: () => Promise<ClaimUrgency>;
   /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */
-  readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
+  readonly claim: (job: PostJob, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
   readonly onLetter: (letter: Letter) => void;
   /** This peer admits a device, whose join request may have a subscription. */

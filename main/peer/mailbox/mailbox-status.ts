@@ -1,6 +1,6 @@
 /** Builds the mailbox's part of a peer's status. */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import type { MailboxStatus, RelayStatus } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -51,9 +51,9 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   };
 }
 
-/** Whether a computer must send the pushes for some member's phone, because that phone can't. Its HELLO says so, or else its newest letter. */
+/** True if some member's browser can't send pushes itself. Read from its HELLO if it is connected, otherwise from its newest letter. */
 function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): boolean {
-  const members = status.current().members.filter((member) => !hasLeftOrWasRemoved(member));
+  const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
     if (onlinePeers.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.mailPush);

@@ -105,7 +105,7 @@ export class RunningMailbox {
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
     const { pushSender } = this.#context;
-    const { notices, poster, previewPoster } = this.#parts;
+    const { refusalPoster, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await runner.whenDurable();
@@ -116,7 +116,7 @@ export class RunningMailbox {
     await Promise.all([pushSender.flush(), poster.flush()]);
     await pushSender.flush();
     if ((await pushSender.claimUrgency()) === 'own') await poster.flush();
-    await Promise.all([notices.flush(), previewPoster.flush()]);
+    await Promise.all([refusalPoster.flush(), previewPoster.flush()]);
   }
 
   async close(): Promise<void> {
@@ -125,7 +125,7 @@ export class RunningMailbox {
     this.#joiner?.close();
     this.transfers.close();
     this.#parts.poster.close();
-    this.#parts.notices.close();
+    this.#parts.refusalPoster.close();
     this.#parts.previewPoster.close();
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);

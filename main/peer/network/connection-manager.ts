@@ -54,7 +54,7 @@ import {
 } from './outbound-connections.ts';
 import { type ReadTraffic, ReadBudgetShare } from './read-budget.ts';
 import { SharedTimer } from './shared-timer.ts';
-import type { Transport, Channel, Listening, Route, TransportOwner } from './transport.ts';
+import type { Transport, Channel, ListenAddress, Route, TransportOwner } from './transport.ts';
 
 /** How often connections are checked for idle timeouts. */
 const IDLE_CHECK_INTERVAL_MS = 1_000;
@@ -92,7 +92,7 @@ export class ConnectionManager {
     },
   };
   #group: GroupIdentity | null;
-  #listening: Listening | null = null;
+  #listening: ListenAddress | null = null;
   #stopIdleChecks: () => void = () => undefined;
   #detachFromPages: (() => void) | undefined;
   #idleCheckedAt = 0;
@@ -151,7 +151,7 @@ export class ConnectionManager {
   }
 
   /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
-  async listen(): Promise<Result<Listening, PeerError>> {
+  async listen(): Promise<Result<ListenAddress, PeerError>> {
     const host = bareHost(this.#deps.host);
     const at = { host, port: this.#deps.port };
     const { onHostMissing } = this.#deps.handlers;

@@ -21,7 +21,7 @@ import type { Connection, ConnectionEnd } from './connection/connection.ts';
 import type { ConnectionManagerDeps, ConnectionRefusalCode } from './connections.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
-import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
+import type { Transport, Channel, DialFailure, ListenAddress } from './transport.ts';
 
 /** Refusals that occur in a healthy group, and are no errors. */
 export const BENIGN_REFUSALS: ReadonlySet<ConnectionRefusalCode> = new Set([
@@ -55,7 +55,7 @@ interface OutboundOwner {
   readonly isClosing: () => boolean;
   /** This peer has no group yet. */
   readonly isJoining: () => boolean;
-  readonly listening: () => Listening | null;
+  readonly listening: () => ListenAddress | null;
 }
 
 /** One outbound attempt, and what it is for. */

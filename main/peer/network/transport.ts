@@ -75,7 +75,7 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
 }
 
 /** Where a peer listens. */
-export interface Listening {
+export interface ListenAddress {
   readonly host: string;
   readonly port: number;
   /** The advertised address: `host:port`, IPv6 in brackets, comma-separated when there are several. */
@@ -92,7 +92,7 @@ export interface Transport<Stream extends ByteStream = ByteStream> {
   readonly listen: (
     at: Address,
     owner: TransportOwner<Stream>,
-  ) => Promise<Result<Listening, SystemError>>;
+  ) => Promise<Result<ListenAddress, SystemError>>;
   /** Opens a channel. Never rejects. `linked`: the addresses of connected peers, which may serve as relays. */
   readonly dial: (
     to: Address,

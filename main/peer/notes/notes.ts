@@ -8,7 +8,7 @@ import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { badCommand } from '../command-errors.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { NoteSealer } from '../sealing/note-sealer.ts';
 import {
@@ -133,7 +133,7 @@ export class Notes implements MessageListener {
   }
 
   /** Passes a new note to the subscribers. Replayed notes are ignored, because {@link read} and {@link subscribe} read the store. */
-  apply(message: Message, { entry, isReplay }: Arrival): void {
+  apply(message: Message, { entry, isReplay }: MessageArrival): void {
     if (isReplay || recordTypeOf(message.body) !== NOTE) return;
     for (const subscriber of this.#subscribers) subscriber(message, entry?.seq ?? null);
   }

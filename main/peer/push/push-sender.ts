@@ -1,11 +1,11 @@
 /** Runs the `PushScheduler` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
-import type { Job } from '../../../shared/mailbox/planner.ts';
+import type { PostJob } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { payloadOfPush } from '../../../shared/push/notification.ts';
 import {
-  type Alert,
+  type PushAlert,
   type DirectNews,
   type DuePush,
   type ClaimUrgency,
@@ -76,7 +76,7 @@ export class PushSender implements MailPushSender {
   readonly #scheduler: PushScheduler;
   readonly #client: WebPushClient | null;
   /** Each device's alert whose note is not posted yet. */
-  readonly #unposted = new Map<PeerKey, Alert>();
+  readonly #unposted = new Map<PeerKey, PushAlert>();
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
@@ -117,7 +117,7 @@ export class PushSender implements MailPushSender {
     return this.#scheduler.claimUrgencyOf(this.#deps.group.self, now());
   }
 
-  async claim(job: Job, letter: Letter): Promise<PendingClaim> {
+  async claim(job: PostJob, letter: Letter): Promise<PendingClaim> {
     const isFirstPost = job.task === 'messages' || job.task === 'entries';
     if (isFirstPost) this.#addTextsOf(letter);
     await this.#records.resolveReplies();
@@ -125,7 +125,7 @@ export class PushSender implements MailPushSender {
     const scope = job.task === 'claim' ? 'all' : isFirstPost ? 'carried' : 'none';
     const { claim, onStored } = this.#scheduler.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
-    const admission: Alert = {
+    const admission: PushAlert = {
       kind: 'admission',
       id: null,
       author: letter.sender.key,
@@ -197,7 +197,7 @@ export class PushSender implements MailPushSender {
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */
-  #newcomerOf(job: Job): PeerKey | null {
+  #newcomerOf(job: PostJob): PeerKey | null {
     if (job.kind !== 'welcome') return null;
     const { key } = job.device.member;
     return this.#mail.deposits.some(

@@ -2,7 +2,7 @@
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 
 /** The stage that a message has reached: detached, pending or final. A listener may see a message in each stage, or only in some. */
-export type Arrival = {
+export type MessageArrival = {
   /** True during the replay at startup, which covers the final control records and every message that is not final. */
   readonly isReplay: boolean;
 } & (
@@ -14,5 +14,5 @@ export interface MessageListener {
   /** Whether {@link apply} is also called for plain texts, the bulk of a log. Only a listener that waits for messages by id needs them. */
   readonly wantsPlainTexts: boolean;
   /** Called after the roster and the directories have applied the message. */
-  readonly apply: (message: Message, arrival: Arrival) => void;
+  readonly apply: (message: Message, arrival: MessageArrival) => void;
 }

@@ -106,7 +106,7 @@ export class AccessEnforcer {
       return;
     }
     for (const [id, key] of onlinePeers.connected) {
-      const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
+      const refusal = group.admissionControl?.refusalIfExcluded(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learnerEnforcer.enforce();

@@ -73,7 +73,7 @@ export class ClockMonitor {
     );
     if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
     const member = status.current().members.find(({ key }) => key === who);
-    if (member === undefined || member.removed === true) return;
+    if (member === undefined || member.excluded === true) return;
     for (const { key } of expired) this.#reportedInvites.add(key);
     lifecycle.emit({ kind: 'error', error: inviteExpiredBySkew(member.name, aheadMs) });
   }

@@ -19,7 +19,7 @@ test('an address that this peer has itself belongs to a computer in another netw
 test('only current members are probed', async () => {
   const probe = vi.spyOn(network, 'probePort').mockResolvedValue('not-running');
   onTestFinished(() => probe.mockRestore());
-  const members = [{}, {}, { removed: true }, { departed: true }, { uninvited: true }].map(
+  const members = [{}, {}, { excluded: true }, { departed: true }, { uninvited: true }].map(
     (part, id) => ({ id, name: `${id}`, address: `127.0.0.1:${6000 + id}`, ...part }),
   );
   await new Diagnostics({

@@ -6,7 +6,7 @@ import { compactionKeyOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 
 /**
  * Maximum count and size of the entries in one answer. An answer is a suffix of the log, so it includes every edit, deletion and hiding of
@@ -31,7 +31,7 @@ export class RecentMessagesSource implements MessageListener {
     this.#deps = deps;
   }
 
-  apply(_: Message, { entry }: Arrival): void {
+  apply(_: Message, { entry }: MessageArrival): void {
     if (entry === null) return;
     const { body, seq } = entry;
     const key = compactionKeyOf(entry, 'catch-up');

@@ -28,7 +28,7 @@ import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-co
 const LAZY_MS = 50;
 
 /** Freezes the database file for a backup: it holds every write from before the pin, and does not change until the pin is released. */
-export interface Pin {
+export interface DatabasePin {
   /** Resolves to false if the store closed or failed first: the file may then have changed. */
   readonly release: () => Promise<boolean>;
 }
@@ -37,7 +37,7 @@ export interface Pin {
 const openStores = new Map<string, SqliteLogStore>();
 
 /** Pins the database file of a folder, after any earlier pin is released; null unless this process has the folder open. */
-export async function pinDatabase(folder: string): Promise<Pin | null> {
+export async function pinDatabase(folder: string): Promise<DatabasePin | null> {
   return (await openStores.get(workers.absolutePath(folder))?.pin()) ?? null;
 }
 
@@ -138,7 +138,7 @@ class SqliteLogStore implements LogStore {
     return this.#request((token) => ({ kind: 'read-entries', token, range }));
   }
 
-  async pin(): Promise<Pin | null> {
+  async pin(): Promise<DatabasePin | null> {
     const earlier = this.#unpinned;
     let wakeNext = (): void => {};
     this.#unpinned = new Promise((resolve) => {

@@ -16,7 +16,7 @@ import type {
   TransportOwner,
   Channel,
   DialFailure,
-  Listening,
+  ListenAddress,
   Route,
 } from '../../peer/network/transport.ts';
 import type { DhtOptions } from '../../peer/platform/network.ts';
@@ -52,7 +52,10 @@ export class DhtTransport implements Transport {
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
-  listen(_at: Address, owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
+  listen(
+    _at: Address,
+    owner: TransportOwner,
+  ): Promise<Result<ListenAddress, NodeJS.ErrnoException>> {
     void this.#loadOnce().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
       (error: Error) => owner.onDhtReachability(false, error.message),

@@ -20,7 +20,7 @@ import {
   type TransportOwner,
   type Channel,
   type DialFailure,
-  type Listening,
+  type ListenAddress,
 } from '../../peer/network/transport.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
 import type { LimiterSlot } from '../../peer/network/connection-limiter.ts';
@@ -53,7 +53,7 @@ export class TlsTransport implements Transport<Duplex> {
   async listen(
     at: Address,
     owner: TransportOwner<Duplex>,
-  ): Promise<Result<Listening, NodeJS.ErrnoException>> {
+  ): Promise<Result<ListenAddress, NodeJS.ErrnoException>> {
     const listener = new TcpListener(this.#createAcceptHandler(owner), owner);
     this.#listener = listener;
     const listening = await listener.listen(at);

@@ -5,7 +5,7 @@ import { networkInterfaces } from 'node:os';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../shared/util/assert.ts';
 import type { Channel, Transport } from '../../peer/network/transport.ts';
-import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.ts';
+import type { OfferHandler, Signalling } from '../../peer/network/webrtc/signalling.ts';
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';
 import { SILENT } from '../../peer/testing/peers.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
@@ -40,7 +40,7 @@ async function stunServer(change: (response: Buffer) => Buffer | null): Promise<
   return `127.0.0.1:${socket.address().port}`;
 }
 
-let answerer: Answerer | null = null;
+let answerer: OfferHandler | null = null;
 const signalling: Signalling = {
   canOffer: true,
   demand: 0,

@@ -13,7 +13,7 @@ const WINDOW = 240;
 const SLACK = 40;
 
 /** A request to show a message. Each request is a new object. */
-export interface Destination {
+export interface ArchiveScrollTarget {
   readonly index: number;
   readonly isHit: boolean;
 }
@@ -21,8 +21,8 @@ export interface Destination {
 export function ArchiveList(props: {
   readonly messages: readonly ArchivedMessage[];
   readonly search: ParsedSearch;
-  readonly destination: Destination;
-  readonly onGo: (destination: Destination) => void;
+  readonly destination: ArchiveScrollTarget;
+  readonly onGo: (destination: ArchiveScrollTarget) => void;
   /** Reports the message at the top. */
   readonly onScroll: (index: number) => void;
 }) {
@@ -30,7 +30,7 @@ export function ArchiveList(props: {
   const list = useRef<HTMLDivElement>(null);
   // Scroll anchoring: when the rendered range changes, message `index` stays `offset` pixels below the viewport's top.
   const [scrollAnchor, setScrollAnchor] = useState<{
-    destination: Destination;
+    destination: ArchiveScrollTarget;
     index: number;
     offset: number;
   } | null>(null);

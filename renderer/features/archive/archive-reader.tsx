@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isEmptySearch, parseSearch } from '../../../shared/view/search-text.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { Select } from '../../ui/select.tsx';
-import { ArchiveList, type Destination } from './archive-list.tsx';
+import { ArchiveList, type ArchiveScrollTarget } from './archive-list.tsx';
 import { formatLocal } from './describe.ts';
 import { useTask } from './use-task.ts';
 
@@ -17,7 +17,7 @@ const MONTHS_MAX = 400;
 
 export function ArchiveReader({ messages }: { readonly messages: readonly ArchivedMessage[] }) {
   const [query, setQuery] = useState('');
-  const [destination, setDestination] = useState<Destination>({ index: 0, isHit: false });
+  const [destination, setDestination] = useState<ArchiveScrollTarget>({ index: 0, isHit: false });
   const [month, setMonth] = useState(monthOf(messages[0]));
   const search = useMemo(() => parseSearch(query), [query]);
   const isSearching = !isEmptySearch(search);
@@ -78,7 +78,7 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
 function MonthPicker(props: {
   readonly messages: readonly ArchivedMessage[];
   readonly month: string;
-  readonly onGo: (destination: Destination) => void;
+  readonly onGo: (destination: ArchiveScrollTarget) => void;
 }) {
   const { messages } = props;
   const starts = useMemo(() => {

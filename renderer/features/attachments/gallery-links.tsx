@@ -6,7 +6,7 @@ import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
-import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
+import type { TextRow } from '../../../shared/view/search-filters.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMonth, formatShortDay } from '../../text/dates.ts';
@@ -21,10 +21,10 @@ const PAGE_SIZE = 100;
 /** With fewer messages than this the list may not scroll, so older ones are loaded without waiting for a scroll event. */
 const SCREENFUL = 30;
 
-const addresses = new WeakMap<AnyTextRow, readonly string[]>();
+const addresses = new WeakMap<TextRow, readonly string[]>();
 
 /** The distinct web addresses that the conversation shows as links in this message, outside spoilers. */
-function addressesIn(row: AnyTextRow): readonly string[] {
+function addressesIn(row: TextRow): readonly string[] {
   const urls =
     addresses.get(row) ??
     [...new Set(linksIn(parseText(concealSpoilers(row.text))))].filter((url) =>
@@ -41,7 +41,7 @@ export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
     () =>
       hits
         .map(({ row }) => ('seq' in row ? rowAfter(row, changes.get(row.id) ?? []) : row))
-        .filter((row): row is AnyTextRow => row.kind === 'text' && addressesIn(row).length > 0),
+        .filter((row): row is TextRow => row.kind === 'text' && addressesIn(row).length > 0),
     [changes, hits],
   );
   useEffect(() => {
@@ -71,7 +71,7 @@ export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
 }
 
 const MessageLinks = memo(function MessageLinks(props: {
-  readonly row: AnyTextRow;
+  readonly row: TextRow;
   /** The heading above the first message of a month. */
   readonly month: string | null;
   readonly onClose: () => void;

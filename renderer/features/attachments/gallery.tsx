@@ -103,7 +103,7 @@ function FilesTab(props: FilesTabProps & { readonly onClose: () => void }) {
             {lines[index]?.kind === 'files' &&
               lines[index].files.map((sent) =>
                 isGrid ? (
-                  <Tile
+                  <GalleryTile
                     key={sent.id}
                     sent={sent}
                     columns={columns}
@@ -198,7 +198,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>, columns: number): void {
   tiles[Math.min(tiles.length - 1, Math.max(0, at + step))]?.focus();
 }
 
-const Tile = memo(function Tile(props: {
+const GalleryTile = memo(function Tile(props: {
   readonly sent: GalleryFile;
   /** Side length, px. */
   readonly size: number;

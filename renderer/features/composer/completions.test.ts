@@ -28,7 +28,7 @@ test('suggests @all first, then members by name, and no removed members', () => 
     zoe,
     dana,
     lucja,
-    { ...gone, name: 'Ben', removed: true as const },
+    { ...gone, name: 'Ben', excluded: true as const },
   ] as typeof members;
   const begun = { kind: 'name', from: 0, typed: '' } as const;
   const offered = completionsFor({ status: status({ members: left }) } as ChatState, begun, []);

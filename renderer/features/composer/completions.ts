@@ -2,10 +2,10 @@
  * Autocompletion for the text before the cursor: mentions after `@`, emoji after `:`, and slash commands after a
  * leading `/`. Pure.
  */
+import { mentionCandidates } from '../../../shared/mentions.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
-import { hasLeftOrWasRemoved, type Mention } from '../../../shared/model.ts';
-import { mentionCandidates } from '../../../shared/names.ts';
+import { isFormerMember, type Mention } from '../../../shared/model.ts';
 import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
 import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -74,7 +74,7 @@ function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
   const wanted = foldCaseAndDiacritics(typed);
   const members = status?.members ?? [];
   const formerMembers = new Set(
-    personsOf(members).flatMap((member) => (hasLeftOrWasRemoved(member) ? [member.key] : [])),
+    personsOf(members).flatMap((member) => (isFormerMember(member) ? [member.key] : [])),
   );
   const names = mentionCandidates(members)
     .filter(({ who }) => who === null || !(isSelfPerson(status, who) || formerMembers.has(who)))

@@ -27,7 +27,7 @@ import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor } from '../../ui/insert-text.ts';
-import { Keys } from '../../ui/keys.tsx';
+import { KeyChord } from '../../ui/keys.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { QuickReactions } from '../emoji/quick-reactions.tsx';
@@ -335,7 +335,7 @@ function CompletionLabel({ completion }: { readonly completion: Completion }) {
       return (
         <>
           <bdi>{completion.label}</bdi>
-          {chord !== undefined && <Keys chord={chord} />}
+          {chord !== undefined && <KeyChord chord={chord} />}
         </>
       );
     }

@@ -16,7 +16,7 @@ import {
   describeRow,
   describeProtocolSummary,
   newestOwnMessage,
-  type SystemRow,
+  type ShownSystemRow,
   type RowWithNeighbours,
   type ShownRow,
   effectiveStateOf,
@@ -115,7 +115,11 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 });
 
 /** Whether a row is one that every direct chat has: its founding, the automatic switching on of its mailbox, or the other person's join. */
-function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
+function isImpliedIn(
+  status: PeerStatus | null,
+  row: ShownSystemRow,
+  above: ShownRow | null,
+): boolean {
   if (status?.direct === undefined) return false;
   const { content } = row;
   if (content.kind === 'founded' || content.kind === 'joined') return true;
@@ -225,10 +229,10 @@ const SYSTEM_ICONS = {
   'group-name': PenLine,
   'group-info': PenLine,
   'member-name': PenLine,
-} satisfies Record<SystemRow['content']['kind'], unknown>;
+} satisfies Record<ShownSystemRow['content']['kind'], unknown>;
 
 function SystemLine(props: {
-  readonly row: SystemRow;
+  readonly row: ShownSystemRow;
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
   readonly showsProtocol: boolean;

@@ -160,7 +160,7 @@ function MissingHistory() {
   return isWaiting ? words : t.conversation.earlierLoading(0);
 }
 
-function JumpToLatest(props: { readonly list: List; readonly unreadCount: number }) {
+function JumpToLatest(props: { readonly list: VirtualList; readonly unreadCount: number }) {
   const { list, unreadCount } = props;
   function jump({ currentTarget }: MouseEvent): void {
     // Move the keyboard focus to the list, because this button unmounts once the list is at its end.
@@ -178,7 +178,7 @@ function JumpToLatest(props: { readonly list: List; readonly unreadCount: number
 }
 
 /** Scrolls to the end when the user sends a message. */
-function useJumpOnSending({ atEnd, jump, jumpTarget }: List): void {
+function useJumpOnSending({ atEnd, jump, jumpTarget }: VirtualList): void {
   const lastSent = useChat((state) => state.lastSent);
   const shown = useRef(lastSent);
   useEffect(() => {
@@ -189,7 +189,7 @@ function useJumpOnSending({ atEnd, jump, jumpTarget }: List): void {
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useScrollRequest({ jump, currentAnchor, jumpToAnchor }: List): void {
+function useScrollRequest({ jump, currentAnchor, jumpToAnchor }: VirtualList): void {
   const scrollRequest = useChat((state) => state.scrollRequest);
   const followed = useRef<ScrollRequest | null>(null);
   const origin = useRef<ScrollAnchor | 'end' | null>(null);
@@ -207,7 +207,7 @@ function useScrollRequest({ jump, currentAnchor, jumpToAnchor }: List): void {
   }, [scrollRequest, jump, currentAnchor, jumpToAnchor]);
 }
 
-type List = ReturnType<typeof useList>;
+type VirtualList = ReturnType<typeof useList>;
 
 /** The requested jump; `landing` until its scroll event arrives; null if there is none. */
 type Jump = 'start' | 'end' | 'missed' | 'anchor' | 'landing' | null;

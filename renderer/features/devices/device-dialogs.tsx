@@ -20,8 +20,8 @@ export function DeviceDialogs() {
   const returnTo = useChat(({ dialog }) =>
     dialog?.kind === 'devices' ? dialog.returnTo : undefined,
   );
-  const awaitsConfirmation = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
-  const hasRequest = useChat(({ app }) => (app.devices?.request ?? null) !== null);
+  const awaitsConfirmation = useChat(({ app }) => app.devices?.initiator?.kind === 'asking');
+  const hasRequest = useChat(({ app }) => (app.devices?.responder ?? null) !== null);
   const show = useEffectEvent(() => {
     if (kind !== 'devices') openDialog({ kind: 'devices' });
   });
@@ -29,7 +29,7 @@ export function DeviceDialogs() {
     if (awaitsConfirmation) show();
   }, [awaitsConfirmation]);
   const close = (): void => openDialog(returnTo === undefined ? null : { kind: returnTo });
-  const hasOffer = useChat(({ app }) => (app.devices?.offer ?? null) !== null);
+  const hasOffer = useChat(({ app }) => (app.devices?.initiator ?? null) !== null);
   const onOfferEnded = useEffectEvent(() => {
     if (returnTo !== undefined) close();
   });

@@ -23,10 +23,10 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   const devices = useChat(({ app }) => app.devices);
   const [retiring, setRetiring] = useState<DeviceId | null>(null);
   if (devices === undefined) return null;
-  const { leftOut, list, offer } = devices;
-  if (offer !== null)
+  const { leftOut, list, initiator } = devices;
+  if (initiator !== null)
     return (
-      <PairingDialog devices={devices} offer={offer} onRetire={setRetiring} onClose={onClose} />
+      <PairingDialog devices={devices} offer={initiator} onRetire={setRetiring} onClose={onClose} />
     );
   const back = (): void => setRetiring(null);
   const device = list.find(({ id }) => id === retiring);

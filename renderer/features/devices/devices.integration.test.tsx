@@ -29,7 +29,7 @@ function device(id: string, part: Partial<DeviceView> = {}): DeviceView {
 }
 
 function devices(part: Partial<DevicesView> = {}): DevicesView {
-  const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
+  const idle = { leftOut: [], withheld: [], initiator: null, responder: null, retiringFrom: null };
   return { list: [device('Desktop', { isSelf: true })], media: ['computer'], ...idle, ...part };
 }
 
@@ -45,8 +45,13 @@ test('the confirmation opens by itself, and an Enter that was meant for a messag
   const fake = createFakeBridge({ app: { ...appView(), devices: devices() } });
   renderApp(fake);
   await screen.findByRole('log');
-  const offer = { medium: 'computer', kind: 'asking', name: 'Laptop', number: '123456' } as const;
-  act(() => fake.change({ ...appView(), devices: devices({ offer }) }));
+  const initiator = {
+    medium: 'computer',
+    kind: 'asking',
+    name: 'Laptop',
+    number: '123456',
+  } as const;
+  act(() => fake.change({ ...appView(), devices: devices({ initiator }) }));
   await screen.findByText('123 456');
   await userEvent.keyboard('{Enter}');
   expect(asked(fake, 'confirmDevice')).toEqual([]);

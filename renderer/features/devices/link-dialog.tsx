@@ -14,7 +14,7 @@ import { PairingNumber } from './device-parts.tsx';
 
 export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
   const { endLinking } = useActions();
-  const request = useChat(({ app }) => app.devices?.request ?? null);
+  const request = useChat(({ app }) => app.devices?.responder ?? null);
   if (request === null) return <PasteLink onClose={onClose} />;
   const { question, shareTitle, waitingTitle } = t.devices.request;
   const titles = { question, sharing: shareTitle, waiting: waitingTitle, failed: waitingTitle };

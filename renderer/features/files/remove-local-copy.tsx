@@ -5,7 +5,7 @@
 import { HardDrive } from 'lucide-react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
@@ -26,7 +26,10 @@ export function RemoveLocalCopyItem(props: {
   return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }
 
-export function LastCopyDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
+export function LastCopyDialog(props: {
+  readonly message: ShownText;
+  readonly onClose: () => void;
+}) {
   const { message, onClose } = props;
   const { evictFile } = useActions();
   const texts = t.files.last;

@@ -48,7 +48,7 @@ test.each([
     isVouched: true,
     openInvites: 0,
   };
-  const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
+  const idle = { leftOut: [], withheld: [], initiator: null, responder: null, retiringFrom: null };
   const devices = { list: [phone], media: [], ...idle };
   renderApp(createFakeBridge({ app: appView({ groups, devices }) }));
   await askToLeave(0);

@@ -3,19 +3,19 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { isMailLink } from '../../text/invite-link.ts';
 import { previewKindOf } from './preview-prompt.tsx';
-import type { OwnInvite } from './use-invites.ts';
+import type { InviteWithLink } from './use-invites.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 
 /** Whether the first guest joined with this invite. If so, it was made while the founder was alone, and previews the founder's intro. */
-function hasAdmittedFirstGuest({ status }: ChatState, { key, maker }: OwnInvite): boolean {
+function hasAdmittedFirstGuest({ status }: ChatState, { key, maker }: InviteWithLink): boolean {
   const guests = (status?.members ?? []).filter((member) => personKeyOf(member) !== maker);
   const [first] = guests.toSorted((a, b) => (a.admittedAt ?? 0) - (b.admittedAt ?? 0));
   return first?.invitedWith === key;
 }
 
 export function InviteAccessHint(props: {
-  readonly invite: OwnInvite;
+  readonly invite: InviteWithLink;
   /** The result of copying, announced before the sentence; null until there is one. */
   readonly outcome?: string | null;
 }) {

@@ -28,7 +28,7 @@ import { LanQrCode, NoPhoneInviteNote, SiteQrCode } from './phone-invite.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
-import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
+import { defaultInviteTerms, type InviteWithLink, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
 
 export function InviteDialog(props: {
@@ -192,7 +192,7 @@ export function InviteOptions(props: {
 /** An invite that works from the invitees' location. */
 function ShareableInvite(props: {
   readonly reach: InviteReach | null;
-  readonly invite: OwnInvite;
+  readonly invite: InviteWithLink;
   readonly self: PeerProfile;
   readonly onChange: (terms: InviteTerms) => Promise<void>;
   readonly onCopy: () => void;
@@ -232,7 +232,7 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
 }
 
 function CopyButton(props: {
-  readonly invite: OwnInvite;
+  readonly invite: InviteWithLink;
   /** The link works from another computer. */
   readonly worksRemotely: boolean;
   readonly onCopy: () => void;

@@ -17,7 +17,7 @@ import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
 import { InviteAccessHint } from './invite-access-hint.tsx';
-import { type OwnInvite, useInvites } from './use-invites.ts';
+import { type InviteWithLink, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
 export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -79,7 +79,7 @@ function ShareButton({
   invite,
   onShare,
 }: {
-  readonly invite: OwnInvite;
+  readonly invite: InviteWithLink;
   readonly onShare: () => void;
 }) {
   const { link } = invite;

@@ -12,7 +12,7 @@ const DEFAULT_USES = 50;
 const DEFAULT_LIFETIME_MS = 7 * DAY_MS;
 
 /** An invite whose link this peer knows. */
-export type OwnInvite = InviteView & { readonly link: string };
+export type InviteWithLink = InviteView & { readonly link: string };
 
 export function useInvites() {
   const { getInvites, makeInvite, revokeInvite } = useActions();
@@ -106,6 +106,6 @@ function isAtLeastAsWide(limit: number, other: number): boolean {
   return limit === 0 || (other !== 0 && limit >= other);
 }
 
-function isOwn(invite: InviteView): invite is OwnInvite {
+function isOwn(invite: InviteView): invite is InviteWithLink {
   return invite.link !== null;
 }

@@ -7,7 +7,7 @@ import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
@@ -21,7 +21,7 @@ const AVATARS_MAX = 12;
 const NAMED_MAX = 4;
 
 interface ListCardProps {
-  readonly message: TextRow;
+  readonly message: ShownText;
   readonly list: List;
   readonly selfPerson: PersonKey;
   /** Whether the card is in the tab order; if not, it is reached through its message. */

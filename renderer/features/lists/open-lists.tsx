@@ -2,7 +2,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { isText, rowAt, withPendingChanges, type TextRow } from '../../store/conversation/rows.ts';
+import {
+  isText,
+  rowAt,
+  withPendingChanges,
+  type ShownText,
+} from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -26,7 +31,7 @@ export function OpenLists() {
     .flatMap((row) =>
       row.content.list?.isClosed === false ? [{ row, list: row.content.list }] : [],
     );
-  const show = ({ id, seq }: TextRow): void => (seq === null ? goToMessage(id) : goTo(seq));
+  const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
   return (
     <>
       {final !== null && open.length === 0 && <p className="open-lists-none">{t.lists.none}</p>}

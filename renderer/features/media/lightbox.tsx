@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -191,7 +191,7 @@ function LightboxContent(props: AttachmentProps) {
 /** The header with the sender and the actions. */
 function LightboxHeader(
   props: Pick<LightboxProps, 'onClose' | 'onGo'> & {
-    readonly row: TextRow;
+    readonly row: ShownText;
     readonly title: string;
   },
 ) {

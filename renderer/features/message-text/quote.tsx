@@ -5,7 +5,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { messageById } from '../../store/conversation/references.ts';
-import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
+import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
@@ -43,7 +43,7 @@ export function Quote(props: {
 }
 
 /** Looks up a message, loading it if needed; null if this peer lacks it, undefined while loading. */
-export function useMessage(id: MessageId): MessageRow | null | undefined {
+export function useMessage(id: MessageId): ShownMessage | null | undefined {
   const { ensureMessageLoaded } = useActions();
   const conversation = useChat((state) => state.conversation);
   const referencedRows = useChat((state) => state.referencedRows);
@@ -64,9 +64,9 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
  */
 export function useTextMessage(
   id: MessageId,
-  isSupported: (content: TextRow['content']) => boolean,
+  isSupported: (content: ShownText['content']) => boolean,
   onGone: () => void,
-): TextRow | null {
+): ShownText | null {
   const row = useMessage(id);
   const message = row && isText(row) ? row : null;
   const isGone = row !== undefined && (message === null || !isSupported(message.content));
@@ -77,7 +77,7 @@ export function useTextMessage(
   return message;
 }
 
-function QuotedText({ message }: { readonly message: MessageRow | null | undefined }) {
+function QuotedText({ message }: { readonly message: ShownMessage | null | undefined }) {
   const status = useChat((state) => state.status);
   const className = 'quote-text truncate';
   if (message?.content.kind === 'text') {
@@ -89,7 +89,7 @@ function QuotedText({ message }: { readonly message: MessageRow | null | undefin
 /** Placeholder for a quoted message that has no text to show. */
 function describeMissing(
   status: PeerStatus | null,
-  message: MessageRow | null | undefined,
+  message: ShownMessage | null | undefined,
 ): string {
   if (message === undefined) return '…';
   if (message === null) return t.message.notHere;

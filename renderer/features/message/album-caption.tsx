@@ -1,13 +1,13 @@
 /** In touch mode an album's caption is below its last picture, though it belongs to the first one's message. */
 import type { DOMAttributes } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { MessageText } from '../message-text/message-text.tsx';
 import { useMessageTouch } from './message-touch.tsx';
 
 /** Gestures on the caption act on the captioned message, not on the row in which it is rendered. */
 export function AlbumCaption(props: {
-  readonly message: TextRow;
+  readonly message: ShownText;
   readonly isSelecting: boolean;
   readonly unfolded: boolean;
   readonly onToggle: () => void;

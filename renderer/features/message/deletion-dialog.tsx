@@ -1,13 +1,13 @@
 /** Confirmation before deleting messages, which is irreversible and applies to all members. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { isChangeable } from '../../store/conversation/references.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function DeletionDialog(props: {
   /** Messages that the user may not delete are skipped. */
-  readonly messages: readonly TextRow[];
+  readonly messages: readonly ShownText[];
   readonly onDelete?: () => void;
   readonly onClose: () => void;
 }) {

@@ -1,12 +1,12 @@
 /** Confirmation before an admin hides another member's message. Explains the limits of hiding. */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
-export function HidingDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
+export function HidingDialog(props: { readonly message: ShownText; readonly onClose: () => void }) {
   const { message, onClose } = props;
   const { hideMessage } = useActions();
   const status = useChat((state) => state.status);

@@ -2,7 +2,7 @@
 import { CornerUpLeft, Ellipsis, SmilePlus } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -10,7 +10,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
-export function MessageActions({ message }: { readonly message: TextRow }) {
+export function MessageActions({ message }: { readonly message: ShownText }) {
   const { setDraftTarget } = useActions();
   const { closeAnchoredTo, open } = useMessagePopups();
   const canRespond = useChat(({ status }) => canSendToGroup(status));

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
-import { hasLeftOrWasRemoved, type PeerKey } from '../../../shared/model.ts';
+import { isFormerMember, type PeerKey } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { deliveryOf, describeDelivery } from '../../store/conversation/delivery.ts';
@@ -16,7 +16,7 @@ import {
   readersOf,
 } from '../../store/conversation/holders.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
-import type { MessageRow } from '../../store/conversation/rows.ts';
+import type { ShownMessage } from '../../store/conversation/rows.ts';
 import {
   authorName,
   awaitedVoters,
@@ -32,8 +32,8 @@ import { TextWithSpoilers } from '../message-text/spoiler.tsx';
 import './message-details.css';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
-export function MessageDetails(props: {
-  readonly message: MessageRow;
+export function MessageDetailsPanel(props: {
+  readonly message: ShownMessage;
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
@@ -96,7 +96,7 @@ function Fact({ children, label }: { readonly label: string; readonly children: 
 }
 
 /** The members who have the message, those for whom it waits in the mailbox, and those who lack it. */
-function MessageHolders({ message }: { readonly message: MessageRow }) {
+function MessageHolders({ message }: { readonly message: ShownMessage }) {
   const status = useChat((state) => state.status);
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
@@ -106,7 +106,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   );
   const holders = t.and(ownerNamesOf(status, storedBy));
   const isComplete = status?.members
-    .filter((member) => !hasLeftOrWasRemoved(member))
+    .filter((member) => !isFormerMember(member))
     .every(({ key }) => storedBy.includes(key));
   return (
     <>

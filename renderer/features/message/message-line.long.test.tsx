@@ -94,7 +94,7 @@ test('a right click opens the menu with all message actions', async () => {
 });
 
 test.each([
-  ['whom an admin has removed', { removed: true, removedBy: keyOf(2) } as const, false, 'final'],
+  ['whom an admin has removed', { excluded: true, excludedBy: keyOf(2) } as const, false, 'final'],
   ['whose history differs', {}, true, 'diverged'],
 ])('a user %s is offered no action that needs the group', async (_, part, diverged, state) => {
   cleanup();

@@ -19,7 +19,7 @@ import {
   describeDelivery,
   isShownAsText,
 } from '../../store/conversation/delivery.ts';
-import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
+import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
@@ -45,7 +45,7 @@ import { Quote } from '../message-text/quote.tsx';
 import { Reactions } from './reactions.tsx';
 import '../attachments/album.css';
 
-type MessageLineProps = MessageRow &
+type MessageLineProps = ShownMessage &
   AlbumTile & {
     readonly name: string;
     readonly colour: number;
@@ -275,7 +275,7 @@ function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message:
   );
 }
 
-function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boolean }) {
+function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boolean }) {
   const { id, isActive, name, content } = props;
   const {
     file,

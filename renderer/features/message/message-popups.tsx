@@ -45,7 +45,7 @@ import {
   isHideable,
   messageById,
 } from '../../store/conversation/references.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -65,7 +65,7 @@ import { ReactionItems } from './reaction-items.tsx';
 import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
-import { MessageDetails } from './message-details.tsx';
+import { MessageDetailsPanel } from './message-details.tsx';
 import '../../ui/menu/menu.css';
 
 /** A virtual anchor at the position of a click. */
@@ -84,14 +84,14 @@ export function clickAnchorOf({ clientX, clientY }: MouseEvent): VirtualAnchor {
 type Popup =
   | {
       readonly kind: 'menu' | 'emoji';
-      readonly message: TextRow;
+      readonly message: ShownText;
       /** The anchor button, or the position of a right click. */
       readonly anchor: HTMLElement | VirtualAnchor;
     }
-  | { readonly kind: 'details'; readonly message: TextRow }
-  | { readonly kind: 'deletion'; readonly message: TextRow }
-  | { readonly kind: 'hiding'; readonly message: TextRow }
-  | { readonly kind: 'last-copy'; readonly message: TextRow };
+  | { readonly kind: 'details'; readonly message: ShownText }
+  | { readonly kind: 'deletion'; readonly message: ShownText }
+  | { readonly kind: 'hiding'; readonly message: ShownText }
+  | { readonly kind: 'last-copy'; readonly message: ShownText };
 
 interface Popups {
   readonly open: (wanted: Popup) => void;
@@ -172,7 +172,7 @@ function OpenedPopup(props: PopupProps) {
   const isClosed = useChat(isInClosedTopic);
   const isTouch = useIsTouch();
   useReturnFocus();
-  if (opened.kind === 'details') return <MessageDetails message={message} onClose={onClose} />;
+  if (opened.kind === 'details') return <MessageDetailsPanel message={message} onClose={onClose} />;
   if (opened.kind === 'deletion') return <DeletionDialog messages={[message]} onClose={onClose} />;
   if (opened.kind === 'hiding') return <HidingDialog message={message} onClose={onClose} />;
   if (opened.kind === 'last-copy') return <LastCopyDialog message={message} onClose={onClose} />;
@@ -245,7 +245,7 @@ function OpenedPopup(props: PopupProps) {
 }
 
 interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
-  readonly message: TextRow;
+  readonly message: ShownText;
 }
 
 /** Three groups of items: edit and forward, copy and save, delete and hide. Touch mode moves the rarer ones to a submenu. */

@@ -2,7 +2,7 @@
 import { CornerUpLeft, Ellipsis } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -10,7 +10,7 @@ import { SHEET_ANCHOR, useMessagePopups } from './message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
 
 /** A long press opens the message's menu as a bottom sheet, and a swipe replies. Both are off for a null message. */
-export function useMessageTouch(message: TextRow | null) {
+export function useMessageTouch(message: ShownText | null) {
   const { setDraftTarget } = useActions();
   const { open } = useMessagePopups();
   const canRespond = useChat(

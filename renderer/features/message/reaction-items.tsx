@@ -2,11 +2,11 @@
 import { Menu } from '@base-ui/react/menu';
 import { Plus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { QUICK_REACTIONS } from '../emoji/quick-reactions.tsx';
 
-export function ReactionItems(props: { readonly message: TextRow; readonly onMore: () => void }) {
+export function ReactionItems(props: { readonly message: ShownText; readonly onMore: () => void }) {
   const { react } = useActions();
   return (
     <Menu.Group className="reaction-quick sheet-reactions" aria-label={t.message.reactWith}>

@@ -1,13 +1,13 @@
 /** A message's checkbox in selection mode. It replaces the author's avatar. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { messagePreviewOf } from '../../text/preview.ts';
 import './selection-checkbox.css';
 
 export function SelectionCheckbox(props: {
-  readonly message: TextRow;
+  readonly message: ShownText;
   /** The message's author and time. */
   readonly written: string;
   /** The last message: the keyboard's focus enters the list here from the selection bar. */

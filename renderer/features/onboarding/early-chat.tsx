@@ -13,7 +13,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { EarlyComposer, EarlyMessages } from './early-messages.tsx';
+import { EarlyComposer, EarlyMessageList } from './early-messages.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { PartnerAvatar } from '../direct/chat-invitation.tsx';
@@ -55,7 +55,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
                   <p>{t.direct.empty.body}</p>
                 </div>
               )}
-              <EarlyMessages />
+              <EarlyMessageList />
             </div>
           </div>
           {card === undefined && chat && <InvitationAnswers {...chat} />}

@@ -34,7 +34,7 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
  * The messages that the user has written before admission, among those of other waiting guests. They follow the founder's intro or, in a
  * direct chat, the other person's opening messages.
  */
-export function EarlyMessages() {
+export function EarlyMessageList() {
   const { deleteEarlyMessage, markGreetingsRead } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');

@@ -25,7 +25,7 @@ import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
-import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
+import { EarlyComposer, EarlyMessageList, selectEarlyMessages } from './early-messages.tsx';
 import { InvitePreviewList } from './invite-preview-list.tsx';
 import { InvitedPeople } from './invited-people.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
@@ -66,7 +66,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
               {phase.preview && phase.mail !== 'refused' && (
                 <InvitePreviewList preview={phase.preview} />
               )}
-              <EarlyMessages />
+              <EarlyMessageList />
             </div>
           </div>
           {isByMail && phase.mail !== 'checking' && hostHint}

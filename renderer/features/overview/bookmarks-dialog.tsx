@@ -6,7 +6,7 @@ import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { MessageListing } from './message-listing.tsx';
+import { MessageListingPanel } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
@@ -27,7 +27,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
           </p>
         )}
         {listing !== null && (
-          <MessageListing
+          <MessageListingPanel
             label={t.bookmarks.title}
             listing={listing}
             onMore={showMore}

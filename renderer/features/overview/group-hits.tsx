@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { GROUP_HITS_MAX, type MessageListing as Listing } from '../../../shared/ipc/overview.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { MessageListing } from './message-listing.tsx';
+import { MessageListingPanel } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
 export function GroupHits({ query }: { readonly query: string }) {
@@ -19,7 +19,7 @@ export function GroupHits({ query }: { readonly query: string }) {
         {listing === null ? '' : describe(listing)}
       </p>
       {listing !== null && (
-        <MessageListing
+        <MessageListingPanel
           label={t.allGroups.messages}
           listing={listing}
           onMore={showMore}

@@ -14,7 +14,7 @@ import { useToday } from '../../hooks/use-today.ts';
 
 const MEDIA_ICONS = { file: File, picture: Image, sound: Music, video: Film };
 
-export function MessageListing(props: {
+export function MessageListingPanel(props: {
   readonly label: string;
   readonly listing: Listing;
   readonly onChoose: (message: ListedMessage) => void;

@@ -11,7 +11,7 @@ import type { PaletteItem, PaletteSection } from '../../store/palette-items.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Keys } from '../../ui/keys.tsx';
+import { KeyChord } from '../../ui/keys.tsx';
 import '../../ui/combobox.css';
 
 export function Combobox(props: {
@@ -128,7 +128,7 @@ function OptionContent({ item }: { readonly item: PaletteItem }) {
         <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}
       {item.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
-      {chord !== undefined && <Keys chord={chord} />}
+      {chord !== undefined && <KeyChord chord={chord} />}
     </>
   );
 }

@@ -30,7 +30,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const { problem, run } = useCommand();
   const isTouch = useIsTouch();
   const member = personEntryOf(status, who);
-  if (status === null || member === undefined || member.removed === true) return null;
+  if (status === null || member === undefined || member.excluded === true) return null;
   const name = authorName(status, who);
 
   if (removing !== null) {

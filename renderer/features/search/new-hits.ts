@@ -7,7 +7,7 @@ import type { SearchHit } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
-import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
+import { type TextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {
   type HighlightRange,
   matchSearchTerms,
@@ -21,7 +21,7 @@ import { loadedRow } from '../../store/conversation/references.ts';
 
 /** A message and the ranges of its text that match. */
 interface NewHit {
-  readonly row: AnyTextRow;
+  readonly row: TextRow;
   readonly marks: readonly HighlightRange[];
 }
 
@@ -77,7 +77,7 @@ export function findNewHits(
   return hits;
 }
 
-/** The messages whose newest text is not final, so that the view database knows only an earlier one. */
+/** The messages with a pending edit. The search index still has their old text. */
 export function idsWithPendingEdits({ foldedPending }: ConversationState): readonly MessageId[] {
   return [...foldedPending.changes].flatMap(([id, changes]) =>
     changes.some(({ kind }) => kind === 'edit') ? id : [],

@@ -21,7 +21,7 @@ const REFRESH_DELAY_MS = 1_000;
 const PREFETCH_DISTANCE = 10;
 
 /** The hits so far. */
-interface Result extends SearchResult {
+interface SearchOutcome extends SearchResult {
   readonly query: string;
   readonly hasOlder: boolean;
   /** The row generation to which the hits' row indexes refer. */
@@ -128,7 +128,7 @@ export function useHits(query: string, limit: number) {
 export type Search = ReturnType<typeof useSearch>;
 
 /** Prepends matches among the messages that arrived after the search. If there are more than `limit`, the hits end there. */
-function useMergedHits(result: Result | null, limit: number) {
+function useMergedHits(result: SearchOutcome | null, limit: number) {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const referencedRows = useChat((state) => state.referencedRows);
@@ -158,7 +158,7 @@ function useIndexedHits(query: string, limit: number) {
   const seq = useChat((state) => state.conversation.seq);
   const last = useRef(seq);
   last.current = seq;
-  const [result, setResult] = useState<Result | null>(null);
+  const [result, setResult] = useState<SearchOutcome | null>(null);
   const [round, setRound] = useState(0);
   const lastRequestedCursor = useRef<SearchHit | null>(null);
 
@@ -209,7 +209,7 @@ function useIndexedHits(query: string, limit: number) {
 }
 
 /** Keeps the older hits of the previous result when a search is repeated, unless that could leave a gap. */
-function keepOlderHits(newest: Result, before: Result | null): Result {
+function keepOlderHits(newest: SearchOutcome, before: SearchOutcome | null): SearchOutcome {
   const isSame = newest.query === before?.query && newest.rowGeneration === before.rowGeneration;
   if (!isSame || !newest.hasOlder) return newest;
   const end = newest.hits.at(-1)?.row.rowIndex ?? 0;

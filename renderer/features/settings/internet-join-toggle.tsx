@@ -20,8 +20,8 @@ export function InternetJoinToggle() {
   return (
     <div>
       <ToggleField
-        label={t.invite.anywhere}
-        hint={t.invite.anywhereHint}
+        label={t.invite.natTraversal}
+        hint={t.invite.natTraversalHint}
         checked={isBusy ? pendingChoice : reachability !== 'off'}
         disabled={isBusy}
         onChange={toggle}

@@ -72,10 +72,10 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
-        <SettingToggle name="typingIndicators" label={t.settings.showWriting} />
+        <SettingToggle name="typingIndicators" label={t.settings.typingIndicators} />
         <SettingToggle
           name="readReceipts"
-          label={t.settings.showReading}
+          label={t.settings.readReceipts}
           hint={t.settings.showHint}
         />
       </fieldset>

@@ -2,7 +2,7 @@
 import { UI_COMMANDS, shortcutsOf } from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Keys } from '../../ui/keys.tsx';
+import { KeyChord } from '../../ui/keys.tsx';
 import { STYLES } from '../formatting/format-bar.tsx';
 import './shortcuts-dialog.css';
 
@@ -35,7 +35,7 @@ export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
               <dt>{words}</dt>
               <dd>
                 {chords.map((chord) => (
-                  <Keys key={chord} chord={chord} />
+                  <KeyChord key={chord} chord={chord} />
                 ))}
               </dd>
             </div>

@@ -101,7 +101,7 @@ function FindingRemedy({
     case 'elsewhere-off':
       return (
         <>
-          <p className="field-hint">{t.invite.anywhereHint}</p>
+          <p className="field-hint">{t.invite.natTraversalHint}</p>
           <Remedy
             label={t.diagnostics.letElsewhere}
             apply={() => setNatTraversal({ isOn: true })}

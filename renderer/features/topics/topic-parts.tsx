@@ -4,7 +4,7 @@ import { Check, FolderInput } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage, topicById, topicsIn } from '../../store/topics.ts';
 import { Submenu } from '../../ui/menu/submenu.tsx';
@@ -33,7 +33,7 @@ export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable
 }
 
 /** Moves a message to another topic. Available to its author and to admins, if the group has topics. */
-export function MoveToTopicMenu(props: { readonly message: TextRow }) {
+export function MoveToTopicMenu(props: { readonly message: ShownText }) {
   const { author, id: message, topic = '' } = props.message;
   const { moveMessage, showWarning } = useActions();
   const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);

@@ -11,7 +11,7 @@ import {
   rowAt,
   totalRowCount,
   type ShownRow,
-  type TextRow,
+  type ShownText,
 } from './rows.ts';
 
 /** A picture's position in its album line. */
@@ -25,7 +25,7 @@ export interface AlbumTile {
   /** The picture's position in the whole album. */
   readonly part: 'alone' | 'start' | 'middle' | 'end';
   /** On an album's last picture: the album's first message, if it has a caption. Otherwise null. */
-  readonly captioned: TextRow | null;
+  readonly captioned: ShownText | null;
 }
 
 export const SINGLE_TILE: AlbumTile = {
@@ -98,7 +98,7 @@ export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
   );
 }
 
-function isPicture(row: ShownRow): row is TextRow {
+function isPicture(row: ShownRow): row is ShownText {
   if (!isText(row) || row.content.hasInvalidSignature === true) return false;
   const { file } = row.content;
   return file?.media === 'picture' && file.width > 0 && file.height > 0;

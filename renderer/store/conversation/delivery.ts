@@ -3,11 +3,11 @@ import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
-import { hasLeftOrWasRemoved, isLive } from '../../../shared/model.ts';
+import { isFormerMember, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelfPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
-import { type MessageRow, newestMessageIndex, rowAt } from './rows.ts';
+import { type ShownMessage, newestMessageIndex, rowAt } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
@@ -35,7 +35,7 @@ const SENT: Delivery = { kind: 'sent' };
 const DELIVERED: Delivery = { kind: 'delivered' };
 
 /** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
-export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | null {
+export function deliveryOf(inputs: DeliveryInputs, row: ShownMessage): Delivery | null {
   const { files, status } = inputs;
   if (status === null || status.diverged || !isSelfPerson(status, row.author)) return null;
   const recordDelivery = deliveryOfRecord(inputs, status, row);
@@ -54,7 +54,7 @@ export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | 
 function deliveryOfRecord(
   inputs: DeliveryInputs,
   status: PeerStatus,
-  row: MessageRow,
+  row: ShownMessage,
 ): Delivery | null {
   const [by, of] = [readersOf(inputs, row).length, recipientsOf(status).length];
   if (by > 0) return { kind: 'read', by, of };
@@ -82,7 +82,7 @@ function deliveryOfRecord(
 function hasPartnerAnswered(
   { app, conversation }: DeliveryInputs,
   status: PeerStatus,
-  { writtenAt }: MessageRow,
+  { writtenAt }: ShownMessage,
 ): boolean {
   const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
   const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
@@ -100,7 +100,7 @@ function hasPartnerAnswered(
 function wasBroadcast(
   { writtenWhileAlone }: DeliveryInputs,
   status: PeerStatus,
-  { id, state }: MessageRow,
+  { id, state }: ShownMessage,
 ): boolean {
   if (state === 'in-flight' || writtenWhileAlone.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isSelfPerson(status, peer.key))) return true;
@@ -110,9 +110,8 @@ function wasBroadcast(
 
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
-    status.members.filter(
-      (member) => !hasLeftOrWasRemoved(member) && isSelfPerson(status, member.key),
-    ).length === 1
+    status.members.filter((member) => !isFormerMember(member) && isSelfPerson(status, member.key))
+      .length === 1
   );
 }
 
@@ -120,7 +119,7 @@ function isOnlyDevice(status: PeerStatus): boolean {
 function deliveryByMail(
   { deliveries }: DeliveryInputs,
   status: PeerStatus,
-  { author, content, id, seq }: MessageRow,
+  { author, content, id, seq }: ShownMessage,
   isMissingAtOthers: boolean,
 ): Delivery | null {
   const [oldest] = deliveries;

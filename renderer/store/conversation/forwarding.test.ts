@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { conversationOf, keyOf, snapshot, textRow } from '../../testing/samples.ts';
 import { createChatStore } from '../chat-store.ts';
-import { rowAt, type TextRow } from './rows.ts';
+import { rowAt, type ShownText } from './rows.ts';
 
 const thumbnail = new Uint8Array(0);
 const size = { width: 4, height: 3, size: 1 };
@@ -28,7 +28,7 @@ async function forwarded(rowIndex: number) {
   });
   const { actions, close, store } = createChatStore(fake.bridge);
   await expect.poll(() => store.getState().conversation.rowCount).toBe(250);
-  await actions.forwardMessage(rowAt(store.getState().conversation, rowIndex) as TextRow);
+  await actions.forwardMessage(rowAt(store.getState().conversation, rowIndex) as ShownText);
   close();
   const { dialog } = store.getState();
   return dialog?.kind === 'forward' ? dialog.messages.map((message) => message.file) : null;

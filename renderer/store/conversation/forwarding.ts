@@ -12,13 +12,13 @@ import {
   withViewport,
 } from './conversation.ts';
 import { forwardDialogFor, rowIndexOf } from './references.ts';
-import { isText, rowAt, totalRowCount, type ShownRow, type TextRow } from './rows.ts';
+import { isText, rowAt, totalRowCount, type ShownRow, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
 
 export function createForwarding(
   requests: Pick<IpcRequests, 'loadRows'>,
   store: StateStore,
-): (message: TextRow) => Promise<void> {
+): (message: ShownText) => Promise<void> {
   return async (message) => {
     const { app, conversation, status } = store.getState();
     const isPicture = message.content.file?.media === 'picture';
@@ -30,10 +30,10 @@ export function createForwarding(
 
 /** The pictures of a message's album in their order, also those beyond the loaded rows. */
 async function albumOf(
-  message: TextRow,
+  message: ShownText,
   shown: ChatState['conversation'],
   { loadRows }: Pick<IpcRequests, 'loadRows'>,
-): Promise<readonly TextRow[]> {
+): Promise<readonly ShownText[]> {
   let conversation = shown;
   const start = rowIndexOf(conversation, message.id);
   if (start === null) return [message];

@@ -1,10 +1,10 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { hasLeftOrWasRemoved, type PeerKey, type PersonKey } from '../../../shared/model.ts';
+import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
-import type { MessageRow } from './rows.ts';
+import type { ShownMessage } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface Holders {
@@ -22,7 +22,7 @@ export interface Holders {
  */
 export function holdersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
-  { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
+  { author, id, seq }: Pick<ShownMessage, 'author' | 'id' | 'seq'>,
 ): Holders {
   if (status === null) return { storedBy: [], storedOnRelaysFor: [], lacking: [] };
   const mail = deliveries.find(({ message }) => message === id);
@@ -61,7 +61,7 @@ export function fileHoldersOf(
   { browsers = [], holders, mail }: FileState,
 ): readonly PeerKey[] {
   const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
-  const gone = (status?.members ?? []).filter(hasLeftOrWasRemoved);
+  const gone = (status?.members ?? []).filter(isFormerMember);
   return [...new Set([...holders, ...browsers, ...receivedBy])].filter(
     (holder) => !gone.some(({ key }) => key === holder),
   );
@@ -86,14 +86,14 @@ export function ownerNamesOf(
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
   return personsOf(status?.members ?? [])
-    .filter((person) => !hasLeftOrWasRemoved(person) && !isSelfPerson(status, person.key))
+    .filter((person) => !isFormerMember(person) && !isSelfPerson(status, person.key))
     .map(({ key }) => key);
 }
 
 /** The persons whose read receipt covers a message, except its author and the user. */
 export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
+  { author, id, seq }: Pick<ShownMessage, 'author' | 'id' | 'seq'>,
 ): readonly PersonKey[] {
   const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
   // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.

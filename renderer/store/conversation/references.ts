@@ -9,12 +9,12 @@ import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts'
 import type { ConversationState, RowPage } from './conversation.ts';
 import {
   isText,
-  type MessageRow,
+  type ShownMessage,
   rowAt,
   totalRowCount,
   withPendingChanges,
   type ShownRow,
-  type TextRow,
+  type ShownText,
 } from './rows.ts';
 import { authorName, canSendToGroup, isAdmin, isSelfPerson } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
@@ -47,7 +47,7 @@ export function loadedRow({ pages }: ConversationState, id: MessageId): Row | un
 export function messageById(
   { conversation, referencedRows }: Pick<ChatState, 'conversation' | 'referencedRows'>,
   id: MessageId,
-): MessageRow | null | undefined {
+): ShownMessage | null | undefined {
   const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return messageOf(rowAt(conversation, rowCount + pending + 1));
@@ -92,44 +92,44 @@ export function voiceAbove(
   return isVoice(row.content.file) ? row.id : null;
 }
 
-function messageOf(row: ShownRow): MessageRow | null {
+function messageOf(row: ShownRow): ShownMessage | null {
   return row.kind === 'message' ? row : null;
 }
 
 /** The user's last editable message; null if there is none near the end. */
-export function lastEditableMessage({ conversation, status }: ChatState): TextRow | null {
+export function lastEditableMessage({ conversation, status }: ChatState): ShownText | null {
   return lastMessage(conversation, (message) => isEditable(status, message));
 }
 
 /** A closed list's question cannot be edited, since members have answered it as it is. */
-export function isEditable(status: PeerStatus | null, message: TextRow): boolean {
+export function isEditable(status: PeerStatus | null, message: ShownText): boolean {
   return isChangeable(status, message) && message.content.list?.isClosed !== true;
 }
 
 /** Whether the user may edit and delete a message. */
-export function isChangeable(status: PeerStatus | null, { author, content }: TextRow): boolean {
+export function isChangeable(status: PeerStatus | null, { author, content }: ShownText): boolean {
   return (
     canSendToGroup(status) && isSelfPerson(status, author) && content.hasInvalidSignature !== true
   );
 }
 
 /** Whether the user may hide a message: an admin may, unless they can delete it instead. */
-export function isHideable(status: PeerStatus | null, message: TextRow): boolean {
+export function isHideable(status: PeerStatus | null, message: ShownText): boolean {
   return canSendToGroup(status) && isAdmin(status) && !isChangeable(status, message);
 }
 
 /** The composer target for editing a message, prefilled with its text. */
-export function editTargetFor({ id, content: { text } }: TextRow): DraftTarget {
+export function editTargetFor({ id, content: { text } }: ShownText): DraftTarget {
   return { kind: 'edit', message: id, text, typed: withoutSpoilerMarks(text) };
 }
 
 /** The last message that can be forwarded; null if there is none near the end. */
-export function newestMessage({ conversation }: ChatState): TextRow | null {
+export function newestMessage({ conversation }: ChatState): ShownText | null {
   return lastMessage(conversation, () => true);
 }
 
 export function forwardDialogFor(
-  messages: readonly TextRow[],
+  messages: readonly ShownText[],
   status: PeerStatus | null,
 ): DialogState {
   return { kind: 'forward', messages: messages.map((message) => forwardedOf(message, status)) };
@@ -139,7 +139,7 @@ export function forwardDialogFor(
  * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
  * forwarding display it too.
  */
-function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage {
+function forwardedOf(row: ShownText, status: PeerStatus | null): ForwardedMessage {
   const { author, id, content } = row;
   const { file, linkPreview } = content;
   const text = textWithResult(content, (who) => authorName(status, who));
@@ -155,8 +155,8 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
 /** The last validly signed text message near the end that satisfies `isWanted`. */
 export function lastMessage(
   conversation: ConversationState,
-  isWanted: (message: TextRow) => boolean,
-): TextRow | null {
+  isWanted: (message: ShownText) => boolean,
+): ShownText | null {
   const last = totalRowCount(conversation);
   for (let rowIndex = last; rowIndex > Math.max(0, last - SCAN_ROWS_MAX); rowIndex -= 1) {
     const row = rowAt(conversation, rowIndex);
@@ -168,7 +168,7 @@ export function lastMessage(
 /** A message's edit history: the versions in `final`, followed by pending edits. */
 export function versionsOf(
   { pending }: ConversationState,
-  { author, id }: MessageRow,
+  { author, id }: ShownMessage,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {
   const texts = pending.flatMap(

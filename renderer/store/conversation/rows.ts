@@ -17,11 +17,12 @@ import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
-import type {
-  MessageRowContent,
-  RowIndex,
-  ProtocolSummary,
-  Row,
+import {
+  isMessageRow,
+  type MessageRowContent,
+  type ProtocolSummary,
+  type Row,
+  type RowIndex,
 } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
@@ -46,7 +47,7 @@ export type MessageState =
   | 'diverged';
 
 /** A user's message. */
-export interface MessageRow {
+export interface ShownMessage {
   readonly kind: 'message';
   readonly id: MessageId;
   readonly state: MessageState;
@@ -66,16 +67,16 @@ export interface MessageRow {
 }
 
 /** A text message, whether or not its signature is valid. */
-export type TextRow = MessageRow & {
+export type ShownText = ShownMessage & {
   readonly content: Extract<MessageRowContent, { readonly kind: 'text' }>;
 };
 
-export function isText(row: ShownRow): row is TextRow {
+export function isText(row: ShownRow): row is ShownText {
   return row.kind === 'message' && row.content.kind === 'text';
 }
 
 /** A system message, such as a join or a rename. */
-export interface SystemRow {
+export interface ShownSystemRow {
   readonly kind: 'system';
   readonly id: MessageId;
   readonly seq: Seq;
@@ -87,13 +88,13 @@ export interface SystemRow {
 export type SystemRowContent = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
 
 /** Placeholder for a row that is not loaded. */
-export interface PlaceholderRow {
+export interface ShownPlaceholder {
   readonly kind: 'placeholder';
 }
 
-export type ShownRow = MessageRow | SystemRow | PlaceholderRow;
+export type ShownRow = ShownMessage | ShownSystemRow | ShownPlaceholder;
 
-const PLACEHOLDER: PlaceholderRow = { kind: 'placeholder' };
+const PLACEHOLDER: ShownPlaceholder = { kind: 'placeholder' };
 
 /** Final rows come first, then pending ones. Row indexes start at 1. */
 export function totalRowCount({ foldedPending, rowCount }: ConversationState): number {
@@ -110,7 +111,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
       pending.provisionalSeq === null && pending.isDetached !== true
         ? 'in-flight'
         : 'awaiting-quorum';
-    return toMessageRow(pending, { state, seq: null, protocolEventsBefore: null });
+    return toShownMessage(pending, { state, seq: null, protocolEventsBefore: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
   return stored === undefined ? PLACEHOLDER : withPendingChanges(conversation, stored);
@@ -199,8 +200,8 @@ export interface RowRange {
 export function rowsBetween(
   conversation: ConversationState,
   { from, to }: RowRange,
-): readonly (MessageRow | SystemRow)[] | null {
-  const rows: (MessageRow | SystemRow)[] = [];
+): readonly (ShownMessage | ShownSystemRow)[] | null {
+  const rows: (ShownMessage | ShownSystemRow)[] = [];
   for (let rowIndex = from; rowIndex <= to; rowIndex += 1) {
     const row = rowAt(conversation, rowIndex);
     if (row.kind === 'placeholder') return null;
@@ -210,13 +211,13 @@ export function rowsBetween(
 }
 
 /** Memoises rows without pending changes, so that the list does not re-render them. */
-const shownRowCache = new WeakMap<Row, MessageRow | SystemRow>();
+const shownRowCache = new WeakMap<Row, ShownMessage | ShownSystemRow>();
 
 /** A final row with its pending changes applied. */
 export function withPendingChanges(
   { foldedPending }: ConversationState,
   stored: Row,
-): MessageRow | SystemRow {
+): ShownMessage | ShownSystemRow {
   const changes = foldedPending.changes.get(stored.id);
   if (changes !== undefined) return toShownRow(rowAfter(stored, changes), stored);
   const shown = shownRowCache.get(stored) ?? toShownRow(stored, stored);
@@ -224,30 +225,23 @@ export function withPendingChanges(
   return shown;
 }
 
-function toShownRow(row: Row, stored: Row): MessageRow | SystemRow {
+function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
   const { id, protocolEventsBefore, writtenAt, seq } = row;
-  switch (row.kind) {
-    case 'text':
-    case 'erased':
-    case 'hidden':
-    case 'unknown': {
-      const finalList = stored.kind === 'text' ? stored.list : undefined;
-      return toMessageRow(row, {
-        state: 'final',
-        seq,
-        protocolEventsBefore,
-        ...(finalList && { finalList }),
-      });
-    }
-    default:
-      return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
-  }
+  if (!isMessageRow(row))
+    return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
+  const finalList = stored.kind === 'text' ? stored.list : undefined;
+  return toShownMessage(row, {
+    state: 'final',
+    seq,
+    protocolEventsBefore,
+    ...(finalList && { finalList }),
+  });
 }
 
-function toMessageRow(
+function toShownMessage(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
-  progress: Pick<MessageRow, 'state' | 'seq' | 'protocolEventsBefore' | 'finalList'>,
-): MessageRow {
+  progress: Pick<ShownMessage, 'state' | 'seq' | 'protocolEventsBefore' | 'finalList'>,
+): ShownMessage {
   const { arrivedAt, author, id, writtenAt, topic } = content;
   return {
     kind: 'message',
@@ -316,7 +310,7 @@ export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boole
  */
 export function effectiveStateOf(
   { presence, status, writtenWhileAlone }: ChatState,
-  { id, state }: MessageRow,
+  { id, state }: ShownMessage,
 ): MessageState {
   if (state === 'final') return status?.diverged === true ? 'diverged' : 'final';
   if (!canSendToGroup(status)) return 'unsendable';

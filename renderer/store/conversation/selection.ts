@@ -6,7 +6,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState, MessageSelection } from '../chat-state.ts';
 import { messageById, rowIndexOf } from './references.ts';
-import { isText, rowsBetween, type TextRow } from './rows.ts';
+import { isText, rowsBetween, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
 
 /** Selection limit, since each message is forwarded or deleted with its own request. */
@@ -21,11 +21,11 @@ export interface SelectionActions {
 }
 
 /** The selected messages in conversation order, except those deleted since. */
-export function selectedMessages(state: ChatState): readonly TextRow[] {
+export function selectedMessages(state: ChatState): readonly ShownText[] {
   const { selection, conversation } = state;
   const { foldedPending, seq: last } = conversation;
   // Pending messages sort after final ones.
-  const rank = ({ id, seq }: TextRow): number =>
+  const rank = ({ id, seq }: ShownText): number =>
     seq ?? last + 1 + foldedPending.rows.findIndex((row) => row.id === id);
   return [...(selection?.messages ?? [])]
     .flatMap((id) => messageById(state, id) ?? [])

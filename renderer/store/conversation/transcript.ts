@@ -3,7 +3,7 @@ import { plainText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf, resultLines } from '../../../shared/i18n/row-text.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
-import type { MessageRow, ShownRow } from './rows.ts';
+import type { ShownMessage, ShownRow } from './rows.ts';
 import { authorName } from '../selectors.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -32,7 +32,7 @@ export function transcriptOf(
     .join('\n');
 }
 
-function textOf({ content }: MessageRow, status: PeerStatus | null): string {
+function textOf({ content }: ShownMessage, status: PeerStatus | null): string {
   if (content.kind === 'hidden') return t.rows.hidden(authorName(status, content.by));
   if (content.kind !== 'text') return t.rows[content.kind];
   const result =

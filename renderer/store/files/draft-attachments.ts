@@ -1,7 +1,7 @@
 /** Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches away. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
-import type { Sending, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
+import type { PendingSend, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { IpcRequests } from '../requests.ts';
 import {
@@ -24,7 +24,7 @@ export interface DraftAttachment extends DraftScope {
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
   /** `sending` and `uploadedBytes` are null until the user sends the file. */
-  readonly sending: Sending | null;
+  readonly sending: PendingSend | null;
   readonly uploadedBytes: number | null;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;

@@ -2,7 +2,7 @@
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { Sending } from '../../../shared/ipc/draft-files.ts';
+import type { PendingSend } from '../../../shared/ipc/draft-files.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
@@ -21,14 +21,14 @@ import {
 import type { StateStore } from '../state-store.ts';
 
 /** What is sent with the first of several files. */
-export type Caption = Pick<Sending, 'replyTo' | 'text'>;
+export type Caption = Pick<PendingSend, 'replyTo' | 'text'>;
 
 const NO_CAPTION: Caption = { text: '', replyTo: null };
 
 /** If the app still runs this long after it began to unload, the unloading was cancelled, as by an aborted logout. */
 const UNLOAD_MS = 10_000;
 
-type OutgoingFile = DraftAttachment & { readonly sending: Sending };
+type OutgoingFile = DraftAttachment & { readonly sending: PendingSend };
 
 function isOutgoing(file: DraftAttachment): file is OutgoingFile {
   return file.sending !== null;
@@ -134,7 +134,7 @@ export class FileSender {
   async #sendAll(
     group: GroupRef,
     batch: readonly OutgoingFile[],
-    { replyTo, text, topic }: Caption & Pick<Sending, 'topic'>,
+    { replyTo, text, topic }: Caption & Pick<PendingSend, 'topic'>,
     isResumed: boolean,
   ): Promise<string> {
     const { detach, requests, store, update } = this.#deps;

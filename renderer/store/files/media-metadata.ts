@@ -1,5 +1,5 @@
 /** Extracts the metadata of an audio or video file by loading it into a player, and captures a video's thumbnail. */
-import type { Probed } from '../../../shared/files/probe.ts';
+import type { ProbedMedia } from '../../../shared/files/probe.ts';
 import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import type { AttachmentMetadata } from './file-metadata.ts';
 import { releasePlayer } from './player-source.ts';
@@ -18,7 +18,7 @@ const FILE = { media: 'file', width: 0, height: 0, thumbnail: NO_THUMBNAIL } as 
  */
 export async function probePlayableMedia(
   file: Blob,
-  probed: Probed,
+  probed: ProbedMedia,
 ): Promise<Omit<AttachmentMetadata, 'name'>> {
   const undecoded = probed.media === 'video' ? { ...probed, thumbnail: NO_THUMBNAIL } : null;
   const address = URL.createObjectURL(file);

@@ -109,8 +109,8 @@ export const app = {
     notify: { all: 'Alle Nachrichten', calls: 'Wenn ich gemeint bin', off: 'Keine' },
     previews: 'Text der Nachrichten zeigen',
     others: 'Was ihr voneinander seht',
-    showWriting: 'Wer gerade schreibt',
-    showReading: 'Wie weit jemand gelesen hat',
+    typingIndicators: 'Wer gerade schreibt',
+    readReceipts: 'Wie weit jemand gelesen hat',
     showHint: 'Was du ausschaltest, sehen andere nicht von dir, und du nicht von ihnen.',
     shareProtocol: 'Was dein Computer im Protokoll tut',
     shareProtocolHint:

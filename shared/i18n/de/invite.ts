@@ -26,8 +26,8 @@ export const invite = {
     thisComputer: 'An diesem Computer, zum Ausprobieren',
     local: 'Diese Einladung gilt nur auf diesem Computer.',
     letIn: 'Andere Computer hereinlassen',
-    anywhere: 'Beitritt auch von außerhalb erlauben',
-    anywhereHint:
+    natTraversal: 'Beitritt auch von außerhalb erlauben',
+    natTraversalHint:
       'Andere Computer im Internet helfen ihnen, deinen zu finden. Sie sehen seine Internetadresse, aber nichts von dem, was du schreibst. Auch die Gruppe sieht die Adresse.',
     reachability: {
       off: '',

@@ -109,8 +109,8 @@ export const app = {
     notify: { all: 'All messages', calls: 'Mentions and replies', off: 'None' },
     previews: 'Show the text of the messages',
     others: 'What you see of each other',
-    showWriting: 'Who is writing',
-    showReading: 'How far everybody has read',
+    typingIndicators: 'Who is writing',
+    readReceipts: 'How far everybody has read',
     showHint: 'What you switch off, others don’t see of you, and you don’t see of them.',
     shareProtocol: 'Your computer’s part in the protocol',
     shareProtocolHint:

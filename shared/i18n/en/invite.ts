@@ -25,8 +25,8 @@ export const invite = {
     thisComputer: 'On this computer, to try it out',
     local: 'This invitation works on this computer only.',
     letIn: 'Let other computers in',
-    anywhere: 'People elsewhere can join',
-    anywhereHint:
+    natTraversal: 'People elsewhere can join',
+    natTraversalHint:
       'Other computers on the internet help them to find yours. They see its internet address, but nothing that you write. Members see it, too.',
     reachability: {
       off: '',

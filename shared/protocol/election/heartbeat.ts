@@ -8,7 +8,7 @@ import type { Heartbeat } from '../frames.ts';
 import { markStatusDirty, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
-import { probe } from '../replication/leader.ts';
+import { sendEmptyAccept } from '../replication/leader.ts';
 import { offerRun } from '../replication/offers.ts';
 import type { Following } from '../roles.ts';
 import {
@@ -60,7 +60,7 @@ function probeIfSilent(s: ReplicaState, peer: PeerState): void {
   if (s.role.kind !== 'leading') return;
   const progress = s.role.progress.get(peer.id);
   if (progress === undefined) return;
-  if (progress.matched === peer.matchedBefore) probe(s, s.role, peer.id);
+  if (progress.matched === peer.matchedBefore) sendEmptyAccept(s, s.role, peer.id);
   peer.matchedBefore = progress.matched;
 }
 

@@ -5,7 +5,7 @@
  */
 import { sendHeartbeatsSoon } from '../peers.ts';
 import type { Input } from '../ready.ts';
-import type { ReplicaState } from '../state.ts';
+import { type ReplicaState, writable } from '../state.ts';
 
 /** Only heartbeats have been exchanged for `quietAfterMs`. */
 export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
@@ -15,7 +15,7 @@ export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
 /** Records activity, local or signalled by a peer's faster heartbeats. */
 export function trackGroupActivity(s: ReplicaState): void {
   const wasQuiet = isGroupIdle(s);
-  (s as { busyAt: number }).busyAt = s.now;
+  writable(s).busyAt = s.now;
   if (!wasQuiet) return;
   // These heartbeats wake the other peers, which reply at once.
   sendHeartbeatsSoon(s);

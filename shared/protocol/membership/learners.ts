@@ -5,14 +5,12 @@
  */
 import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { Learner } from '../ready.ts';
-import type { ReplicaState } from '../state.ts';
+import { type ReplicaState, writable } from '../state.ts';
 import type { PeerId, PeerKey } from '../types.ts';
 
 /** Replaces the known learners. */
 export function onLearners(s: ReplicaState, learners: readonly Learner[]): void {
-  (s as { learners: ReplicaState['learners'] }).learners = new Map(
-    learners.map((learner) => [learner.member.key, learner]),
-  );
+  writable(s).learners = new Map(learners.map((learner) => [learner.member.key, learner]));
   markAddressesDirty(s);
   markStatusDirty(s);
 }

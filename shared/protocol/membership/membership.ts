@@ -14,15 +14,16 @@ import { isQuorum } from '../quorum.ts';
 import { appendAsLeader } from '../replication/append.ts';
 import type { Leading } from '../roles.ts';
 import {
-  type ReplicaState,
+  activeVoterSets,
   entryId,
+  hasKeyOf,
   isConnected,
   isInVoterSet,
   isSelfVoter,
-  activeVoterSets,
   newestVoterSet,
-  hasKeyOf,
+  type ReplicaState,
   wallTimeOf,
+  writable,
 } from '../state.ts';
 import {
   type ChainHash,
@@ -530,13 +531,13 @@ export function resetRequestTimers(s: ReplicaState): void {
 
 /** Changes this peer's name; the next voter set carries it. */
 export function onRename(s: ReplicaState, name: string): void {
-  (s as { self: Member }).self = { ...s.self, name };
+  writable(s).self = { ...s.self, name };
   (s.membership as MembershipState).joinAskedAt = null;
 }
 
 /** Changes this peer's address; the next voter set carries it. */
 export function onMoved(s: ReplicaState, address: string): void {
-  (s as { self: Member }).self = { ...s.self, address };
+  writable(s).self = { ...s.self, address };
   (s.membership as MembershipState).joinAskedAt = null;
 }
 

@@ -6,8 +6,8 @@ import { assert } from '../../util/assert.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
 import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
 import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from '../output.ts';
-import { type ReplicaState, newestVoterSet } from '../state.ts';
-import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
+import { newestVoterSet, type ReplicaState, writable } from '../state.ts';
+import { EPOCH_ZERO, type Entry } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { dropProvisionalPositions, lookupFloor } from './ordering-state.ts';
 
@@ -16,7 +16,7 @@ export function commitTo(s: ReplicaState, seq: number): void {
   if (seq <= s.commitIndex) return;
   assert(seq <= s.log.last.seq, 'the commit index never passes the end of the log');
   const entries = s.log.slice(s.commitIndex + 1, seq);
-  (s as { commitIndex: Seq }).commitIndex = seq;
+  writable(s).commitIndex = seq;
   write(s, { kind: 'commit', seq }, false);
   deliver(s, entries);
   dropProvisionalPositions(s, entries);

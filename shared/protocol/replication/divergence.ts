@@ -5,7 +5,7 @@
  */
 import { disconnect, emit, markStatusDirty } from '../output.ts';
 import { isQuorum } from '../quorum.ts';
-import { type ReplicaState, activeVoterIds } from '../state.ts';
+import { activeVoterIds, type ReplicaState, writable } from '../state.ts';
 import { becomeLeaderless, endAttempt } from '../transitions.ts';
 import type { PeerId, Seq } from '../types.ts';
 
@@ -26,7 +26,7 @@ export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {
 
 /** Stops participating in the protocol; the stored history stays readable. */
 function stop(s: ReplicaState): void {
-  (s as { hasDiverged: boolean }).hasDiverged = true;
+  writable(s).hasDiverged = true;
   endAttempt(s);
   becomeLeaderless(s);
 }

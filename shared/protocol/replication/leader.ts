@@ -124,7 +124,7 @@ function sendCommitIndex(
 }
 
 /** Probes a follower whose ACKs have stopped, with an empty ACCEPT at the end of the log. */
-export function probe(s: ReplicaState, role: Leading, id: PeerId): void {
+export function sendEmptyAccept(s: ReplicaState, role: Leading, id: PeerId): void {
   const progress = role.progress.get(id);
   if (progress === undefined || progress.matched >= s.log.last.seq) return;
   progress.next = s.log.last.seq + 1;

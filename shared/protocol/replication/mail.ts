@@ -9,7 +9,7 @@ import { trackGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';
 import { onAddresses } from '../membership/addresses.ts';
 import { emit, nextRequest, markStatusDirty, read } from '../output.ts';
-import type { Checkpoint, Mail } from '../ready.ts';
+import type { Checkpoint, MailInput } from '../ready.ts';
 import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
 import { isEpochWithinLimit, voterIdOf } from '../trust.ts';
@@ -40,7 +40,7 @@ export interface ReplicaMailState {
   readonly checkpointReads: Map<number, Checkpoint>;
 }
 
-export function onMail(s: ReplicaState, mail: Mail): void {
+export function onMail(s: ReplicaState, mail: MailInput): void {
   if (s.hasDiverged) return;
   const wasBlocked = needsAnotherVoter(s);
   switch (mail.kind) {

@@ -3,13 +3,13 @@
  * therefore not a quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
  */
 import { markStatusDirty } from '../output.ts';
-import type { ReplicaState } from '../state.ts';
+import { type ReplicaState, writable } from '../state.ts';
 import { type Epoch, type Seq, compareEpochs } from '../types.ts';
 
 /** Clears the stale flag, as when this peer wins an election with another voter's promise. */
 export function endStaleness(s: ReplicaState): void {
   if (!s.isStale) return;
-  (s as { isStale: boolean }).isStale = false;
+  writable(s).isStale = false;
   markStatusDirty(s);
 }
 

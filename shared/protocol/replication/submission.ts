@@ -7,7 +7,7 @@
 import { type Submit, type Tentative, sameRun } from '../frames.ts';
 import { afterWrites, emit, send, sendSubmit, write } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import type { ReplicaState } from '../state.ts';
+import { type ReplicaState, writable } from '../state.ts';
 import type { Message, MessageId, PeerId } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { attachMailed } from './mailed-messages.ts';
@@ -34,7 +34,7 @@ export function onSubmitOwn(
 ): void {
   const { id, sentAt, body } = input;
   const message: Message = { id, author: s.self.key, after: s.lastOwn, sentAt, body };
-  (s as { lastOwn: MessageId | null }).lastOwn = id;
+  writable(s).lastOwn = id;
   s.pending.add(message, false);
   // Messages of one batch share one write op, because a program can submit much faster than a person.
   const add = s.out.ops.at(-2);

@@ -20,7 +20,7 @@ import {
 } from '../../sim/absence/envelope.ts';
 import type { ScriptedCluster } from '../../sim/scripted.ts';
 import { must } from '../../util/assert.ts';
-import type { Mail } from '../ready.ts';
+import type { MailInput } from '../ready.ts';
 
 export class AbsenceCommands {
   readonly #stage: ScriptedCluster;
@@ -92,7 +92,7 @@ export class AbsenceCommands {
     this.#give(id, { kind: 'messages', messages: named });
   }
 
-  #give(id: number, mail: Mail): void {
+  #give(id: number, mail: MailInput): void {
     this.#stage.input(this.#stage.host(id), { kind: 'mail', mail });
   }
 }

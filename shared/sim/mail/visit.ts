@@ -9,7 +9,7 @@ import {
   MailMachine,
   type PostedEvent,
 } from '../../mailbox/machine.ts';
-import type { PlannerDecision, Job, RelayAvailability } from '../../mailbox/planner.ts';
+import type { PlannerDecision, PostJob, RelayAvailability } from '../../mailbox/planner.ts';
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { Member, PeerKey, Seq } from '../../model.ts';
@@ -325,7 +325,7 @@ export class Visit {
     return step.value;
   }
 
-  #compose(job: Job): LetterSummary {
+  #compose(job: PostJob): LetterSummary {
     const { member, replica } = this.device;
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
     const [commit, ackRanges] = [replica.log.length, ackRangesOf(replica.pending, [], false)];

@@ -15,7 +15,7 @@ export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
 const STORAGE_KEY = `lockstep held texts ${PAGE_URL}`;
 
 /** The requests that restore the held texts, in replay order: first the drafts, then the unsent messages, which are put above the draft. */
-function heldTexts(): readonly WorkerCall[] {
+function deferredTexts(): readonly WorkerCall[] {
   return (
     tryStorage(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as WorkerCall[]) ?? []
   );
@@ -30,7 +30,7 @@ function holdText(call: WorkerCall): void {
   const { group, text, topic } = call.args as Args<'saveDraft'>;
   const name = call.name === 'saveDraft' ? 'saveDraft' : 'returnToDraft';
   const replay: WorkerCall = { kind: 'request', name, args: { group, text, topic } };
-  const all = heldTexts();
+  const all = deferredTexts();
   const drafts = all.filter((other) => other.kind === 'request' && other.name === 'saveDraft');
   const held = [...drafts, replay, ...all.slice(drafts.length)];
   tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(held)));
@@ -38,11 +38,11 @@ function holdText(call: WorkerCall): void {
 
 /** Whether texts await restoring. The cached screen must not be shown then, since its draft lacks them. */
 export function hasDeferredTexts(): boolean {
-  return heldTexts().length > 0;
+  return deferredTexts().length > 0;
 }
 
 export async function restoreDeferredTexts(worker: WorkerPort): Promise<void> {
-  await Promise.all(heldTexts().map((call) => worker.ask(call)));
+  await Promise.all(deferredTexts().map((call) => worker.ask(call)));
   forgetTexts();
 }
 

@@ -17,7 +17,7 @@ export function invitationInAddress(): string | null {
 /** The name that the user has typed for this invite on the site's invitation page; null if the URL was opened directly. */
 export function acceptedAs(link: string | null): string | null {
   const invite = findInvite(link ?? '', ok);
-  return invite.ok ? takeAccepted(invite.value.ticket) : null;
+  return invite.ok ? takeAccepted(invite.value.encodedInvite) : null;
 }
 
 export function groupNameIn(link: string | null): string {

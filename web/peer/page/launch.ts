@@ -26,7 +26,7 @@ const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type LaunchDecision = (typeof DECISIONS)[number];
 
 /** What the page's URL and history entry say about this visit. */
-type Arrival = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
+type LaunchSource = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
 
 /** Identifies the build: this chunk's file name contains a hash of its content, which includes the worker's hash. */
 const BUILD = import.meta.url;
@@ -41,13 +41,13 @@ export type Launch =
     }
   | {
       readonly kind: 'chat';
-      readonly arrival: Arrival;
+      readonly arrival: LaunchSource;
       readonly worker: WorkerClient;
       /** The cached screen, or null if none can be shown. Resolves once the tab lock is decided and the worker can be called. */
       readonly lastScreen: Promise<LastScreen | null>;
     };
 
-function startPeers(client: WorkerClient, arrival: Arrival): void {
+function startPeers(client: WorkerClient, arrival: LaunchSource): void {
   const stunServers = stunServersOfPage();
   const webRtc = new WebRtcRunner(stunServers ?? [], (event) =>
     client.tell({ kind: 'webrtc', event }),

@@ -32,7 +32,7 @@ export class BootstrapRecords {
     const { commit, mailbox, members, progress } = status;
     if (mailbox?.state !== 'on' || commit === 0 || progress !== null) return;
     const fingerprint = JSON.stringify([
-      members.map(({ key, removed }) => [key, removed]),
+      members.map(({ key, excluded }) => [key, excluded]),
       mailbox.relays.map(({ url }) => url),
       mailbox.unreachable,
     ]);

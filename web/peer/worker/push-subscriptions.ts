@@ -5,7 +5,7 @@ import type { SettingsStore } from '../../../main/groups/settings/settings-store
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
-import { hasLeftOrWasRemoved } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import {
@@ -54,7 +54,7 @@ export class PushSubscriptions implements GroupListener {
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off') return false;
     const others = status.members.filter(
-      (member) => member.key !== status.key && !hasLeftOrWasRemoved(member),
+      (member) => member.key !== status.key && !isFormerMember(member),
     );
     const getsPushes =
       this.#page.target !== null && pushAvailabilityOf(status, this.#hasForwarder) !== 'never';
@@ -96,7 +96,7 @@ export class PushSubscriptions implements GroupListener {
   onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
     const formerMembers = payload.members.filter(
-      ({ departed, removed }) => (removed ?? departed) === true,
+      ({ departed, excluded }) => (excluded ?? departed) === true,
     );
     const subscriptionState = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
     // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.

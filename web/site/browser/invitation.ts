@@ -5,7 +5,7 @@ import { hasJoined, trackAccepted } from '../../../renderer/store/site-storage.t
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { addressScopeOf } from '../../../renderer/text/address-scope.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
+import { findInvite, type InviteLinkFields } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -51,9 +51,12 @@ function showUnusable(reason: '#damaged' | '#expired', isOnPhone: boolean): void
   find(reason).hidden = false;
 }
 
-/** A ticket begins with its maker's key and its expiry (main/peer/keys/invite.ts). */
-export function hasExpired({ ticket }: Pick<InviteLink, 'ticket'>, now: number): boolean {
-  const reader = new ByteReader(bytesOf(ticket));
+/** An encoded invite begins with its maker's key and its expiry (main/peer/keys/invite.ts). */
+export function hasExpired(
+  { encodedInvite }: Pick<InviteLinkFields, 'encodedInvite'>,
+  now: number,
+): boolean {
+  const reader = new ByteReader(bytesOf(encodedInvite));
   reader.key();
   const until = reader.u53();
   return until !== 0 && until < now;
@@ -65,12 +68,12 @@ function bytesOf(base64Url: string): Uint8Array {
 }
 
 /** Replaces this page in the history, since going back to it would only lead here again. */
-function openChat({ link }: InviteLink): void {
+function openChat({ link }: InviteLinkFields): void {
   location.replace(`${find('#in-browser').dataset['chat']}#${link}`);
 }
 
 /** Shows the form for joining in the browser. The browser peer tests its storage first, and asks once more if it can keep little. */
-function offerBrowser(invite: InviteLink): void {
+function offerBrowser(invite: InviteLinkFields): void {
   const form = find('#in-browser');
   const field = find('#name') as HTMLInputElement;
   form.addEventListener('submit', (event) => {
@@ -78,7 +81,7 @@ function offerBrowser(invite: InviteLink): void {
     const name = field.value.trim();
     const isTooLong = new TextEncoder().encode(name).length > NAME_BYTES_MAX;
     if (name !== '' && !isTooLong) {
-      trackAccepted(invite.ticket, name);
+      trackAccepted(invite.encodedInvite, name);
       openChat(invite);
       return;
     }
@@ -112,7 +115,7 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 }
 
 /** Shows the group's avatar as the app's group list will. */
-function showGroupAvatar({ groupId, name }: InviteLink): void {
+function showGroupAvatar({ groupId, name }: InviteLinkFields): void {
   const id = Array.from(bytesOf(groupId), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const face = find('#face');
   face.textContent = initialsOf(sanitizeLine(name), 2);
@@ -130,7 +133,7 @@ function showInviterHint(by: string): void {
 
 /** The title with the inviter's and the group's name, if the link has them. Both are untrusted text. */
 export function titleFor(
-  link: Pick<InviteLink, 'by' | 'name'>,
+  link: Pick<InviteLinkFields, 'by' | 'name'>,
   words: {
     readonly title: string;
     readonly by: string;

@@ -3,7 +3,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
 import type { DevicesView, PairingMedium } from '../../../../shared/ipc/devices.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
-import { hasLeftOrWasRemoved } from '../../../../shared/model.ts';
+import { isFormerMember } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { PeerStatus } from '../../../../shared/status/peer.ts';
 import { must } from '../../../../shared/util/assert.ts';
@@ -170,7 +170,7 @@ export class TestApp {
 
   people(name: string): readonly string[] {
     const persons = personsOf(this.status(name).members).filter(
-      (member) => !hasLeftOrWasRemoved(member),
+      (member) => !isFormerMember(member),
     );
     return persons.map((person) => person.name).sort();
   }
@@ -228,8 +228,8 @@ export class TestApp {
 
   async offerLink(medium: PairingMedium = 'computer'): Promise<string> {
     await this.devices.requests.createPairingLink({ medium });
-    const { offer } = this.view;
-    return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
+    const { initiator } = this.view;
+    return initiator?.kind === 'waiting' ? initiator.link : expect.fail(JSON.stringify(initiator));
   }
 
   /** Opens a link and says yes. */
@@ -242,8 +242,11 @@ export class TestApp {
   async askWith(link: string): Promise<string> {
     await this.paste(link);
     return until(() => {
-      const { request } = this.view;
-      return must(request?.kind === 'waiting' ? request.number : null, JSON.stringify(request));
+      const { responder } = this.view;
+      return must(
+        responder?.kind === 'waiting' ? responder.number : null,
+        JSON.stringify(responder),
+      );
     });
   }
 
@@ -251,7 +254,7 @@ export class TestApp {
   async link(other: TestApp): Promise<void> {
     const number = await other.askWith(await this.offerLink());
     await this.devices.requests.confirmDevice({ number });
-    await until(() => expect(this.view.offer?.kind).toBe('linked'));
+    await until(() => expect(this.view.initiator?.kind).toBe('linked'));
     await this.devices.requests.endLinking();
   }
 

@@ -61,10 +61,12 @@ export class HistoryDownloader {
 
   /** See `MailboxStatus.historyFraction`. */
   get fraction(): number | null {
-    const { offers, triedOffer } = this.#deps.mailStore.data.blobs;
+    const { historyPointers, triedPointer } = this.#deps.mailStore.data.blobs;
     return (
       this.#fraction ??
-      (offers.some(({ offer }) => historyPointerIdOf(offer) !== triedOffer) ? 0 : null)
+      (historyPointers.some(({ pointer }) => historyPointerIdOf(pointer) !== triedPointer)
+        ? 0
+        : null)
     );
   }
 
@@ -75,25 +77,28 @@ export class HistoryDownloader {
       blobs.welcomedBy = [
         ...new Set([...blobs.welcomedBy, sender.key, ...checkpoints.map(({ by }) => by)]),
       ];
-    const offer = section?.offer ?? null;
-    if (offer === null || !offer.to.includes(shortKeyOf(self))) return;
-    if (blobs.offers.some((known) => known.offer.key === offer.key)) return;
-    const others = blobs.offers.filter(({ from }) => from !== sender.key);
-    blobs.offers = [...others, { from: sender.key, offer, receivedAt: wallNow(), trustedTo: 0 }];
+    const pointer = section?.pointer ?? null;
+    if (pointer === null || !pointer.to.includes(shortKeyOf(self))) return;
+    if (blobs.historyPointers.some((known) => known.pointer.key === pointer.key)) return;
+    const others = blobs.historyPointers.filter(({ from }) => from !== sender.key);
+    blobs.historyPointers = [
+      ...others,
+      { from: sender.key, pointer, receivedAt: wallNow(), trustedTo: 0 },
+    ];
   }
 
   step(): void {
     const { mailStore, runner, spool, topology } = this.#deps;
     const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
-    blobs.offers = blobs.offers.filter(
+    blobs.historyPointers = blobs.historyPointers.filter(
       (received) => servers !== '' && ageOf(received.receivedAt) < RETENTION_MS,
     );
-    const [next] = blobs.offers;
+    const [next] = blobs.historyPointers;
     if (next === undefined && spool.mayHaveParts) this.jobs.tryStart(JOB, '', () => spool.clear());
     // Don't load a history during a catch-up over a connection, which fetches the same entries.
     if (next === undefined || !runner.isCaughtUp) return;
-    const keys = blobs.offers.map(({ offer }) => offer.key);
+    const keys = blobs.historyPointers.map(({ pointer }) => pointer.key);
     const inputs = servers + keys.sort().join();
     this.jobs.tryStart(JOB, inputs, () =>
       this.#download(next).finally(() => (this.#fraction = null)),
@@ -102,24 +107,24 @@ export class HistoryDownloader {
 
   async #download(received: ReceivedHistoryPointer): Promise<boolean> {
     const { announce, group, isClosed, applier, runner, spool, mailStore } = this.#deps;
-    const { from, offer } = received;
-    const isUseful = offer.checkpoint.seq > runner.commitIndex && group.roster.isAuthorised(from);
-    const verified = isUseful ? await this.#verify(offer) : 'useless';
+    const { from, pointer } = received;
+    const isUseful = pointer.checkpoint.seq > runner.commitIndex && group.roster.isAuthorised(from);
+    const verified = isUseful ? await this.#verify(pointer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
-    if (received.trustedTo === offer.checkpoint.seq && runner.commitIndex >= received.trustedTo) {
-      mailStore.saveCheckpoint(offer.checkpoint);
+    if (received.trustedTo === pointer.checkpoint.seq && runner.commitIndex >= received.trustedTo) {
+      mailStore.saveCheckpoint(pointer.checkpoint);
       applier.adopt();
       mailStore.closeGap(runner.commitIndex);
     }
-    data.blobs.offers = data.blobs.offers.filter((other) => other !== received);
+    data.blobs.historyPointers = data.blobs.historyPointers.filter((other) => other !== received);
     // A server that did not answer may come back before another member sends a new history pointer, so this one is kept.
     const keepsPointer =
-      verified === 'in-doubt' && !data.blobs.offers.some((other) => other.from === from);
-    if (keepsPointer) data.blobs.offers.push(received);
-    if (!keepsPointer || data.blobs.triedOffer !== historyPointerIdOf(offer)) announce();
-    data.blobs.triedOffer = historyPointerIdOf(offer);
+      verified === 'in-doubt' && !data.blobs.historyPointers.some((other) => other.from === from);
+    if (keepsPointer) data.blobs.historyPointers.push(received);
+    if (!keepsPointer || data.blobs.triedPointer !== historyPointerIdOf(pointer)) announce();
+    data.blobs.triedPointer = historyPointerIdOf(pointer);
     mailStore.scheduleSave();
     return !keepsPointer && spool.clear();
   }
@@ -137,10 +142,10 @@ export class HistoryDownloader {
     return (content && decodeSegment(content)) ?? 'useless';
   }
 
-  async #verify(offer: HistoryPointer): Promise<VerifiedHistory | Failure> {
+  async #verify(pointer: HistoryPointer): Promise<VerifiedHistory | Failure> {
     const { group, applier, runner } = this.#deps;
-    const { by, seq, signature } = offer.checkpoint;
-    const hash = bytesOfHex(offer.checkpoint.hash);
+    const { by, seq, signature } = pointer.checkpoint;
+    const hash = bytesOfHex(pointer.checkpoint.hash);
     const signed = group.knownGroup && checkpointSignedBytes(group.knownGroup.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
     const checkpoints: VerifiedHistory['checkpoints'][number][] = [];
@@ -148,8 +153,8 @@ export class HistoryDownloader {
     const voterSets = new Map<Seq, string>();
     const voters = new Set<PeerKey>();
     let last: Entry | undefined;
-    for (const index of offer.parts.keys()) {
-      const segment = await this.#segmentAt(offer, index);
+    for (const index of pointer.parts.keys()) {
+      const segment = await this.#segmentAt(pointer, index);
       if (typeof segment === 'string') return segment;
       const records = segment.entries.filter(({ kind }) => kind === 'message');
       const follows =
@@ -167,7 +172,7 @@ export class HistoryDownloader {
         if (voterSets.get(checkpoint.seq) === hexOf(checkpoint.hash))
           checkpoints.push({ by: checkpoint.by, seq: checkpoint.seq });
       ends.push(last.seq);
-      this.#reportProgress((index + 1) / offer.parts.length / 2);
+      this.#reportProgress((index + 1) / pointer.parts.length / 2);
     }
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
     checkpoints.push({ by, seq });
@@ -207,7 +212,7 @@ export class HistoryDownloader {
       let uncommitted: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
         if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
-        const segment = await this.#segmentAt(received.offer, index);
+        const segment = await this.#segmentAt(received.pointer, index);
         if (typeof segment === 'string' || isClosed()) return;
         const commit = runner.commitIndex;
         uncommitted = [...uncommitted, ...segment.entries].filter(

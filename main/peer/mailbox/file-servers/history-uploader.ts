@@ -60,9 +60,9 @@ export class HistoryUploader {
 
   /** The history pointer for the next letter, once a server has all of its blob. */
   get pointer(): HistoryPointer | null {
-    const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
-    if (offer === null) return null;
-    return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
+    const { pointer = null, upload = newUpload() } = this.#unannounced ?? {};
+    if (pointer === null) return null;
+    return this.#deps.uploader.copiesOf(upload, pointer.parts.length) > 0 ? pointer : null;
   }
 
   /** Tracks from a device's newest letter whether it needs a history. */
@@ -71,28 +71,29 @@ export class HistoryUploader {
     const isFarBehind = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAskedForRefill = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.coveredTo > receipt.commit || (isFarBehind && hasAskedForRefill);
-    const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
+    const { id = 0, sentAt: announcedAt = 0 } = device.openPointer ?? {};
     // Forget the history pointer once the device has tried it, or still hasn't a day later: it has then probably missed that letter.
-    if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
+    if (id === blobs?.triedPointer || Math.abs(sentAt - announcedAt) > DAY_MS)
+      device.openPointer = null;
   }
 
   /** Tracks any member's history pointer, so that the members don't all upload the same history. */
   onPointer({ blobs, sentAt }: Letter): void {
-    const offer = blobs?.offer ?? null;
-    if (offer === null) return;
-    for (const key of this.#devicesAmong(offer.to))
-      this.#deps.deviceState(key).openOffer = { id: historyPointerIdOf(offer), sentAt };
+    const pointer = blobs?.pointer ?? null;
+    if (pointer === null) return;
+    for (const key of this.#devicesAmong(pointer.to))
+      this.#deps.deviceState(key).openPointer = { id: historyPointerIdOf(pointer), sentAt };
   }
 
   /** Called once a letter of this device is on a relay. After a welcome without the history, a history upload is due at once. */
   onPosted(letter: Letter): void {
     const unannounced = this.#unannounced;
     this.onPointer(letter);
-    if (unannounced !== undefined && unannounced.offer === letter.blobs?.offer)
-      unannounced.offer = null;
+    if (unannounced !== undefined && unannounced.pointer === letter.blobs?.pointer)
+      unannounced.pointer = null;
     if (letter.welcome?.hasHistory !== false) return;
     for (const key of this.#devicesAmong(letter.recipients))
-      Object.assign(this.#deps.deviceState(key), { isBehind: true, openOffer: null });
+      Object.assign(this.#deps.deviceState(key), { isBehind: true, openPointer: null });
     this.#dueAt = 0;
   }
 
@@ -160,12 +161,12 @@ export class HistoryUploader {
   }
 
   get #unannounced(): OwnHistory | undefined {
-    return this.#deps.mailStore.data.blobs.histories.find(({ offer }) => offer !== null);
+    return this.#deps.mailStore.data.blobs.histories.find(({ pointer }) => pointer !== null);
   }
 
   /**
    * The absent devices for which this peer should seal a history now. A peer without a vote can't sign a checkpoint, so the history that
-   * it can offer ends at the newest checkpoint that it holds.
+   * it can pointer ends at the newest checkpoint that it holds.
    */
   get #dueDevices(): readonly PeerKey[] {
     const { mailStore, runner, self, topology } = this.#deps;
@@ -175,17 +176,17 @@ export class HistoryUploader {
     return topology.absent
       .map(({ member }) => member.key)
       .filter((key) => {
-        const { isAble, isBehind, offeredAt, openOffer } = this.#deps.deviceState(key);
-        const isWaiting = isBehind && isAble !== false && openOffer === null;
-        return isWaiting && ageOf(offeredAt) >= HISTORY_INTERVAL_MS && this.#commitOf(key) < end;
+        const { isAble, isBehind, announcedAt, openPointer } = this.#deps.deviceState(key);
+        const isWaiting = isBehind && isAble !== false && openPointer === null;
+        return isWaiting && ageOf(announcedAt) >= HISTORY_INTERVAL_MS && this.#commitOf(key) < end;
       });
   }
 
-  #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
+  #isNeeded({ madeAt, pointer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
       this.#commitOf(key) < seq && this.#deps.deviceState(key).isAble !== false;
     // Until a letter has announced the history, this disk holds both the blob and its key, so the lifetime is shorter.
-    const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
+    const lifetimeMs = pointer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(shortKeyOf)).some(lacks);
   }
 
@@ -223,10 +224,10 @@ export class HistoryUploader {
       parts.push(hash);
     }
     const { blobs } = mailStore.data;
-    const offer = { to: to.map(shortKeyOf), key: hexOf(key), parts, checkpoint };
-    for (const device of to) this.#deps.deviceState(device).offeredAt = wallNow();
+    const pointer = { to: to.map(shortKeyOf), key: hexOf(key), parts, checkpoint };
+    for (const device of to) this.#deps.deviceState(device).announcedAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
-    else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
+    else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), pointer });
     mailStore.scheduleSave();
     return true;
   }
@@ -257,7 +258,7 @@ export class HistoryUploader {
       const joinedAt =
         this.#deps.topology.otherDevices.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
-        this.#deps.deviceState(key).openOffer = null;
+        this.#deps.deviceState(key).openPointer = null;
     }
     return true;
   }

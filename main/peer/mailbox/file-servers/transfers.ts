@@ -151,15 +151,15 @@ export class FileServerTransfers implements FileServerPort {
     const blobs: BlobSection = {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
       wants: mailStore.data.blobs.wants,
-      triedOffer: mailStore.data.blobs.triedOffer,
-      offer: isForAll ? this.#historyUploader.pointer : null,
+      triedPointer: mailStore.data.blobs.triedPointer,
+      pointer: isForAll ? this.#historyUploader.pointer : null,
     };
     this.#announceCounts.composed = isForAll
       ? this.#announceCounts.made
       : this.#announceCounts.posted;
     // Send the FILE_SERVERS record with a history pointer, because a welcome from an older app does not name the servers.
     const serverChoiceRecord =
-      blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
+      blobs.pointer === null ? [] : (topology.fileServerChoice?.record ?? []);
     return { ...letter, blobs, messages: letter.messages.concat(serverChoiceRecord) };
   }
 

@@ -32,7 +32,7 @@ export interface InvitePreviewPosterDeps
   readonly mailStore: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
 }
 
-type OwnInvite = InviteState & { readonly nonce: Uint8Array };
+type DerivableInvite = InviteState & { readonly nonce: Uint8Array };
 
 export class InvitePreviewPoster {
   readonly #deps: InvitePreviewPosterDeps;
@@ -73,21 +73,21 @@ export class InvitePreviewPoster {
     this.#abort.abort();
   }
 
-  get #ownInvites(): readonly OwnInvite[] {
+  get #ownInvites(): readonly DerivableInvite[] {
     const { roster, self } = this.#deps.group;
     return [...roster.invites.values()].filter(
-      (invite): invite is OwnInvite =>
+      (invite): invite is DerivableInvite =>
         invite.maker === self && invite.nonce !== null && invite.device === undefined,
     );
   }
 
-  get #usableInvites(): readonly OwnInvite[] {
+  get #usableInvites(): readonly DerivableInvite[] {
     const wall = wallNow();
     return this.#ownInvites.filter((invite) => isInviteUsable(invite, wall)).slice(-INVITES_MAX);
   }
 
   /** The used-up invites whose preview may still hold a join push, and must be withdrawn: a link doesn't show its remaining uses. */
-  get #usedUpInvites(): readonly OwnInvite[] {
+  get #usedUpInvites(): readonly DerivableInvite[] {
     const { joinPushes, topology, mailStore } = this.#deps;
     if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];
     return this.#ownInvites.filter(
@@ -107,7 +107,7 @@ export class InvitePreviewPoster {
     ]);
   }
 
-  async #postDue(invites: readonly OwnInvite[]): Promise<void> {
+  async #postDue(invites: readonly DerivableInvite[]): Promise<void> {
     const { joinPushes, identity, topology, mailStore } = this.#deps;
     if (invites.length === 0 || topology.relays.length === 0) return;
     const previewOf = await composePreviews(this.#deps);
@@ -130,7 +130,7 @@ export class InvitePreviewPoster {
 
   /** Null withdraws the preview: it posts an empty one without a join push. */
   async #post(
-    invite: OwnInvite,
+    invite: DerivableInvite,
     content: { preview: InvitePreview; digest: string } | null,
   ): Promise<void> {
     const { joinPushes, identity, relays, topology, mailStore } = this.#deps;

@@ -14,7 +14,7 @@ import type { RefusalPoster } from '../refusal-poster.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 
 /** A burst of three posts, then one per ten minutes: the holder of an old link must not use up the relays' rate limit. */
-const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
+const REFUSAL_RATE = { rate: 1 / 600, capacity: 3 };
 const ID_BYTES = 32;
 const IDS_MAX = 128;
 
@@ -27,13 +27,13 @@ export function listsRefusal(refusalMail: Uint8Array, refusalId: Uint8Array): bo
 
 export interface JoinRefusalMailDeps {
   readonly group: Pick<GroupState, 'knownGroup'>;
-  readonly notices: Pick<RefusalPoster, 'post'>;
+  readonly refusalPoster: Pick<RefusalPoster, 'post'>;
   readonly topology: Pick<MailTopology, 'isPoster'>;
 }
 
 export class JoinRefusalMail {
   readonly #deps: JoinRefusalMailDeps;
-  readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
+  readonly #rate = new TokenBucket(REFUSAL_RATE, monotonicNow());
   /** The ids for the next refusal mail, hex. */
   readonly #refusalIds = new Set<string>();
 
@@ -49,12 +49,12 @@ export class JoinRefusalMail {
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
-    const { group, notices } = this.#deps;
+    const { group, refusalPoster } = this.#deps;
     if (group.knownGroup === null || this.#refusalIds.size === 0) return;
     if (!this.#rate.tryTake(1, monotonicNow())) return;
     const content = secureRandomBytes(IDS_MAX * ID_BYTES);
     content.set(bytesOfHex([...this.#refusalIds].join('')));
     this.#refusalIds.clear();
-    notices.post(refusalTagOf(group.knownGroup.id), content);
+    refusalPoster.post(refusalTagOf(group.knownGroup.id), content);
   }
 }

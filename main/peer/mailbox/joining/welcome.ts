@@ -1,7 +1,7 @@
 /** Composes the welcome for a peer that was admitted by mail: the whole history if it fits, or else what it needs to take part. */
 import { encodeLetter, type Letter } from '../../../../shared/mailbox/letter.ts';
 import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
-import { hasLeftOrWasRemoved, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { isFormerMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts';
@@ -47,7 +47,7 @@ export async function composeWelcome(
   const uncommitted = [...detachedMessages.all(), ...attached];
   const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
-  const current = status.current().members.filter((member) => !hasLeftOrWasRemoved(member));
+  const current = status.current().members.filter((member) => !isFormerMember(member));
   const members = current
     .toSorted((a, b) => Number(b.voter) - Number(a.voter))
     .slice(0, ADDRESSES_MAX)

@@ -1,13 +1,13 @@
 /** The replies that a relay session is waiting for, with a watchdog that fires if the relay stays silent while a reply is outstanding. */
 import type { Timer } from '#platform/runtime';
 import { monotonicNow } from '../../../util/clock.ts';
-import type { Reply } from './reply.ts';
+import type { RelayReply } from './reply.ts';
 
 const SILENCE_MS = 10_000;
 
 export class AwaitedReplies {
   readonly #onStalled: () => void;
-  readonly #waiting = new Map<string, (reply: Reply | null) => void>();
+  readonly #waiting = new Map<string, (reply: RelayReply | null) => void>();
   #silentSince = 0;
   #watchdog: Timer | undefined;
   #isClosed = false;
@@ -17,7 +17,7 @@ export class AwaitedReplies {
   }
 
   /** Null if no reply comes. */
-  wait(key: string, timeoutMs?: number): Promise<Reply | null> {
+  wait(key: string, timeoutMs?: number): Promise<RelayReply | null> {
     if (this.#isClosed) return Promise.resolve(null);
     if (this.#waiting.size === 0) {
       this.trackHeard();
@@ -38,7 +38,7 @@ export class AwaitedReplies {
   }
 
   /** False if nothing waits under this key. */
-  settle(key: string, reply: Reply | null): boolean {
+  settle(key: string, reply: RelayReply | null): boolean {
     const settle = this.#waiting.get(key);
     settle?.(reply);
     return settle !== undefined;

@@ -14,7 +14,7 @@ const LIVE_REQUESTS_MAX = 6;
 const MERGE_S = 3_600;
 
 /** One key's stored events, from `since` on, in seconds. */
-export interface Backlog {
+export interface BacklogQuery {
   readonly field: KeyField;
   readonly key: string;
   readonly since: number;
@@ -34,7 +34,7 @@ export function liveRequestsOf(field: KeyField, keys: readonly string[]): NostrF
 }
 
 /** One query for as many of the backlogs as fit, and those that it covers. No key is in two of its filters. */
-export function nextQueryOf<Item extends Backlog>(
+export function nextQueryOf<Item extends BacklogQuery>(
   backlogs: readonly Item[],
 ): { readonly filters: BacklogFilter[]; readonly covered: Set<Item> } {
   const field = backlogs[0]?.field ?? 'authors';

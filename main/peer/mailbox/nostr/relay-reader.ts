@@ -2,7 +2,7 @@
 import { wallNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
 import { relayEventOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
-import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
+import { type BacklogQuery, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
 import { fetchPages } from './pagination.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import type { RelaySession } from './relay-session.ts';
@@ -19,7 +19,7 @@ interface SubscriberProgress {
   askedAt: number;
 }
 
-type DueBacklog = Backlog & { readonly progress: SubscriberProgress };
+type DueBacklog = BacklogQuery & { readonly progress: SubscriberProgress };
 
 interface SessionState {
   readonly session: RelaySession;

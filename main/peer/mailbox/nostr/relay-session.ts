@@ -13,7 +13,7 @@ import {
   randomSigner,
 } from './event.ts';
 import { type RelayEndpoint, RelaySocket } from './relay-socket.ts';
-import { asksForAuth, type Reply } from './reply.ts';
+import { asksForAuth, type RelayReply } from './reply.ts';
 import { type RequestPurpose, RequestQueue } from './request-queue.ts';
 
 /** The timeout for an OK or a lookup from a relay that is not silent. Replies may queue behind a page of stored events. */
@@ -41,7 +41,7 @@ export interface RelaySessionListener {
   readonly onEnd?: (cause: RelaySessionEnd) => void;
 }
 
-export interface Acknowledgement {
+export interface RelayAcknowledgement {
   readonly isAccepted: boolean;
   readonly reason: string;
 }
@@ -100,7 +100,7 @@ export class RelaySession {
   }
 
   /** Publishes an event, and authenticates as `signer` if the relay demands it. Null if the session ended without an answer. */
-  async publish(event: NostrEvent, signer: Uint8Array): Promise<Acknowledgement | null> {
+  async publish(event: NostrEvent, signer: Uint8Array): Promise<RelayAcknowledgement | null> {
     const answer = await this.#send('EVENT', event);
     if (answer === null || answer.isAccepted || !asksForAuth(answer.reason)) return answer;
     const login = await this.#authenticate(signer);
@@ -194,7 +194,7 @@ export class RelaySession {
     return this.#replies.wait(`pause ${this.#serial++}`, QUERY_RETRY_DELAY_MS);
   }
 
-  async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<Acknowledgement | null> {
+  async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<RelayAcknowledgement | null> {
     const answer = this.#replies.wait(`ok ${event.id}`, REPLY_TIMEOUT_MS);
     const send = (): void => this.#socket.send(type, event);
     const repeat = this.#hasAnswered ? undefined : setTimeout(send, FIRST_REPLY_TIMEOUT_MS);
@@ -231,7 +231,7 @@ export class RelaySession {
     return isRepeated ? this.#request(request, false) : null;
   }
 
-  async #authenticate(signer: Uint8Array): Promise<Acknowledgement | null> {
+  async #authenticate(signer: Uint8Array): Promise<RelayAcknowledgement | null> {
     if (this.#challenge === null) await this.#replies.wait('auth', CHALLENGE_MS);
     if (this.#challenge === null) return null;
     return this.#send('AUTH', authEventOf(this.#endpoint.url, this.#challenge, signer));
@@ -260,7 +260,7 @@ export class RelaySession {
     if (this.#requests.has(id)) this.#socket.send('REQ', id, ...request.filters);
   }
 
-  #handle(reply: Reply): void {
+  #handle(reply: RelayReply): void {
     this.#heardAt = monotonicNow();
     this.#replies.trackHeard();
     this.#livenessDeadline.clear();

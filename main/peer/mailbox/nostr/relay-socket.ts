@@ -5,7 +5,7 @@ import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
 import type { ReadBudget } from './read-budget.ts';
-import { parseReply, type Reply } from './reply.ts';
+import { parseReply, type RelayReply } from './reply.ts';
 
 /** strfry's limit. The mailbox's largest event has 45 kB. */
 const MESSAGE_BYTES_MAX = 128 * 1024;
@@ -25,7 +25,7 @@ export interface RelayEndpoint {
 
 export interface RelaySocketListener {
   readonly onOpen: () => void;
-  readonly onReply: (reply: Reply) => void;
+  readonly onReply: (reply: RelayReply) => void;
   readonly onEnd: (cause: WebSocketEnd | 'flood') => void;
 }
 

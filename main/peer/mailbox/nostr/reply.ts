@@ -5,7 +5,7 @@ import { isMailEvent, type NostrEvent } from './event.ts';
 
 const TEXT_CHARS_MAX = 512;
 
-export type Reply =
+export type RelayReply =
   | { readonly kind: 'event'; readonly subscription: string; readonly event: NostrEvent }
   | { readonly kind: 'eose'; readonly subscription: string }
   | { readonly kind: 'closed'; readonly subscription: string; readonly reason: string }
@@ -19,7 +19,7 @@ export type Reply =
   | { readonly kind: 'notice'; readonly reason: string };
 
 /** Null if malformed or unknown. An event's id and signature are not verified yet. */
-export function parseReply(text: string): Reply | null {
+export function parseReply(text: string): RelayReply | null {
   const parsed = parseJson(text);
   if (!Array.isArray(parsed)) return null;
   const [type, first, second, third] = parsed as unknown[];

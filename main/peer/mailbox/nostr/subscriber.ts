@@ -9,11 +9,11 @@ const SEEN_MAX = 50_000;
 export const KEY_FIELDS = ['authors', '#t'] as const;
 export type KeyField = (typeof KEY_FIELDS)[number];
 /** Maps each author key or tag to the subscriber's `version` in which it was added. */
-type Keys = Readonly<Record<KeyField, ReadonlyMap<string, number>>>;
+type FilterValues = Readonly<Record<KeyField, ReadonlyMap<string, number>>>;
 
 export class Subscriber {
   readonly listener: RelayListener;
-  keys: Keys = { authors: new Map(), '#t': new Map() };
+  keys: FilterValues = { authors: new Map(), '#t': new Map() };
   /** Grows with each update that adds a key. */
   version = 0;
   readonly #seen = new Map<string, Omit<RelayEvent, 'content'>>();

@@ -133,10 +133,10 @@ test('half a history and its key leave the disk when the group gives up its serv
   await quit(await ben.startAndRead(PHONE));
   letPass(30 * DAY_MS);
   await quit(await ben.startAndRead(PHONE));
-  expect([stateOf(ben).blobs.offers.length, existsSync(join(ben.data, 'history-in'))]).toEqual([
-    0,
-    false,
-  ]);
+  expect([
+    stateOf(ben).blobs.historyPointers.length,
+    existsSync(join(ben.data, 'history-in')),
+  ]).toEqual([0, false]);
 });
 
 test('a history is offered after its first copy, although the second server stalls', async () => {
@@ -148,7 +148,7 @@ test('a history is offered after its first copy, although the second server stal
   await until(() => expect(world.servers[0].blobs.size).toBe(6));
   await until(async () => {
     await host.mailbox.flush();
-    expect(stateOf(ada).blobs.histories.map(({ offer }) => offer)).toEqual([null, null]);
+    expect(stateOf(ada).blobs.histories.map(({ pointer }) => pointer)).toEqual([null, null]);
   });
   await host.stop();
   const peer = await cleo.start({ invite, ...PHONE });
@@ -215,13 +215,13 @@ test('no entry is adopted without a trusted checkpoint for that very history', a
   const { ada, ben, invite, world } = await oldGroup();
   for (const { faults } of world.servers) faults.requestsLeft = 0;
   const peer = await ben.start({ invite, ...PHONE });
-  await until(() => expect(stateOf(ben).blobs.offers).toHaveLength(1));
+  await until(() => expect(stateOf(ben).blobs.historyPointers).toHaveLength(1));
   await quit(peer);
   for (const { faults } of world.servers) faults.requestsLeft = undefined;
   for (const relay of world.relays) await relay.close();
   const state = stateOf(ben);
-  const [{ offer }] = state.blobs.offers;
-  const genuine = offer.checkpoint;
+  const [{ pointer }] = state.blobs.historyPointers;
+  const genuine = pointer.checkpoint;
   const signedBy = (identity, hash) => {
     const signed = checkpointSignedBytes(bytesOfHex(state.group), {
       seq: genuine.seq,
@@ -230,13 +230,13 @@ test('no entry is adopted without a trusted checkpoint for that very history', a
     return { ...genuine, hash, by: identity.publicKey, signature: hexOf(identity.sign(signed)) };
   };
   const commitWith = async (checkpoint) => {
-    Object.assign(offer, { checkpoint });
+    Object.assign(pointer, { checkpoint });
     writeFileSync(
       join(ben.data, 'mailbox.json'),
       JSON.stringify({ ...state, blobs: { ...state.blobs, welcomedBy: [] } }),
     );
     const loading = await ben.start(PHONE);
-    await until(() => expect(stateOf(ben).blobs.offers).toEqual([]));
+    await until(() => expect(stateOf(ben).blobs.historyPointers).toEqual([]));
     await loading.close();
     return loading.status().commit;
   };

@@ -38,7 +38,7 @@ test('an invite admits by mail once and during its grace, and the others learn t
     [world.person(2, 'Second'), once.link],
     [world.person(3, 'Revoked'), revoked.link],
     [world.person(4, 'Past'), past.link],
-    // More refusals than notices may be posted at once.
+    // More refusals than refusal mails may be posted at once.
     [world.person(6, 'Third'), once.link],
     [world.person(7, 'Fourth'), once.link],
   ] as const;

@@ -4,7 +4,7 @@ import { wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { OutgoingEvent } from '../../network/nostr-relays.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
-import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
+import type { OfferHandler, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
 import { sealWithKey } from '../../sealing/envelope.ts';
 import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
@@ -40,7 +40,7 @@ export class MailSignalling implements Signalling {
     this.#demand++;
   }
 
-  setAnswerer(answerer: Answerer | null): void {
+  setAnswerer(answerer: OfferHandler | null): void {
     this.#responder?.setAnswerer(answerer);
   }
 

@@ -12,7 +12,7 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
-import type { Answerer } from '../../network/webrtc/signalling.ts';
+import type { OfferHandler } from '../../network/webrtc/signalling.ts';
 import { openWithKey, type Sealer } from '../../sealing/envelope.ts';
 import type { MailIdentity } from '../../sealing/mail-identity.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
@@ -50,7 +50,7 @@ export function liveListener(event: RelayListener['event']): RelayListener {
 
 export class OfferResponder {
   readonly #deps: SignallingDeps;
-  #answerer: Answerer | null = null;
+  #answerer: OfferHandler | null = null;
   #subscription: RelaySubscription | null = null;
   #filter = '';
   /** The replay cache: until when each accepted offer could be replayed, by its reply key. */
@@ -63,7 +63,7 @@ export class OfferResponder {
     this.#deps = deps;
   }
 
-  setAnswerer(answerer: Answerer | null): void {
+  setAnswerer(answerer: OfferHandler | null): void {
     this.#answerer = answerer;
   }
 

@@ -73,17 +73,17 @@ const REASON_BYTES_MAX = 500;
 export type HandshakeSide = 'dialler' | 'acceptor';
 
 /** The range of protocol versions that an app supports, inclusive. */
-export interface Versions {
+export interface VersionRange {
   readonly lowest: number;
   readonly highest: number;
 }
 
 /** The supported protocol versions, which cover everything after the KNOCK. */
-export const VERSIONS: Versions = { lowest: 4, highest: 4 };
+export const VERSIONS: VersionRange = { lowest: 4, highest: 4 };
 
 /** A peer's self-description. Later versions only append fields, in which 0 means absent. */
 export interface Hello {
-  readonly versions: Versions;
+  readonly versions: VersionRange;
   readonly features: Features;
   /** Null for a joining peer, which learns its group from the other side. */
   readonly groupId: Uint8Array | null;
@@ -212,14 +212,14 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
  * The refusal for incompatible protocol versions; null if the ranges overlap, in which case the highest common version
  * is used.
  */
-export function versionRefusal(us: Versions, them: Versions): Refusal | null {
+export function versionRefusal(us: VersionRange, them: VersionRange): Refusal | null {
   const isTooOld = them.highest < us.lowest;
   if (!isTooOld && us.highest >= them.lowest) return null;
   const message = `protocol ${rangeOf(them)} is incompatible with ${rangeOf(us)}`;
   return { code: isTooOld ? 'TOO_OLD' : 'TOO_NEW', message };
 }
 
-function rangeOf({ lowest, highest }: Versions): string {
+function rangeOf({ lowest, highest }: VersionRange): string {
   return lowest === highest ? `${highest}` : `${lowest}–${highest}`;
 }
 

@@ -18,7 +18,7 @@ export interface IncomingOffer {
 }
 
 /** Resolves with the answer; null refuses the offer. */
-export type Answerer = (offer: IncomingOffer) => Promise<string | null>;
+export type OfferHandler = (offer: IncomingOffer) => Promise<string | null>;
 
 export interface Signalling {
   /** Whether a member's computer could answer an offer. */
@@ -28,7 +28,7 @@ export interface Signalling {
   /** Resolves with the first answer; with null if none comes in time. */
   readonly exchange: (offer: OutgoingOffer) => Promise<string | null>;
   /** Null stops answering. */
-  readonly setAnswerer: (answerer: Answerer | null) => void;
+  readonly setAnswerer: (answerer: OfferHandler | null) => void;
 }
 
 /**
@@ -37,7 +37,7 @@ export interface Signalling {
  */
 export class SignallingSlot implements Signalling {
   #current: Signalling | null = null;
-  #answerer: Answerer | null = null;
+  #answerer: OfferHandler | null = null;
 
   get canOffer(): boolean {
     return this.#current?.canOffer === true;
@@ -51,7 +51,7 @@ export class SignallingSlot implements Signalling {
     return this.#current?.exchange(offer) ?? Promise.resolve(null);
   }
 
-  setAnswerer(answerer: Answerer | null): void {
+  setAnswerer(answerer: OfferHandler | null): void {
     this.#answerer = answerer;
     this.#current?.setAnswerer(answerer);
   }

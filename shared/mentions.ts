@@ -1,0 +1,110 @@
+/** Finds the @-mentions in a text, and says whom a text mentions. */
+import { foldCaseAndDiacritics } from './markup/fold-case.ts';
+import { parseText } from './markup/parse-text.ts';
+import { proseIn } from './markup/prose.ts';
+import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
+import type { MemberDevice, Mention, PersonKey } from './model.ts';
+import { displayNamesOf, windowNamesOf } from './names.ts';
+import { personOf } from './persons.ts';
+import { encodeUtf8 } from './protocol/wire/utf8.ts';
+
+/** Limit on the mentions in one message. */
+export const MENTIONS_MAX = 32;
+/** Longest name after an `@`: a member's name plus the suffix that disambiguates it. */
+export const MENTION_BYTES_MAX = 96;
+
+/** The mention of all members. */
+const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
+
+/** All possible mentions, as typed after the `@`: without bidi control characters. */
+export function mentionCandidates(
+  members: readonly MemberDevice[],
+  namesOf: typeof displayNamesOf = windowNamesOf,
+): readonly Mention[] {
+  const names = [...namesOf(members)].filter(([key]) => personOf(key, members) === key);
+  return [
+    EVERYBODY,
+    ...names.map(([who, name]) => ({
+      name: name.replaceAll(/[\u2068\u2069]/g, ''),
+      who: personOf(who, members),
+    })),
+  ];
+}
+
+/** A mention with its name normalised for comparison. */
+interface MentionCandidate extends Mention {
+  readonly plain: string;
+}
+
+const MENTION_START = new RegExp(`${REFERENCE_START}@`, 'gu');
+
+/**
+ * The mentions in a text: an `@` followed by a whole name. Case and accents matter only between members whose names
+ * differ in nothing else. Quotes, code and URLs contain no mentions.
+ */
+export function mentionsIn(text: string, members: readonly MemberDevice[]): readonly Mention[] {
+  // Longest name first, so that "Ben Okafor" does not match as "Ben".
+  const names = [windowNamesOf, displayNamesOf]
+    .flatMap((namesOf) => mentionCandidates(members, namesOf))
+    .map((mention): MentionCandidate => ({ ...mention, plain: comparable(mention.name) }))
+    .sort((a, b) => b.plain.length - a.plain.length);
+  const found = new Map<string, Mention>();
+  for (const words of proseIn(parseText(text))) {
+    for (const { index } of words.matchAll(MENTION_START)) {
+      const mention = mentionAt(words, index + 1, names);
+      if (mention !== null) found.set(mention.name, mention);
+      if (found.size === MENTIONS_MAX) return [...found.values()];
+    }
+  }
+  return [...found.values()];
+}
+
+/** The mention at this offset, with the name as it was typed. */
+function mentionAt(text: string, from: number, names: readonly MentionCandidate[]): Mention | null {
+  const longest = names[0]?.plain.length ?? 0;
+  /** Maps each length of the normalised prefix to its end offset in the text. */
+  const ends = new Map<number, number>();
+  let plain = '';
+  let end = from;
+  for (const char of text.slice(from, from + MENTION_BYTES_MAX)) {
+    if (plain.length > longest) break;
+    plain += comparable(char);
+    end += char.length;
+    ends.set(plain.length, end);
+  }
+  const matching = names.filter(
+    (candidate) => plain.startsWith(candidate.plain) && ends.has(candidate.plain.length),
+  );
+  for (const { plain: wanted } of matching) {
+    const to = ends.get(wanted.length) ?? from;
+    const name = text.slice(from, to);
+    if (!endsAt(text, to) || encodeUtf8(name).length > MENTION_BYTES_MAX) continue;
+    const alike = matching.filter((candidate) => candidate.plain === wanted);
+    const { who = null } = alike.find((candidate) => candidate.name === name) ?? alike[0] ?? {};
+    return { name, who };
+  }
+  return null;
+}
+
+/** Decomposed, so that precomposed and combining forms compare equal. */
+function comparable(name: string): string {
+  return foldCaseAndDiacritics(name).normalize('NFD');
+}
+
+/** Whether a name may end at this offset. */
+function endsAt(text: string, at: number): boolean {
+  const end = new RegExp(wordEndAfter(text.slice(at - 2, at)), 'uy');
+  end.lastIndex = at;
+  return end.test(text);
+}
+
+/** An unsigned text may be forged, so it mentions nobody. */
+export function isMentioned(
+  {
+    hasInvalidSignature,
+    mentions = [],
+  }: { readonly hasInvalidSignature?: true; readonly mentions?: readonly Mention[] },
+  person: PersonKey,
+): boolean {
+  return hasInvalidSignature !== true && mentions.some(({ who }) => who === null || who === person);
+}
