@@ -34,7 +34,7 @@ async function joinAsLearner(url: URL, id: number): Promise<Watcher> {
       id,
       name: `Pupil ${id}`,
       data: join(launcher.folder, `pupil-${id}`),
-      invite: url.hash.slice(1),
+      inviteLink: url.hash.slice(1),
       learner: true,
       createTransport: () => pageTransport({ host: '127.0.0.1', port: Number(url.port) }),
     },

@@ -13,7 +13,14 @@ export async function startPeer(
 ): Promise<Peer> {
   // Keeps a benchmark's invites out of the user's key store.
   const inviteStore = { put: async () => ok(null), newest: async () => [] };
-  const common = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
+  const common = {
+    host: '127.0.0.1',
+    port: 0,
+    seeds: [],
+    inviteLink: null,
+    code: null,
+    name: null,
+  };
   const logger = createLogger({ level: 'silent' });
   const opened = await openPeer({ ...common, inviteStore, logger, ...given }, onEvent);
   if (!opened.ok) throw new Error(opened.error.message);

@@ -33,7 +33,7 @@ const newcomer = await startPeer(
     id: 100,
     dial,
     data: join(scratch, 'newcomer'),
-    invite: invite.value.link,
+    inviteLink: invite.value.link,
   },
   (event) => {
     if (event.kind === 'final' && (event.entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();

@@ -14,7 +14,7 @@ import { createLogger } from '../main/platform/logger.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
 import type { ExportSource } from '../main/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
-import type { ViewChange } from '../main/view/view-messages.ts';
+import type { ViewUpdate } from '../main/view/view-messages.ts';
 import { type View, ViewClient } from '../main/view/view-client.ts';
 import { NO_VERDICTS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
@@ -43,12 +43,12 @@ function ms(value: number): string {
 interface Opened {
   readonly view: View;
   readonly rowCount: () => number;
-  readonly until: (holds: (change: ViewChange) => boolean) => Promise<number>;
+  readonly until: (holds: (change: ViewUpdate) => boolean) => Promise<number>;
 }
 
 function open(views: ViewClient, store: LogStore): Opened {
   const begun = performance.now();
-  const changes: { readonly change: ViewChange; readonly at: number }[] = [];
+  const changes: { readonly change: ViewUpdate; readonly at: number }[] = [];
   let check = (): void => {};
   const view = views.open({
     folder,
@@ -69,7 +69,7 @@ function open(views: ViewClient, store: LogStore): Opened {
     },
   });
   view.commitTo(last);
-  const until = (holds: (change: ViewChange) => boolean): Promise<number> =>
+  const until = (holds: (change: ViewUpdate) => boolean): Promise<number> =>
     new Promise((resolve) => {
       check = () => {
         const found = changes.find(({ change }) => holds(change));
@@ -80,7 +80,7 @@ function open(views: ViewClient, store: LogStore): Opened {
   return { view, rowCount: () => changes.at(-1)?.change.rowCount ?? 0, until };
 }
 
-const endsWithNewest = ({ rows }: ViewChange): boolean => (rows.at(-1)?.seq ?? 0) >= last - 1;
+const endsWithNewest = ({ rows }: ViewUpdate): boolean => (rows.at(-1)?.seq ?? 0) >= last - 1;
 
 async function timed(count: number, work: (i: number) => Promise<unknown>): Promise<string> {
   const { p50, p99 } = await timeEach(count, work);

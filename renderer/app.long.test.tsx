@@ -96,7 +96,7 @@ describe('the start card', () => {
     await press('Join Lake weekend');
     const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
     expect(asked(fake, 'joinGroup')).toEqual([
-      { ...identity, seed: '', invite: 'lockstep://join/x', code: '' },
+      { ...identity, seed: '', inviteLink: 'lockstep://join/x', code: '' },
     ]);
   });
 
@@ -128,7 +128,7 @@ describe('the start card', () => {
     await userEvent.type(field('Code'), 'abc');
     await press('Join');
     expect(asked(fake, 'joinGroup')).toMatchObject([
-      { seed: '10.0.0.1:6001', invite: '', code: 'abc' },
+      { seed: '10.0.0.1:6001', inviteLink: '', code: 'abc' },
     ]);
     // An invite link pasted into the address field is still recognised.
     await userEvent.clear(field('Address'));
@@ -162,7 +162,7 @@ describe('the start card', () => {
       seeds: ['h:1'],
       existingGroup: 'here',
     };
-    const start = startView({ invite: 'lockstep://join/x' });
+    const start = startView({ inviteLink: 'lockstep://join/x' });
     show({ app: appView({ selected: null, start }), invite: ok(invite) });
     const words = await screen.findByText(/You are in this group already. Join shows it\.$/);
     expect(within(words).getByText('Ben Okafor and Chiara')).toBeDefined();
@@ -176,12 +176,14 @@ describe('the start card', () => {
   });
 
   test('summarises an invite from the clipboard, and asks only for a name', async () => {
-    const fake = show(firstCard({ invite: 'lockstep://join/x', isFromClipboard: true }));
+    const fake = show(firstCard({ inviteLink: 'lockstep://join/x', isFromClipboard: true }));
     await screen.findByText(/^Lockstep has found your invitation/);
     expect(screen.getAllByRole('textbox')).toEqual([field('Your name')]);
     expect(document.activeElement).toBe(field('Your name'));
     await userEvent.keyboard('Zoe{Enter}');
-    expect(asked(fake, 'joinGroup')).toMatchObject([{ name: 'Zoe', invite: 'lockstep://join/x' }]);
+    expect(asked(fake, 'joinGroup')).toMatchObject([
+      { name: 'Zoe', inviteLink: 'lockstep://join/x' },
+    ]);
     await press('Use another invitation');
     expect(document.activeElement).toBe(field('Your invitation'));
     await userEvent.paste('lockstep://join/y');

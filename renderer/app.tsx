@@ -104,11 +104,11 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const earlyChat = useChat(chatAwaitingAdmissionId);
   const isLinking = useChat(({ app }) => (app.devices?.responder ?? null) !== null);
   // An invite link opened through the OS overwrites the form's invite field.
-  const { invite } = start;
+  const { inviteLink } = start;
   useEffect(() => {
-    if (invite === '') return;
-    setTyped((before) => ({ ...before, mode: 'invite', invite }));
-  }, [invite]);
+    if (inviteLink === '') return;
+    setTyped((before) => ({ ...before, mode: 'invite', inviteLink }));
+  }, [inviteLink]);
   // Reset the form for the next group.
   useEffect(() => {
     if (phase.kind === 'open') setTyped({});

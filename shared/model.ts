@@ -180,7 +180,7 @@ export interface MemberDevice extends Member {
   readonly learner?: true;
   /** The member is reachable only indirectly. */
   readonly isHeardOnlyByOthers?: true;
-  /** The member has left permanently. */
+  /** The member has left the group. It may return. */
   readonly departed?: true;
   /** The avatar's colour, by the order of admission; absent until this peer has read the admission. */
   readonly colour?: number;

@@ -42,7 +42,7 @@ async function pushRecords(peer: Peer): Promise<number> {
 test('a tap on the offer subscribes, a removal renews the key, and a closed page is notified', async () => {
   const service = await MockPushService.start();
   const { ada, origin, url } = await groupWithMailbox();
-  const { peer: eve } = await startPeer(9, { invite: await linkOf(ada), learner: true });
+  const { peer: eve } = await startPeer(9, { inviteLink: await linkOf(ada), learner: true });
   await finalAt(ada, eve.messages.sendText({ text: 'Hello' }));
   await eve.close();
   const phone = await Phone.open(launcher, 'about:blank');

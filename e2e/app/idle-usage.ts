@@ -76,7 +76,7 @@ async function enterGroup(app: AppDriver): Promise<void> {
         lockstep: Record<'startGroup' | 'joinGroup', (form: object) => Promise<unknown>>;
       };
       if (link === null) await lockstep.startGroup({ ...form, groupName: 'A group' });
-      else await lockstep.joinGroup({ ...form, seed: '', invite: link, code: '' });
+      else await lockstep.joinGroup({ ...form, seed: '', inviteLink: link, code: '' });
     },
     [self, invite] as const,
   );

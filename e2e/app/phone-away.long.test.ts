@@ -75,7 +75,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
 
 test('the invitation says who is there, joins only on a tap, and takes the chat over in a new tab', async () => {
   const { ada, site } = await groupOnSite(launcher);
-  await startVoter(2, { invite: await linkOf(ada), name: 'Ben' });
+  await startVoter(2, { inviteLink: await linkOf(ada), name: 'Ben' });
   const link = (await linkOf(ada)).replace('people=2', 'people=11');
   const url = invitationPageUrl(site.url, link);
   const phone = await Phone.open(launcher, `${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
@@ -140,7 +140,7 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
 test('a link that was taken back says so, and the next one brings her in with her hello', async () => {
   const { ada, restart, site, url } = await groupOnSite(launcher);
   for (const { key } of ada.membership.invites())
-    await ada.membership.revokeInvite({ invite: key });
+    await ada.membership.revokeInvite({ inviteKey: key });
   await ada.stop();
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;

@@ -19,7 +19,7 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   const path = join(launcher.folder, 'stick.txt');
   const [old, fresh] = await Promise.all([launcher.open(), launcher.open()]);
   await old.enterNewGroup('Lake weekend');
-  const { peer: ben } = await startVoter(2, { name: 'Ben', invite: await inviteLinkFrom(old) });
+  const { peer: ben } = await startVoter(2, { name: 'Ben', inviteLink: await inviteLinkFrom(old) });
   await old.say('I bring the laptop.');
 
   // The offer comes in the second week.

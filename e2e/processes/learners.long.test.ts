@@ -10,7 +10,7 @@ test.each(RELEASES)(
     const { peer: admin } = await startPeer(1);
     const older = await group.startPeer(2, ['--invite', await linkOf(admin)], released(release));
     await until(() => expect(admin.status().voterSets).toEqual([[1, 2]]));
-    const { peer: mia } = await startPeer(9, { invite: await older.invite(), learner: true });
+    const { peer: mia } = await startPeer(9, { inviteLink: await older.invite(), learner: true });
     await finalAt(mia, mia.messages.sendText({ text: 'from a phone' }));
     await until(() =>
       expect(admin.status().members.at(-1)).toMatchObject({ id: 9, learner: true }),
@@ -28,7 +28,7 @@ test.each(RELEASES)(
   async (release) => {
     const { peer: mia } = await startPeer(1_000_000, { learner: true });
     const older = await group.startPeer(2, ['--invite', await linkOf(mia)], released(release));
-    await until(() => expect(mia.status()).toMatchObject({ leader: 2, lists: [[2]] }));
+    await until(() => expect(mia.status()).toMatchObject({ leader: 2, voterSets: [[2]] }));
     await mia.close();
     await sendAndCommitOnAll(older, 'without the phone');
   },

@@ -6,8 +6,8 @@ import { released } from './releases.ts';
 
 test('a released app stores and forwards a note between two who are not online together', async () => {
   const older = await group.startPeer(3, [], released('5cbec3fa'));
-  const ada = await startVoter(1, { invite: await older.invite() });
-  const ben = await startVoter(2, { invite: await older.invite() });
+  const ada = await startVoter(1, { inviteLink: await older.invite() });
+  const ben = await startVoter(2, { inviteLink: await older.invite() });
   const to = [ben.peer.status().key];
   await ben.peer.stop();
   const id = valueOf(await ada.peer.notes.write('direct', Uint8Array.of(7), { to }));

@@ -78,7 +78,7 @@ test('the older version shows a topic’s messages, and its export of a list ver
 });
 
 /** An in-process peer of a future version, with a feature that no current app supports. */
-async function openLaterPeer(id: number, invite: string): Promise<Peer> {
+async function openLaterPeer(id: number, inviteLink: string): Promise<Peer> {
   const opened = await openPeer(
     {
       data: temporaryFolder(),
@@ -86,7 +86,7 @@ async function openLaterPeer(id: number, invite: string): Promise<Peer> {
       host: '127.0.0.1',
       port: 0,
       seeds: [],
-      invite,
+      inviteLink,
       code: null,
       name: null,
       features: OWN_FEATURES | (1 << 20),

@@ -14,7 +14,7 @@ const nothing = {
   port: null,
   name: null,
   seeds: [],
-  invite: null,
+  inviteLink: null,
   startGroup: false,
   groupName: null,
   hidden: false,

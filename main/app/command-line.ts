@@ -32,7 +32,7 @@ export interface AppCommandLine {
    */
   readonly leadAfterMs: number | null;
   /** Join through this invite without the form. */
-  readonly invite: string | null;
+  readonly inviteLink: string | null;
   /** Start a new group without the form. */
   readonly startGroup: boolean;
   /** The new group's name. */
@@ -127,7 +127,7 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
     fileServers,
     noMailbox: values['no-mailbox'] === true,
     leadAfterMs: number('lead-after-ms', 1, 9_999_999_999),
-    invite: text('invite'),
+    inviteLink: text('invite'),
     startGroup: values['start-group'] === true,
     groupName: text('group-name'),
     hidden: values['hidden'] === true,
@@ -140,7 +140,7 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
 
 /** Whether the command line itself asks to join or to start, so that no form is needed. */
 export function startsOrJoins(commandLine: AppCommandLine): boolean {
-  return commandLine.startGroup || commandLine.invite !== null || commandLine.seeds.length > 0;
+  return commandLine.startGroup || commandLine.inviteLink !== null || commandLine.seeds.length > 0;
 }
 
 /** Whether the arguments contain an invite, which is a secret. */

@@ -36,7 +36,7 @@ import { runStartupAction } from './startup-action.ts';
 const logger = createLogger({ level: 'silent' });
 const ada: PeerProfile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
 const beginning = { ...ada, groupName: 'Lab' };
-const form = { ...ada, seed: '127.0.0.1:6009', invite: '', code: '' };
+const form = { ...ada, seed: '127.0.0.1:6009', inviteLink: '', code: '' };
 const record: GroupSettings = {
   ...ada,
   ref: 'known',
@@ -455,16 +455,16 @@ describe('joining', () => {
   test('lists the group under the name in the invite', async () => {
     const group = new Uint8Array(16).fill(1);
     const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
-    const invite = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
-    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
+    const inviteLink = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
+    await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
     const card = { name: 'Old friends', crossDeviceId: '01'.repeat(16), problem: null };
     expect(controller.view().groups).toMatchObject([card]);
   });
 
   test('shows the inviter, and notifies on admission', async () => {
     const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
-    const invite = formatInvite({ ...to, seeds: [form.seed], bearerInvite: ticketBy(founder) });
-    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
+    const inviteLink = formatInvite({ ...to, seeds: [form.seed], bearerInvite: ticketBy(founder) });
+    await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', hint: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
@@ -490,11 +490,11 @@ describe('joining', () => {
 
   test('keeps the name in the invite while the log has members but no name yet', async () => {
     const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
-    const invite = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
+    const inviteLink = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
     fakePeer.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
-    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
+    await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
     fakePeer.emit(ready);
     await showWhenAvailable({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
@@ -536,7 +536,7 @@ describe('joining', () => {
       seeds,
       bearerInvite: ticketBy(founder),
     };
-    await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'own-address' } as const;
     fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', hint: null });
@@ -622,7 +622,7 @@ describe('joining', () => {
     const invited = {
       ...form,
       seed: '',
-      invite: formatInvite({ ...to, bearerInvite: ticketBy(founder) }),
+      inviteLink: formatInvite({ ...to, bearerInvite: ticketBy(founder) }),
     };
 
     function filesWith(text: string): readonly string[] {
@@ -675,9 +675,9 @@ describe('joining', () => {
       formatInvite({ ...to, seeds: [seed], bearerInvite: ticketBy(founder) }),
     );
     for (const invite of [old, newer])
-      await controller.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
+      await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink: invite ?? '' });
     expect(controller.view().groups).toHaveLength(1);
-    expect(settingsStore.joins()).toMatchObject([{ invite: newer }]);
+    expect(settingsStore.joins()).toMatchObject([{ inviteLink: newer }]);
   });
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
@@ -716,10 +716,10 @@ describe('joining', () => {
     know({ origin: group });
     fakePeer.startupEvents = [{ ...ready, origin: group }];
     controller.select(null);
-    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', inviteLink: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
-    expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
+    expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], inviteLink: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, excluded: true } as const;
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), members: [self] } });
@@ -728,8 +728,8 @@ describe('joining', () => {
     expect(manager.findByInvite(link)?.ref).toBe('known');
     fakePeer.fail('CORRUPT');
     expect(manager.findByInvite(link)).toBeNull();
-    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
-    expect(fakePeer.options).toMatchObject({ id: 9, invite: link });
+    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', inviteLink: link });
+    expect(fakePeer.options).toMatchObject({ id: 9, inviteLink: link });
     expect(controller.view().groups).toHaveLength(2);
   });
 
@@ -1085,7 +1085,7 @@ describe('an open group', () => {
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(settingsStore.group(ref)).toMatchObject({ diverged: true });
     controller.startScreen.prefillRejoin({ group: ref });
-    expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
+    expect(shown()).toMatchObject({ kind: 'start', inviteLink: ready.invite });
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(controller.view().groups).toMatchObject([{ problem: 'Stopped here' }]);
   });

@@ -89,7 +89,7 @@ test('a default port is replaced if another app takes it first', async () => {
   expect(fakePeer.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(fakePeer.portInUse);
 });
 
-const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], invite: null };
+const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], inviteLink: null };
 
 test.each<[string, object]>([
   ['', asItWas],
@@ -116,10 +116,10 @@ test.each<[string, object]>([
 });
 
 test.each<[string, object]>([
-  ['--start-group', { invite: null, seeds: [] }],
-  ['--start-group --seed h:1', { invite: null, seeds: [] }],
-  [`--invite ${link}`, { invite: link, seeds: [] }],
-  ['--seed h:1', { invite: null, seeds: ['h:1'] }],
+  ['--start-group', { inviteLink: null, seeds: [] }],
+  ['--start-group --seed h:1', { inviteLink: null, seeds: [] }],
+  [`--invite ${link}`, { inviteLink: link, seeds: [] }],
+  ['--seed h:1', { inviteLink: null, seeds: ['h:1'] }],
 ])('a different id creates another member in its own folder with “%s”', async (words, options) => {
   know({ id: 7, ref: 'aa', at: 1 });
   await start('--id', '8', ...words.split(' '));
@@ -131,7 +131,7 @@ test.each<[string, object]>([
 test.each<[string, readonly string[], readonly number[], object]>([
   ['nothing, where no group is known', [], [], { error: null }],
   ['another id', ['--id', '8'], [7], { error: null, proposed: { id: 8 } }],
-  ['a link', [link], [7], { error: null, invite: link }],
+  ['a link', [link], [7], { error: null, inviteLink: link }],
   [
     'a bad option',
     ['--port', 'many', '--start-group'],
@@ -191,11 +191,11 @@ describe('an invite on the clipboard', () => {
     await start();
     expect(controller.view()).toMatchObject({
       selected: null,
-      start: { invite: invitation, isFromClipboard: true },
+      start: { inviteLink: invitation, isFromClipboard: true },
     });
     expect(JSON.stringify(controller.view())).not.toContain('PIN');
     await startAgain();
-    expect(controller.view().start).toMatchObject({ invite: '', isFromClipboard: false });
+    expect(controller.view().start).toMatchObject({ inviteLink: '', isFromClipboard: false });
     expect(timesRead).toBe(1);
     const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
     expect(kept).not.toMatch(/lockstep:|PIN/);
@@ -214,6 +214,6 @@ describe('an invite on the clipboard', () => {
   test('other clipboard text is ignored', async () => {
     copied = 'The chat is called lockstep://';
     await start();
-    expect(controller.view().start).toMatchObject({ invite: '', isFromClipboard: false });
+    expect(controller.view().start).toMatchObject({ inviteLink: '', isFromClipboard: false });
   });
 });

@@ -24,7 +24,7 @@ export function prefillFrom(commandLine: AppCommandLine): Prefill {
     ...(commandLine.name === null ? {} : { name: commandLine.name }),
     ...(commandLine.host === null ? {} : { host: commandLine.host }),
     ...(commandLine.port === null ? {} : { port: commandLine.port }),
-    ...(commandLine.link === null ? {} : { invite: commandLine.link }),
+    ...(commandLine.link === null ? {} : { inviteLink: commandLine.link }),
   };
 }
 
@@ -61,7 +61,7 @@ async function showFirstScreen(
   if (commandLine.link !== null) return controller.startScreen.showInvite(commandLine.link);
   const storedGroups = settingsStore.groups();
   const requested = storedGroups.find(({ id }) => commandLine.id === null || commandLine.id === id);
-  const { id: _id, invite: _invite, ...overrides } = prefillFrom(commandLine);
+  const { id: _id, inviteLink: _invite, ...overrides } = prefillFrom(commandLine);
   if (requested !== undefined) {
     controller.select(requested.ref);
     await manager
@@ -80,7 +80,7 @@ async function showFirstScreen(
 /** The invite link on the clipboard, without the surrounding text. */
 async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Prefill> {
   const found = parseInvite(await readClipboard().catch(() => ''));
-  return found.ok ? { invite: formatInvite(found.value), isFromClipboard: true } : {};
+  return found.ok ? { inviteLink: formatInvite(found.value), isFromClipboard: true } : {};
 }
 
 /** Starts or joins a group as the command line says, without the form. */
@@ -96,6 +96,6 @@ async function startOrJoin(
       ...proposed,
       groupName: commandLine.groupName ?? '',
     });
-  const target = joinTargetOf({ seeds: commandLine.seeds, invite: commandLine.invite });
+  const target = joinTargetOf({ seeds: commandLine.seeds, inviteLink: commandLine.inviteLink });
   return controller.startScreen.joinFromCommandLine(proposed, target);
 }

@@ -119,7 +119,7 @@ beforeEach(() => {
     port: null,
     usesNatTraversal: null,
     seeds: [],
-    invite: null,
+    inviteLink: null,
     code: null,
     data: '',
     name: null,

@@ -23,7 +23,7 @@ describe('parseCommandLine', () => {
         seeds: ['1:127.0.0.1:6001', '[::1]:6002'],
         relays: ['wss://a.example', 'ws://[::1]:7'],
         fileServers: ['https://f.example'],
-        invite: null,
+        inviteLink: null,
         data: 'd',
         name: 'Ada',
         groupName: 'Lake',

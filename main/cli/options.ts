@@ -36,7 +36,7 @@ export interface CommandLine {
   readonly relays: readonly string[] | null;
   readonly fileServers: readonly string[];
   readonly seeds: readonly string[];
-  readonly invite: string | null;
+  readonly inviteLink: string | null;
   readonly deviceLink?: string;
   readonly code: string | null;
   readonly data: string;
@@ -222,7 +222,7 @@ function parseOrThrow(
     ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
     ...mailboxServers(tokens.filter((token) => token.kind === 'option')),
     seeds: values.seed ?? [],
-    invite: invite ?? null,
+    inviteLink: invite ?? null,
     ...deviceLinkIn(values['device-link'] ?? env['LOCKSTEP_DEVICE_LINK'], invite ?? code),
     code: code ?? null,
     data: dataFolder(values.data, id),

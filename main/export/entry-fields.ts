@@ -38,7 +38,7 @@ export function topicField(topicAssignments: TopicAssignments, entry: Entry): st
   return topic === undefined ? '' : `,"topic":"${topic}"`;
 }
 
-/** `text`, and the other fields of a message that is not plain text. Invalid UTF-8 in a plain text becomes U+FFFD. */
+/** An entry's content as JSON fields: always `text`, plus those of its payload. Invalid UTF-8 in a plain text becomes U+FFFD. */
 function contentFields({ body, kind }: Entry): string {
   if (kind !== 'message') return '"text":null';
   const plain = textIn(body);

@@ -173,7 +173,7 @@ export class GroupManager {
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
   findByInvite(invite: string): GroupSession | null {
-    const { groupId } = joinTargetOf({ invite });
+    const { groupId } = joinTargetOf({ inviteLink: invite });
     if (groupId === null) return null;
     // After a fork, a group's invites carry a different id.
     const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>

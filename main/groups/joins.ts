@@ -38,9 +38,9 @@ function isOwnMailJoin(join: StoredJoin): boolean {
 
 /** The unfinished join whose request with this target's invite may be in the mailbox; null if there is none. */
 export function mailJoinWith(settingsStore: SettingsStore, target: JoinTarget): GroupRef | null {
-  const key = target.link?.bearerInvite.invite.key;
+  const key = target.parsedLink?.bearerInvite.invite.key;
   const hasSameInvite = (join: StoredJoin): boolean =>
-    joinTargetOf(join).link?.bearerInvite.invite.key === key;
+    joinTargetOf(join).parsedLink?.bearerInvite.invite.key === key;
   return settingsStore.joins().filter(isOwnMailJoin).find(hasSameInvite)?.ref ?? null;
 }
 

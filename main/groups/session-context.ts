@@ -6,7 +6,7 @@ import type { Conversation } from './conversation/conversation.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
 import type { PeerHandle } from './peer-handle/peer-handle.ts';
 import type { GroupSettings } from './settings/settings-schema.ts';
-import type { GroupChange, SettingsStore } from './settings/settings-store.ts';
+import type { GroupSettingsPatch, SettingsStore } from './settings/settings-store.ts';
 
 export interface SessionContextDeps {
   readonly settingsStore: SettingsStore;
@@ -74,13 +74,13 @@ export class SessionContext implements GroupLifecycle {
   }
 
   /** For the user's choices and other rare changes: writes at once, and updates the group's card. */
-  updateSettingsNow(change: GroupChange): void {
+  updateSettingsNow(change: GroupSettingsPatch): void {
     this.settingsStore.updateGroupNow(this.ref, change);
     this.onCardChanged();
   }
 
   /** For what may change with every message: writes later, so a crash may lose the change, and does not refresh the card. */
-  updateSettingsLater(change: GroupChange): void {
+  updateSettingsLater(change: GroupSettingsPatch): void {
     this.settingsStore.updateGroupLater(this.ref, change);
   }
 

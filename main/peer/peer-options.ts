@@ -61,7 +61,7 @@ export interface PeerOptions {
   /** `[ID:]HOST:PORT` each. */
   readonly seeds: readonly string[];
   /** An invite link: with it, or with a code and a seed, a peer joins a group. */
-  readonly invite: string | null;
+  readonly inviteLink: string | null;
   /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
   readonly deviceLink?: string | null;
   /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
@@ -99,7 +99,7 @@ export interface PeerOptions {
    * Stay open read-only after a removal, and rejoin after a departure. Without it a removed peer closes, and a departed
    * one does not start.
    */
-  readonly staysOpenAfterRemoval?: boolean;
+  readonly staysOpenIfExcluded?: boolean;
   /**
    * This peer is a learner: it never asks to become a voter, which suits a browser. If it founds or forks a group, it is the only voter
    * until another peer can take over.
@@ -165,7 +165,7 @@ export interface FileServerOptions {
 export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];
-  readonly inviteLink: ParsedInviteLink | null;
+  readonly parsedLink: ParsedInviteLink | null;
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
 }
@@ -177,8 +177,8 @@ export const DEFAULT_PORT = 6001;
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
   const rejection = idPortOrNameError(options);
   if (rejection !== null) return err({ code: 'BAD_OPTION', ...rejection, fatal: true });
-  const inviteLink = inviteLinkIn(options);
-  if (inviteLink?.ok === false) return badOption(inviteLink.error);
+  const parsedLink = parsedLinkOf(options);
+  if (parsedLink?.ok === false) return badOption(parsedLink.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
   if (code === null && options.code !== null) {
     return badOption('the code is not 13 letters and digits');
@@ -198,20 +198,20 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
   if (!config.ok) return badOption(config.error);
   return ok({
     config: config.value,
-    seeds: [...options.seeds, ...(inviteLink?.value.seeds ?? [])],
-    inviteLink: inviteLink?.value ?? null,
+    seeds: [...options.seeds, ...(parsedLink?.value.seeds ?? [])],
+    parsedLink: parsedLink?.value ?? null,
     code,
     dial,
   });
 }
 
-function inviteLinkIn({
+function parsedLinkOf({
   code,
   deviceLink = null,
-  invite,
+  inviteLink,
 }: PeerOptions): Result<ParsedInviteLink, string> | null {
-  if (deviceLink === null) return invite === null ? null : parseInvite(invite);
-  const hasNoInviteOrCode = invite === null && code === null;
+  if (deviceLink === null) return inviteLink === null ? null : parseInvite(inviteLink);
+  const hasNoInviteOrCode = inviteLink === null && code === null;
   return hasNoInviteOrCode
     ? parseDeviceLink(deviceLink)
     : err('a device link goes with no invite link and no code');

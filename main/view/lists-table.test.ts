@@ -11,7 +11,7 @@ test('a departure is stored with its released kind, and read back', () => {
     pluck: () => statement,
   };
   const table = new ListsTable({ prepare: () => statement });
-  table.trackDeparture(keyOf(2), 7);
+  table.trackMemberLeft(keyOf(2), 7);
   expect(stored).toEqual([`{"kind":"gone","author":"${keyOf(2)}"}`]);
   expect(table.of({ id: idOf(1), seq: 1 }, 7)).toEqual([{ kind: 'member-left', author: keyOf(2) }]);
 });

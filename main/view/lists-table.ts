@@ -47,7 +47,7 @@ export class ListsTable {
   }
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
-  trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
+  trackMemberLeft(author: PersonKey, seq: Seq): readonly RowIndex[] {
     this.#sql.addDeparture.run(seq, JSON.stringify({ kind: STORED_DEPARTURE, author }));
     return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
   }

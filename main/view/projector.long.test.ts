@@ -36,7 +36,7 @@ import { packEntries } from '../peer/storage/write-codec.ts';
 import { Projector } from './projector.ts';
 import { ViewDatabase } from './view-database.ts';
 import { VIEW_FILE } from './view-file.ts';
-import type { ViewChange } from './view-messages.ts';
+import type { ViewUpdate } from './view-messages.ts';
 import SqliteDatabase from 'better-sqlite3';
 import {
   copyFileSync,
@@ -65,7 +65,7 @@ function newFolder(): string {
 /** A projector on a log, with all changes that it has emitted. */
 class Reader {
   readonly follower: Projector;
-  readonly changes: ViewChange[] = [];
+  readonly changes: ViewUpdate[] = [];
   readonly wanted: Seq[] = [];
   readonly rebuilds: string[] = [];
   #underWay = 0;

@@ -21,7 +21,7 @@ import type {
   LogChunk,
   ViewQuery,
   UnreadQuery,
-  ViewChange,
+  ViewUpdate,
   ViewSource,
 } from './view-messages.ts';
 
@@ -51,7 +51,7 @@ export interface ProjectorSource extends ViewSource {
 export interface ProjectorDeps {
   /** Requests final entries from this seq on, to be passed to {@link Projector.applyChunk}. */
   readonly requestEntries: (from: Seq) => void;
-  readonly onChange: (change: ViewChange) => void;
+  readonly onChange: (change: ViewUpdate) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */
   readonly onRebuild: (why: string) => void;
   /** The rebuild failed too, and the projector has stopped. */
@@ -270,11 +270,11 @@ export class Projector {
       skipped,
       newest: view.newest(),
       listNotices,
-      topicChange: this.#topicFilter?.changeOf(view, changed) ?? null,
+      topicUpdate: this.#topicFilter?.changeOf(view, changed) ?? null,
     });
   }
 
-  #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewChange['skipped'] {
+  #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewUpdate['skipped'] {
     if (rowIndex <= this.#countedUpTo + 1) return null;
     const after = Math.max(this.#countedUpTo, view.rowIndexOf(this.#readTo + 1) - 1);
     return view.messagesBetween(after, rowIndex, this.#source.selfPerson);

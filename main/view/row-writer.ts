@@ -3,7 +3,7 @@ import type { SqlDatabase } from '#platform/sql';
 import { firstDeviceOf, type PersonKey, type Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
-import type { FoldChange } from '../../shared/view/fold.ts';
+import type { FoldUpdate } from '../../shared/view/fold.ts';
 import { type ArrivalInfo, finalArrival } from '../../shared/view/late-arrival.ts';
 import { formerMemberIn, type RowIndex, type Row } from '../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../shared/view/written-at.ts';
@@ -60,7 +60,7 @@ export class RowWriter {
 
   /** Returns the indexes of the rows that were modified after they had been inserted. */
   apply(
-    changes: readonly FoldChange[],
+    changes: readonly FoldUpdate[],
     entryAt: (seq: Seq) => Entry,
     timing: CommitTiming,
   ): ReadonlySet<RowIndex> {
@@ -100,7 +100,7 @@ export class RowWriter {
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = formerMemberIn(row);
-    return leaver === null ? NO_ROWS : this.#tables.lists.trackDeparture(leaver, row.seq);
+    return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
   }
 
   #authorNumberOf(author: PersonKey): number {

@@ -4,7 +4,7 @@ import type { TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import { containsUrl } from '../../shared/record/link-preview.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
-import type { FoldChange } from '../../shared/view/fold.ts';
+import type { FoldUpdate } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import {
   searchableTextOf,
@@ -130,7 +130,7 @@ export class SearchIndex {
     return words;
   }
 
-  addDays(changes: readonly FoldChange[]): void {
+  addDays(changes: readonly FoldUpdate[]): void {
     const days = new Map<number, [first: RowIndex, last: RowIndex]>();
     for (const change of changes) {
       if (change.kind !== 'added') continue;

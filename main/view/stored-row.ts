@@ -7,14 +7,9 @@ import { decodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../../shared/protocol/wire/uuid.ts';
 import type { Text } from '../../shared/record/contents.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
-import { type Payload, payloadOf } from '../../shared/record/payload.ts';
+import { decodeContent, type Payload } from '../../shared/record/payload.ts';
 import { FILE, LIST, TEXT } from '../../shared/record/record-types.ts';
-import {
-  decodeRecord,
-  encodeRecord,
-  SALT_BYTES,
-  SIGNATURE_BYTES,
-} from '../../shared/record/record.ts';
+import { decodeRecord } from '../../shared/record/record.ts';
 import { must } from '../../shared/util/assert.ts';
 import { fromFormat, toFormat } from '../../shared/util/rename-keys.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -154,17 +149,9 @@ export function typeAndContentOf(record: Uint8Array): Uint8Array {
   return body;
 }
 
-const NO_SALT = new Uint8Array(SALT_BYTES);
-const NO_PROOF = {
-  leafIndex: 0,
-  path: new Uint8Array(0),
-  signature: new Uint8Array(SIGNATURE_BYTES),
-};
-
 /** Decodes the result of {@link typeAndContentOf}. */
 export function payloadIn(body: Uint8Array): Payload {
-  const record = { type: body[0] ?? 0, salt: NO_SALT, content: body.subarray(1) };
-  return payloadOf(encodeRecord(record, NO_PROOF, runtime.allocUnsafe));
+  return decodeContent(body[0] ?? 0, body.subarray(1));
 }
 
 /** The text in the body of a message, or of an edit. */

@@ -5,7 +5,7 @@
 import type { TopicId } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
-import type { TopicChange } from './view-messages.ts';
+import type { TopicUpdate } from './view-messages.ts';
 
 export class TopicFilter {
   readonly #topic: TopicId;
@@ -24,7 +24,7 @@ export class TopicFilter {
   }
 
   /** The change since the last call. `changed`: the indexes of modified older rows, in the whole conversation. */
-  changeOf(view: ViewDatabase, changed: readonly RowIndex[]): TopicChange {
+  changeOf(view: ViewDatabase, changed: readonly RowIndex[]): TopicUpdate {
     const [topic, emitted] = [this.#topic, this.#emitted];
     const [rowCount, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
     this.#emitted = { view, rowCount, shifts };

@@ -11,7 +11,7 @@ import type {
   ViewAnswers,
   LogChunk,
   ViewQuery,
-  ViewChange,
+  ViewUpdate,
   ViewReply,
   ViewRequest,
   ViewSource,
@@ -22,7 +22,7 @@ export interface ViewOptions extends ViewSource {
   /** Reads final entries from this seq on. */
   readonly read: (from: Seq) => Promise<LogChunk>;
   /** The first change is emitted on opening, with the state that the last run left. */
-  readonly onChange: (change: ViewChange) => void;
+  readonly onChange: (change: ViewUpdate) => void;
   /** The view has stopped after a disk error. */
   readonly onFailed: (error: PeerError) => void;
 }

@@ -41,7 +41,7 @@ export interface LogChunk {
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
   readonly arrivals?: ArrivalInfo;
-  /** Messages up to this seq are not new to the user, so `ViewChange.skipped` does not count them. */
+  /** Messages up to this seq are not new to the user, so `ViewUpdate.skipped` does not count them. */
   readonly readTo?: Seq;
 }
 
@@ -63,14 +63,14 @@ export type ViewRequest = { readonly view: ViewNumber } & (
 export type ViewReply =
   /** Requests final entries from this seq on. */
   | { readonly kind: 'wants'; readonly view: ViewNumber; readonly from: Seq }
-  | { readonly kind: 'changed'; readonly view: ViewNumber; readonly change: ViewChange }
+  | { readonly kind: 'changed'; readonly view: ViewNumber; readonly change: ViewUpdate }
   /** The view's file is being rebuilt. */
   | { readonly kind: 'rebuilds'; readonly view: ViewNumber; readonly why: string }
   | { readonly kind: 'failed'; readonly view: ViewNumber; readonly error: PeerError }
   | { readonly kind: 'answered'; readonly token: number; readonly answer: unknown };
 
 /** An incremental update of a view. */
-export interface ViewChange {
+export interface ViewUpdate {
   /** The rows were renumbered: all rows read earlier are invalid. */
   readonly isRenumbered: boolean;
   /** Seq of the last applied entry. */
@@ -88,12 +88,12 @@ export interface ViewChange {
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
   /** The same change in the topic that is shown; null while none is. */
-  readonly topicChange: TopicChange | null;
+  readonly topicUpdate: TopicUpdate | null;
 }
 
 /** An incremental update of a topic. The `rowIndex` of its rows is their position in the topic. */
-export interface TopicChange extends Pick<
-  ViewChange,
+export interface TopicUpdate extends Pick<
+  ViewUpdate,
   'isRenumbered' | 'rowCount' | 'rows' | 'skipped'
 > {
   readonly topic: TopicId;
@@ -127,7 +127,7 @@ export type ViewQuery =
   | ({ readonly kind: 'unread' } & UnreadQuery)
   /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
-  /** Selects the topic for `ViewChange.topicChange`, or none. The first such change is emitted before the answer. */
+  /** Selects the topic for `ViewUpdate.topicUpdate`, or none. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null }
   /** The newest lists that are not closed. */
   | { readonly kind: 'lists'; readonly limit: number }

@@ -13,7 +13,7 @@ import {
   type GroupRef,
   type GroupSnapshot,
   NOBODY_NEARBY,
-  type RowsChange,
+  type RowsUpdate,
   type Settings,
 } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
@@ -139,7 +139,7 @@ export const INITIAL_STATE: ChatState = {
     capabilities: DESKTOP_CAPABILITIES,
     start: {
       proposed: { id: null, name: '', host: '', port: 0 },
-      invite: '',
+      inviteLink: '',
       isFromClipboard: false,
       error: null,
       version: '',
@@ -408,7 +408,7 @@ interface Incoming {
 
 /** The unread messages that a change appended. */
 function incomingIn(
-  { isShifted, readTo = 0, rows, skipped, topic }: RowsChange,
+  { isShifted, readTo = 0, rows, skipped, topic }: RowsUpdate,
   selfPerson: PersonKey | null,
   { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
@@ -518,7 +518,7 @@ function attentionAfterPending(
   };
 }
 
-function applyRows(state: ChatState, change: RowsChange): ChatState {
+function applyRows(state: ChatState, change: RowsUpdate): ChatState {
   const conversation = withChange(state.conversation, change);
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.

@@ -155,8 +155,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       answers.invites = [...answers.invites, made];
       return ok(made);
     },
-    revokeInvite: ({ invite }) => {
-      answers.invites = answers.invites.filter(({ key }) => key !== invite);
+    revokeInvite: ({ inviteKey }) => {
+      answers.invites = answers.invites.filter(({ key }) => key !== inviteKey);
       return ok('revocation');
     },
     makeJoinCode: () =>

@@ -7,7 +7,7 @@ import type {
   ConversationRows,
   GroupCard,
   GroupPhase,
-  RowsChange,
+  RowsUpdate,
   Settings,
   GroupSnapshot,
   StartView,
@@ -146,7 +146,7 @@ export function conversationOf(
 }
 
 /** A live change that appends these rows and settles the pending messages with their ids. */
-export function changeTo(...rows: readonly Row[]): RowsChange {
+export function changeTo(...rows: readonly Row[]): RowsUpdate {
   const finalized = rows.map(({ id }) => id);
   return { ...conversationOf(rows), finalized, skipped: null, caughtUpAt: 0 };
 }
@@ -201,7 +201,7 @@ export function safetyNumber(): SafetyNumber {
 export function startView(part: Partial<StartView> = {}): StartView {
   return {
     proposed: { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 },
-    invite: '',
+    inviteLink: '',
     isFromClipboard: false,
     error: null,
     version: '0.1.0',

@@ -532,9 +532,9 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       }),
     };
   },
-  invited: () => ({ app: firstView({ invite: inviteView().link ?? '' }) }),
+  invited: () => ({ app: firstView({ inviteLink: inviteView().link ?? '' }) }),
   'invited-elsewhere': () => ({
-    app: firstView({ invite: inviteView().link ?? '', isFromClipboard: true }),
+    app: firstView({ inviteLink: inviteView().link ?? '', isFromClipboard: true }),
     invite: ok({
       groupId: 'c0ffee',
       name: 'Lake weekend',

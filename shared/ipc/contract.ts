@@ -36,7 +36,7 @@ export type GroupRef = string;
 /** The form field that an error belongs to; null for the whole form. */
 export type FormField =
   | 'seed'
-  | 'invite'
+  | 'inviteLink'
   | 'code'
   | 'groupName'
   | 'name'
@@ -78,7 +78,7 @@ export type JoinForm = Inferred<typeof joinForm>;
 export interface StartView {
   readonly proposed: RequestedProfile;
   /** Invite that came from outside the app (a `lockstep://` link); empty if none. */
-  readonly invite: string;
+  readonly inviteLink: string;
   /** The invite was found on the clipboard at the app's first start. */
   readonly isFromClipboard: boolean;
   /** Why the last attempt failed. */
@@ -504,7 +504,7 @@ export const DEFAULT_SETTINGS: Settings = {
 /**
  * The conversation's current state with its new and changed rows. Of a large batch only the newest rows are included.
  */
-export interface RowsChange extends ConversationRows {
+export interface RowsUpdate extends ConversationRows {
   /** Messages that were pending and are now final. */
   readonly finalized: readonly MessageId[];
   /** New messages from other members that are omitted from `rows`; null if there are none. */
@@ -524,7 +524,7 @@ interface GroupEvents {
   'message-durable': PendingMessage;
   /** Pending messages that got a provisional position, came by mail, or are detached. */
   'message-pending': readonly PendingMessage[];
-  'rows-changed': RowsChange;
+  'rows-changed': RowsUpdate;
   'status-changed': PeerStatus;
   'presence-changed': PresenceView;
   /** The mail delivery state of the user's recent messages. Replaces the earlier list. */

@@ -38,7 +38,7 @@ describe.each(REQUEST_NAMES)('%s', (name) => {
 
 test.each<[RequestName, object]>([
   ['startGroup', { id: PEER_ID_MAX, port: 0, groupName: '' }],
-  ['joinGroup', { id: null, invite: 'lockstep://join/abc' }],
+  ['joinGroup', { id: null, inviteLink: 'lockstep://join/abc' }],
   ['selectGroup', { group: null }],
   ['sendText', { text: 'x'.repeat(TEXT_LENGTH_MAX), replyTo: message }],
   ['findMessages', { messages: Array.from({ length: 100 }, () => message) }],

@@ -60,7 +60,7 @@ export const joinForm = v.strictObject({
   /** `host:port` or `id:host:port`; empty when an invite is given. */
   seed: shortString,
   /** Invite link; empty when a seed is given. */
-  invite: link,
+  inviteLink: link,
   /** A short code that a member has read out; empty if another of the user's peers on this machine is a member. */
   code: shortString,
 });

@@ -53,8 +53,8 @@ export class Pacing {
   readyAt(task: MailTask, delayMs: number, now: number): number {
     const since = this.#dueSince.get(task) ?? now;
     this.#dueSince.set(task, since);
-    const isText = task === 'entries' || task === 'messages';
-    const isPaused = isText && !this.isPageHidden && now >= this.#lowLatencyUntil;
+    const hasMessages = task === 'entries' || task === 'messages';
+    const isPaused = hasMessages && !this.isPageHidden && now >= this.#lowLatencyUntil;
     // A hidden tab may be frozen at any moment, so the first receipt after hiding skips the pause between receipts.
     const isLastChance = this.isPageHidden && !this.#receipts.wasHidden;
     return Math.max(

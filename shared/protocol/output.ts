@@ -7,9 +7,10 @@
  */
 import type { ProtocolFrame, ProvisionalRun, Submit, Tentative } from './frames.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
-import { type ReplicaState, writable } from './state.ts';
+import type { ReplicaState } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
 import { framedBytes } from './wire/entry-codec.ts';
+import { writable } from './writable.ts';
 
 /** Output accumulated since the host's last `takeReady`. */
 export interface OutputBuffer {

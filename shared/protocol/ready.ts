@@ -102,7 +102,7 @@ export type Input =
     }
   /** `by` refuses this peer's connections because their histories have diverged. */
   | { readonly kind: 'refused-as-diverged'; readonly by: PeerId }
-  /** All members that have left permanently or were removed. Their votes are no longer awaited. */
+  /** All members that have left the group or were removed. Their votes are no longer awaited. */
   | { readonly kind: 'former-members'; readonly keys: ReadonlySet<PeerKey> }
   /** All learners, whenever they have changed. */
   | { readonly kind: 'learners'; readonly learners: readonly Learner[] }

@@ -372,10 +372,3 @@ function hex(value: number, digits: number): string {
 export function exponentialBackoffMs(ms: number, failures: number): number {
   return ms * 2 ** Math.min(failures, DOUBLINGS_MAX);
 }
-
-/** For the one module that may set a field of the state: the field's comment names it. */
-export function writable(s: ReplicaState): {
-  -readonly [Key in keyof ReplicaState]: ReplicaState[Key];
-} {
-  return s;
-}

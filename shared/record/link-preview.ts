@@ -41,7 +41,7 @@ const ADDRESS = /^https:\/\/[^\s/?#\\@]+(?:[/?#]\S*)?$/i;
  */
 const URL_CONTINUES = /^[.,;:!?_-]*[\p{L}\p{Nd}/%#&=+$@~]/u;
 
-/** How many characters after a URL are examined. The punctuation that ends a sentence is at most this long. */
+/** The look-ahead after a URL, in characters: enough to skip trailing punctuation. */
 const END_LENGTH = 8;
 
 /** Whether this preview is valid in a record. */

@@ -141,7 +141,7 @@ export type Payload =
   | { readonly kind: 'group-name'; readonly name: string }
   /** Renames the author. */
   | { readonly kind: 'member-name'; readonly name: string }
-  /** The author has left the group permanently. */
+  /** The author has left the group. It may return. */
   | { readonly kind: 'departure' }
   /** The author has created an invite. */
   | ({ readonly kind: 'invite' } & RecordedInvite)
@@ -227,7 +227,14 @@ function decodePayload(bytes: Uint8Array): Payload {
   const record = decodeRecord(bytes);
   if (record === null) return UNKNOWN;
   if (isErased(bytes)) return { kind: 'erased' };
-  const { content, type } = record;
+  if (record.type !== types.DELETION && record.type !== types.DEVICE_DELETION)
+    return decodeContent(record.type, record.content);
+  const message = deletionTargetOf(bytes);
+  return message === null ? UNKNOWN : { kind: 'deletion', message };
+}
+
+/** Decodes the content of a record that is no deletion. */
+export function decodeContent(type: number, content: Uint8Array): Payload {
   switch (type) {
     case types.TEXT: {
       const text = decodeUtf8(content);
@@ -247,11 +254,6 @@ function decodePayload(bytes: Uint8Array): Payload {
       return withKind('link-preview', decodeLinkPreview(content));
     case types.REDUCED_PICTURE:
       return withKind('reduced-picture', decodeReducedPicture(content));
-    case types.DELETION:
-    case types.DEVICE_DELETION: {
-      const message = deletionTargetOf(bytes);
-      return message === null ? UNKNOWN : { kind: 'deletion', message };
-    }
     case types.HIDING:
       return withKind('hiding', decodeHiding(content));
     case types.LIST_PICK:

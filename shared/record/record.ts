@@ -184,7 +184,7 @@ export function isAdmission(bytes: Uint8Array): boolean {
 }
 
 /** True for a removal or a retirement, which take effect as soon as they are seen. */
-export function isRemovalOrRetirement(bytes: Uint8Array): boolean {
+export function isExclusion(bytes: Uint8Array): boolean {
   return bytes[0] === REMOVAL || bytes[0] === RETIREMENT;
 }
 

@@ -149,7 +149,7 @@ export class FaultInjector {
     }
   }
 
-  /** Whether the host is on its own data folder and has not left the group permanently. */
+  /** Whether the host is on its own data folder and has not left the group. */
   #isOnOwnFolder({ folder, self }: Host): boolean {
     return folder === 'own' && !this.#departed.has(self.key);
   }

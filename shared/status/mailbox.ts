@@ -1,6 +1,4 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
-import { isInviteUsable } from '../model.ts';
-import { DAY_MS } from '../util/durations.ts';
 
 export interface InvitePreviewPin {
   /** The author's name. */
@@ -165,17 +163,6 @@ export type FileServerState =
 /** Whether the upload of the user's file has ended with a copy on a server. */
 export function isOnServer(mail: FileServerState | null | undefined): boolean {
   return (mail?.kind === 'stored' || mail?.kind === 'refused') && mail.copies > 0;
-}
-
-/** A join request that waits in the mailbox is still admitted for this long after its invite has ended. */
-export const INVITE_GRACE_MS = 3 * DAY_MS;
-
-/** Whether an invite is usable, or has ended within the grace. */
-export function isUsableWithinGrace(
-  invite: Parameters<typeof isInviteUsable>[0],
-  now: number,
-): boolean {
-  return isInviteUsable(invite, now - INVITE_GRACE_MS);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster/roster.ts';
 import {
   EMPTY_FOLD_STATE,
-  type FoldChange,
+  type FoldUpdate,
   foldEntries,
   NO_VERDICTS,
   foldStateAfter,
@@ -214,7 +214,7 @@ test('the rows do not depend on how the log is batched', () => {
   fc.assert(
     fc.property(fc.array(fc.array(told, { maxLength: 8 }), { maxLength: 6 }), (pieces) => {
       const log = story(...pieces.flat().map((content, n) => content(n)));
-      const changes: FoldChange[] = [];
+      const changes: FoldUpdate[] = [];
       let [state, from] = [EMPTY_FOLD_STATE, 0];
       for (const { length } of pieces) {
         const next = foldEntries(state, log.slice(from, from + length), () => true);

@@ -73,7 +73,7 @@ export function foldStateAfter(seq: Seq): FoldState {
 }
 
 /** What an entry does to the rows. */
-export type FoldChange =
+export type FoldUpdate =
   | { readonly kind: 'added'; readonly row: Row }
   /** A change of a message whose row exists or may come later. `seq` is that of the change's own entry. */
   | (MessageChange & { readonly seq: Seq });
@@ -87,7 +87,7 @@ type BatchState = FoldState & {
 /** The state after an entry, and the change of the rows. */
 interface FoldResult {
   readonly state: BatchState;
-  readonly change: FoldChange | null;
+  readonly change: FoldUpdate | null;
 }
 
 export const NO_VERDICTS: Verdicts = {
@@ -105,8 +105,8 @@ export function foldEntries(
   entries: readonly Entry[],
   hasValidSignature: SignatureCheck,
   verdicts = NO_VERDICTS,
-): { readonly state: FoldState; readonly changes: readonly FoldChange[] } {
-  const changes: FoldChange[] = [];
+): { readonly state: FoldState; readonly changes: readonly FoldUpdate[] } {
+  const changes: FoldUpdate[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
   let state: BatchState = {
     ...before,
@@ -197,7 +197,7 @@ function foldMessage(
       return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldRemovalOrRetirement(state, entry, payload, verdicts);
+      return foldExclusion(state, entry, payload, verdicts);
     case 'admission': {
       const who = personKeyFrom(payload.joiner);
       const isEffective = members.get(who)?.[0] === entry.seq;
@@ -225,7 +225,7 @@ function foldMessage(
 }
 
 /** A removal or retirement gets a row if it took effect, unless a person retires their own device. */
-function foldRemovalOrRetirement(
+function foldExclusion(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'removal' | 'retirement'>,

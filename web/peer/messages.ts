@@ -19,7 +19,7 @@ export interface PageInfo {
   /** Changes with the code of the worker. */
   readonly build: string;
   /** The invite link in the page's address. */
-  readonly invite: string | null;
+  readonly inviteLink: string | null;
   /** The name with which the user has accepted that invite on the site's invitation page. */
   readonly acceptedAs: string | null;
   /** The group of the notification that has opened the page, by ref or by id. */

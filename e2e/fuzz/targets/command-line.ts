@@ -67,7 +67,7 @@ function checkWords(input: FuzzInput): void {
     'a problem without words',
   );
   checkNumbers(app);
-  const { id, host, port, name, seeds, invite } = app;
+  const { id, host, port, name, seeds, inviteLink } = app;
   const options = checkOptions({
     data: 'here',
     id,
@@ -75,7 +75,7 @@ function checkWords(input: FuzzInput): void {
     port,
     name,
     seeds,
-    invite,
+    inviteLink,
     code: null,
     logger,
   });

@@ -105,7 +105,7 @@ const preferred = {
   ...identity,
   group: known.ref,
   link,
-  invite: '',
+  inviteLink: '',
   seed: '1:10.0.0.1:6001',
   digits: ['12345'],
   messages: [MESSAGE],

@@ -22,7 +22,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
       host: '127.0.0.1',
       port: 0,
       seeds: [],
-      invite: null,
+      inviteLink: null,
       code: null,
       name: 'Ann',
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },

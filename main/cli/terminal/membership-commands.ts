@@ -44,7 +44,7 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
       devices.invites().find(({ key }) => key === argument) ??
       membership.invites()[Number(argument) - 1];
     if (chosen === undefined) return usageError('/revoke takes a number of /invites');
-    const revoked = membership.revokeInvite({ invite: chosen.key });
+    const revoked = membership.revokeInvite({ inviteKey: chosen.key });
     return report(revoked, 'that invite lets nobody in any more');
   },
   '/remove': changeMember,

@@ -4,7 +4,7 @@
  * already final, so that it never disappears from the screen.
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
-import type { ConversationRows, ListNotice, RowsChange } from '../../../shared/ipc/contract.ts';
+import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
@@ -16,7 +16,7 @@ import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { TextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
-import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
+import type { TopicUpdate, ViewUpdate } from '../../view/view-messages.ts';
 import type { ViewHandle, ViewClient, ViewOptions } from '../../view/view-client.ts';
 import {
   IncomingMessages,
@@ -51,7 +51,7 @@ export interface ConversationDeps
 
 export type ConversationListener = UnreadCounterDeps['listener'] &
   IncomingMessagesDeps['listener'] & {
-    readonly onRowsChanged: (change: RowsChange) => void;
+    readonly onRowsChanged: (change: RowsUpdate) => void;
     readonly onListNotice: (notice: ListNotice) => void;
   };
 
@@ -77,7 +77,7 @@ export class Conversation {
   #topicRows: ConversationRows | null = null;
   /** Topic assignments that arrived before their messages. */
   readonly #topicAssignments: TopicAssignments = {};
-  /** See {@link RowsChange.caughtUpAt}. */
+  /** See {@link RowsUpdate.caughtUpAt}. */
   #caughtUpAt: Seq = 0;
   #newest: Row | null = null;
   #onProjected: () => void = () => undefined;
@@ -99,7 +99,7 @@ export class Conversation {
       showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
       isClosed: () => this.#closing !== null,
     });
-    const onChange = (change: ViewChange): void => this.#onChange(change);
+    const onChange = (change: ViewUpdate): void => this.#onChange(change);
     const read: ViewOptions['read'] = async (from) => ({
       ...(await deps.read(from)),
       arrivals: this.#arrivalContext,
@@ -283,12 +283,12 @@ export class Conversation {
     return known?.author ?? null;
   }
 
-  #onChange(change: ViewChange): void {
-    const { isRenumbered, newest, rowCount, rows, seq, topicChange, trailingSummary } = change;
+  #onChange(change: ViewUpdate): void {
+    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, trailingSummary } = change;
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
-    const isNewGeneration = isRenumbered || (topicChange === null && this.#topicRows !== null);
+    const isNewGeneration = isRenumbered || (topicUpdate === null && this.#topicRows !== null);
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const candidateRows = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(candidateRows, rowCount);
@@ -299,11 +299,11 @@ export class Conversation {
       : cached;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
-    if (topicChange === null) this.#topicRows = null;
+    if (topicUpdate === null) this.#topicRows = null;
     const update =
-      topicChange === null
+      topicUpdate === null
         ? { ...this.#allTopics, rows, skipped: change.skipped }
-        : this.#onTopicChange(topicChange, seq);
+        : this.#onTopicUpdate(topicUpdate, seq);
     const marks = { caughtUpAt: this.#caughtUpAt, readTo: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of change.listNotices) this.#deps.listener.onListNotice(notice);
@@ -312,7 +312,7 @@ export class Conversation {
   }
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */
-  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'caughtUpAt' | 'finalized'> {
+  #onTopicUpdate(change: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'finalized'> {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
     const before = isRenumbered ? null : this.#topicRows;
     const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];

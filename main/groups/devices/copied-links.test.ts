@@ -1,4 +1,4 @@
-import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { createInvite, formatInvite, bearerInviteOf } from '../../peer/keys/invite.ts';
 import { founder, testGroup } from '../../peer/keys/testing/groups.ts';
@@ -17,7 +17,7 @@ test('a copy revokes this device’s earlier ones while they still admit, also b
   const revoked = [];
   const peer = {
     devices: { invites: () => invites, makeInvite: async () => ok({ link: 'x?a&group=g' }) },
-    membership: { revokeInvite: async ({ invite }) => revoked.push(invite) },
+    membership: { revokeInvite: async ({ inviteKey }) => revoked.push(inviteKey) },
   };
   await makeCopiedLink({ peer, syncState: { offeredBy: [] }, status: { key: 'self' } });
   expect(revoked).toEqual(['open', 'in its grace']);

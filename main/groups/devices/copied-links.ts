@@ -3,8 +3,8 @@
  * same time as the Safari tab, so the two can't pair interactively. Any member admits a device that presents such a link, and there is
  * no confirmation step.
  */
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
-import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';

@@ -2,11 +2,11 @@
  * Retires the user's devices in all groups: a lost device by writing a retirement record in each group, and this device by leaving
  * them.
  */
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { statusQuorumOf } from '../../../shared/quorum-view.ts';
-import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { personCountOf, revokeDeviceInvites } from '../user/active-membership.ts';
 import { type DeviceContext, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';

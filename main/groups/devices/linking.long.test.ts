@@ -97,12 +97,14 @@ describe('linking', () => {
     await trickster.startGroup('Party');
     const forOneGroup = valueOf(await mallory.devices.makeInvite({ kind: 'link' })).link;
     for (const link of [await trickster.offerLink(), forOneGroup]) {
-      const invite = `Join us!\n${link.slice(0, 60)}\n${link.slice(60)}`;
+      const inviteLink = `Join us!\n${link.slice(0, 60)}\n${link.slice(60)}`;
       const refusal = { ok: false, error: { message: t.devices.request.notInvitation } };
-      expect(ada.session.startScreen.readInvite({ link: invite })).toMatchObject(refusal);
+      expect(ada.session.startScreen.readInvite({ link: inviteLink })).toMatchObject(refusal);
       const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
-      expect(await ada.session.startScreen.joinGroup({ ...form, invite })).toMatchObject(refusal);
-      await ada.session.startScreen.showInvite(invite);
+      expect(await ada.session.startScreen.joinGroup({ ...form, inviteLink })).toMatchObject(
+        refusal,
+      );
+      await ada.session.startScreen.showInvite(inviteLink);
       expect(ada.view.responder).toEqual({ kind: 'question', usesInternet: false });
       await ada.devices.requests.endLinking();
       expect([ada.view.responder, ada.manager.list()]).toEqual([null, []]);

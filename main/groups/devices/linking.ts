@@ -115,7 +115,7 @@ export class Linking {
   open(text: string): Result<null, FormError> {
     const { manager, pairing } = this.#deps;
     const links = parsePairingOrDeviceLinks(text);
-    if (!links.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: links.error });
+    if (!links.ok) return err({ field: 'inviteLink', code: 'BAD_INVITE', message: links.error });
     const { initiator, responder } = this.view;
     if (responder?.kind === 'waiting') return ok(null);
     const isOffering =

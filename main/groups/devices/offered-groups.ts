@@ -60,7 +60,7 @@ async function advanceOffer(
     .filter(
       ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
-  const isJoining = joinsTo(settingsStore, joinTargetOf({ invite: offer.invite })).length > 0;
+  const isJoining = joinsTo(settingsStore, joinTargetOf({ inviteLink: offer.invite })).length > 0;
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > memberships.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -82,7 +82,7 @@ async function join(
   const { deviceStore, host, onJoining, settingsStore } = deps;
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
-  const target = joinTargetOf({ invite, isDevice: true });
+  const target = joinTargetOf({ inviteLink: invite, isDevice: true });
   const start = storeJoin(deps, { ref, requested, target });
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
   deviceStore.spendInvite(link.bearerInvite.invite.key);

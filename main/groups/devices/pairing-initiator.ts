@@ -60,7 +60,7 @@ export class PairingInitiator {
   async start(): Promise<void> {
     const { pairing, prefix, reach } = this.#deps;
     const opened = await pairing.open({
-      invite: null,
+      inviteLink: null,
       usesNatTraversal: reach.usesNatTraversal,
       onEvent: (event) => {
         if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));

@@ -88,7 +88,7 @@ export class PairingResponder {
     this.#numberTimeout.within((link.relays === undefined ? 1 : 3) * CONFIRMATION_TIMEOUT_MS);
     this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
-      invite: formatInvite(link),
+      inviteLink: formatInvite(link),
       usesNatTraversal: null,
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {

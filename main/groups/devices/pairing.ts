@@ -28,7 +28,7 @@ const NO_INVITES: InviteStore = {
 
 export interface PairingOptions {
   /** The invite to join with; null founds the pairing group. */
-  readonly invite: string | null;
+  readonly inviteLink: string | null;
   readonly usesNatTraversal: boolean | null;
   readonly onEvent: (event: PeerEvent) => void;
   readonly onNote: (note: DeviceNote, author: PeerKey) => void;
@@ -74,8 +74,8 @@ export class Pairing {
 
   async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
     const { host, logger, openPeerHandle, settingsStore } = this.#deps;
-    const { usesNatTraversal, invite, onEvent, onNote } = options;
-    const id = invite === null ? FOUNDER_ID : randomJoinerId();
+    const { usesNatTraversal, inviteLink, onEvent, onNote } = options;
+    const id = inviteLink === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openPeerHandle(
       {
         data: settingsStore.folderOf(PAIRING_REF),
@@ -84,7 +84,7 @@ export class Pairing {
         port: 0,
         name: 'device',
         seeds: [],
-        invite,
+        inviteLink,
         code: null,
         usesNatTraversal,
         inviteStore: NO_INVITES,

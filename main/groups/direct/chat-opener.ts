@@ -87,7 +87,7 @@ export async function joinChat(
     ...(hasOptedOut && { relays: [] }),
   });
   const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
-  const join = { ref, requested, target: joinTargetOf({ invite }) };
+  const join = { ref, requested, target: joinTargetOf({ inviteLink: invite }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);
   if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOptedOut: true });

@@ -1,5 +1,5 @@
 /** An invite admits by mail for three days after its end, so it must stay revocable for that long. */
-import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { GroupInvites } from '../open-group/group-invites.ts';
 import { expect, test } from 'vitest';

@@ -1,8 +1,8 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
-import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';

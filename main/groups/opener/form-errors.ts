@@ -37,26 +37,26 @@ function fieldAndText(
   { id, port, host }: ProfileInError,
   { byInvite, withCode }: FormContext,
 ): readonly [FormField, string] {
-  const routeField = byInvite ? 'invite' : 'seed';
+  const targetField = byInvite ? 'inviteLink' : 'seed';
   switch (error.code) {
     case 'PORT_IN_USE':
       return ['port', t.form.portInUse(port)];
     case 'ID_TAKEN':
       return ['id', t.form.idTaken(id)];
     case 'INVITE_USED':
-      return byInvite ? ['invite', t.form.inviteUsed] : ['code', t.form.codeUsed];
+      return byInvite ? ['inviteLink', t.form.inviteUsed] : ['code', t.form.codeUsed];
     case 'INVITE_EXPIRED':
-      return byInvite ? ['invite', expiredText(error)] : ['code', t.form.codeWrong];
+      return byInvite ? ['inviteLink', expiredText(error)] : ['code', t.form.codeWrong];
     case 'INVITE_REVOKED':
-      return byInvite ? ['invite', t.form.inviteRevoked] : ['code', t.form.codeWrong];
+      return byInvite ? ['inviteLink', t.form.inviteRevoked] : ['code', t.form.codeWrong];
     case 'NOT_INVITED':
-      if (byInvite) return ['invite', t.form.inviteOutdated];
+      if (byInvite) return ['inviteLink', t.form.inviteOutdated];
       return ['code', withCode ? t.form.codeWrong : t.form.codeUnknown];
     case 'VERSION':
-      return [routeField, versionErrorText(error)];
+      return [targetField, versionErrorText(error)];
     case 'BAD_OPTION':
       if (error.reason !== undefined) return [null, reasonText(error.reason)];
-      return badOption(error.message, host, routeField);
+      return badOption(error.message, host, targetField);
     default:
       return [null, fatalErrorText(error)];
   }
@@ -76,17 +76,17 @@ function expiredText({ about }: PeerError): string {
 function badOption(
   message: string,
   host: string,
-  routeField: 'invite' | 'seed',
+  targetField: 'inviteLink' | 'seed',
 ): readonly [FormField, string] {
   if (message.startsWith('cannot listen')) {
     const isReserved = message.includes('EACCES');
     return isReserved ? ['port', t.form.portReserved] : ['host', t.form.hostElsewhere(host)];
   }
   if (message.includes('the code')) return ['code', t.form.codeBroken];
-  if (message.startsWith('an invite link begins')) return ['invite', t.invitation.none];
-  if (message.includes('invite link')) return ['invite', t.invitation.damaged];
+  if (message.startsWith('an invite link begins')) return ['inviteLink', t.invitation.none];
+  if (message.includes('invite link')) return ['inviteLink', t.invitation.damaged];
   if (/has no valid (host|port|id)|is not HOST:PORT/.test(message))
-    return [routeField, t.form.addressWrong];
+    return [targetField, t.form.addressWrong];
   const { makeWritable, title } = t.failures.data;
   if (message.startsWith('The data folder')) return [null, `${title}. ${makeWritable}`];
   // Only command-line options get here, and the command line is English.

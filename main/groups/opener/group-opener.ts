@@ -193,7 +193,7 @@ export class GroupOpener implements GroupLifecycle {
         ...peerOptionsOf(target),
         logger,
         readMark,
-        staysOpenAfterRemoval: true,
+        staysOpenIfExcluded: true,
         ...(target.kind === 'invite' && { earlyMessages }),
         ...(fork && { fork }),
         ...(attempt.params.isDirect === true && { isDirect: true }),
@@ -201,7 +201,7 @@ export class GroupOpener implements GroupLifecycle {
       (event) => this.#onPeerEvent(attempt, event),
       // The invite supplies the group's name until the log's first entries have arrived.
       (status) =>
-        amendStatus({ ...status, groupName: status.groupName || (target.link?.name ?? '') }),
+        amendStatus({ ...status, groupName: status.groupName || (target.parsedLink?.name ?? '') }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;

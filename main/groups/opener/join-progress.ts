@@ -68,7 +68,7 @@ export class JoinProgress {
 
   #applyUnreachable(error: PeerError): boolean {
     // Ignore a wrong host if the invite also has a DHT address, because a wrong local address fails before the DHT has answered.
-    const seeds = this.#params.target.link?.seeds ?? [];
+    const seeds = this.#params.target.parsedLink?.seeds ?? [];
     if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;

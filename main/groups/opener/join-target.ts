@@ -8,39 +8,47 @@ export type JoinTarget = Pick<PeerOptions, 'code' | 'seeds'> & {
   /** The group id in `link`, hex. */
   readonly groupId: string | null;
 } & (
-    | { readonly kind: 'address'; readonly url: null; readonly link: null }
+    | { readonly kind: 'address'; readonly inviteLink: null; readonly parsedLink: null }
     | {
         /** `device` is for a link from another of the user's devices, never for what the user has typed. */
         readonly kind: 'invite' | 'device';
-        readonly url: string;
+        readonly inviteLink: string;
         /** Null if `url` is malformed; the peer reports the error. */
-        readonly link: ParsedInviteLink | null;
+        readonly parsedLink: ParsedInviteLink | null;
       }
   );
 
-type StoredTarget = Pick<StoredJoin, 'code' | 'invite' | 'isDevice' | 'seeds'>;
-type PeerTarget = Pick<PeerOptions, 'code' | 'deviceLink' | 'invite' | 'seeds'>;
+type StoredTarget = Pick<StoredJoin, 'code' | 'inviteLink' | 'isDevice' | 'seeds'>;
+type PeerTarget = Pick<PeerOptions, 'code' | 'deviceLink' | 'inviteLink' | 'seeds'>;
 
 export function joinTargetOf(fields: Partial<StoredTarget>): JoinTarget {
-  const { code = null, invite: url = null, isDevice, seeds = [] } = fields;
-  if (url === null) return { kind: 'address', seeds, code, url, link: null, groupId: null };
-  const asInvite = parseInvite(url);
-  const parsed = asInvite.ok ? asInvite : parseDeviceLink(url);
-  const link = parsed.ok ? parsed.value : null;
+  const { code = null, inviteLink = null, isDevice, seeds = [] } = fields;
+  if (inviteLink === null)
+    return { kind: 'address', seeds, code, inviteLink, parsedLink: null, groupId: null };
+  const asInvite = parseInvite(inviteLink);
+  const parsed = asInvite.ok ? asInvite : parseDeviceLink(inviteLink);
+  const parsedLink = parsed.ok ? parsed.value : null;
   const kind = isDevice === true ? 'device' : 'invite';
-  return { kind, seeds, code, url, link, groupId: link && hexOf(link.groupId) };
+  return {
+    kind,
+    seeds,
+    code,
+    inviteLink,
+    parsedLink,
+    groupId: parsedLink && hexOf(parsedLink.groupId),
+  };
 }
 
-export function storedTargetOf({ code, kind, seeds, url }: JoinTarget): StoredTarget {
-  return { seeds, invite: url, code, ...(kind === 'device' && { isDevice: true }) };
+export function storedTargetOf({ code, kind, seeds, inviteLink }: JoinTarget): StoredTarget {
+  return { seeds, inviteLink, code, ...(kind === 'device' && { isDevice: true }) };
 }
 
-export function peerOptionsOf({ code, kind, seeds, url }: JoinTarget): PeerTarget {
-  if (kind === 'device') return { seeds, code, invite: null, deviceLink: url };
-  return { seeds, code, invite: url };
+export function peerOptionsOf({ code, kind, seeds, inviteLink }: JoinTarget): PeerTarget {
+  if (kind === 'device') return { seeds, code, inviteLink: null, deviceLink: inviteLink };
+  return { seeds, code, inviteLink };
 }
 
 /** Whether the join request also goes to the mailbox: the link names relays. */
-export function isByMail({ link }: JoinTarget): boolean {
-  return link?.relays !== undefined;
+export function isByMail({ parsedLink }: JoinTarget): boolean {
+  return parsedLink?.relays !== undefined;
 }

@@ -7,7 +7,7 @@ import type { GroupSettings } from '../settings/settings-schema.ts';
 /** Form values that are known before the user types. */
 export interface Prefill extends Partial<RequestedProfile> {
   /** The invite link that the app was launched with or found on the clipboard. */
-  readonly invite?: string;
+  readonly inviteLink?: string;
   /** The invite link came from the clipboard. */
   readonly isFromClipboard?: boolean;
 }

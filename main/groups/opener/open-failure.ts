@@ -33,6 +33,6 @@ export async function openFailureOf(
   return {
     error: formErrorFor(error, profile, context, freePort),
     prefill: prefillOf(params),
-    deviceLink: target.kind === 'device' ? target.url : null,
+    deviceLink: target.kind === 'device' ? target.inviteLink : null,
   };
 }

@@ -60,7 +60,7 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
 }
 
 export function joinParams(requested: RequestedProfile, target: JoinTarget): OpenParams {
-  const seeds = [...target.seeds, ...(target.link?.seeds ?? [])];
+  const seeds = [...target.seeds, ...(target.parsedLink?.seeds ?? [])];
   return {
     target,
     groupName: null,
@@ -110,16 +110,19 @@ export function prefillOf({ isIdUserTyped, profile, target }: OpenParams): Prefi
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...requested, invite: target.kind === 'invite' ? target.url : '' };
+  return { ...requested, inviteLink: target.kind === 'invite' ? target.inviteLink : '' };
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
-export function inviteSummary({ link, url }: JoinTarget): NonNullable<JoiningPhase['invited']> {
-  if (link === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, bearerInvite } = link;
+export function inviteSummary({
+  parsedLink,
+  inviteLink,
+}: JoinTarget): NonNullable<JoiningPhase['invited']> {
+  if (parsedLink === null) return { by: '', to: '', until: 0 };
+  const { by = '', name, people, bearerInvite } = parsedLink;
   // The maker of a device link is the user.
   return {
-    by: hasDeviceInvite(url) ? '' : by,
+    by: hasDeviceInvite(inviteLink) ? '' : by,
     to: name,
     ...(people && { people }),
     until: bearerInvite.invite.until,

@@ -25,7 +25,7 @@ const options: PeerOptions = {
   host: '192.0.2.7',
   port: 6001,
   seeds: [],
-  invite: null,
+  inviteLink: null,
   code: null,
   name: 'Ada',
   logger: createLogger({ level: 'silent' }),

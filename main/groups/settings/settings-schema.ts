@@ -17,7 +17,7 @@ import type { Inferred } from '../../../shared/util/inferred.ts';
 import * as v from 'valibot';
 import { fromFormat, type InCode, toFormat } from '../../../shared/util/rename-keys.ts';
 
-/** The file's keys, at its top level, in a group and in the user's settings, where they differ from the names in the code. */
+/** The file's keys, at its top level, in a group, a join and the user's settings, where they differ from the names in the code. */
 const NAMES = {
   draftTargets: 'aims',
   windowBounds: 'place',
@@ -32,13 +32,14 @@ const NAMES = {
   typingIndicators: 'showWriting',
   readReceipts: 'showReading',
   diskQuotaGb: 'fileRoom',
+  inviteLink: 'invite',
 } as const;
 
 /** A stored group: enough to reopen it, and to list it before it is open. */
 export type GroupSettings = InCode<Inferred<typeof groupSchema>, typeof NAMES>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
-export type StoredJoin = Inferred<typeof joinSchema>;
+export type StoredJoin = InCode<Inferred<typeof joinSchema>, typeof NAMES>;
 
 /** Another member's state when last online. `LastSeen` describes the fields that the renderer gets. */
 export type LastKnownMember = GroupSettings['people'][string];
@@ -53,8 +54,12 @@ export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
 export type SettingsJson = Inferred<typeof settingsContentSchema>;
 
 /** The content of the settings file, with the code's names. */
-export type SettingsContent = InCode<Omit<SettingsJson, 'groups' | 'settings'>, typeof NAMES> & {
+export type SettingsContent = InCode<
+  Omit<SettingsJson, 'groups' | 'joins' | 'settings'>,
+  typeof NAMES
+> & {
   readonly settings: Settings;
+  readonly joins: readonly StoredJoin[];
   readonly groups: readonly GroupSettings[];
 };
 
@@ -231,11 +236,16 @@ export const emptySettingsJson: SettingsJson = {
 
 export function settingsFromJson(json: SettingsJson): SettingsContent {
   const groups = json.groups.map((stored) => fromFormat(stored, NAMES));
-  return fromFormat({ ...json, groups, settings: fromFormat(json.settings, NAMES) }, NAMES);
+  const joins = json.joins.map((join) => fromFormat(join, NAMES));
+  return fromFormat({ ...json, groups, joins, settings: fromFormat(json.settings, NAMES) }, NAMES);
 }
 
 /** Keeps the order of the keys, on which `withoutUnsent` in settings-file.ts relies. */
 export function settingsToJson(content: SettingsContent): SettingsJson {
   const groups = content.groups.map((stored) => toFormat(stored, NAMES));
-  return toFormat({ ...content, groups, settings: toFormat(content.settings, NAMES) }, NAMES);
+  const joins = content.joins.map((join) => toFormat(join, NAMES));
+  return toFormat(
+    { ...content, groups, joins, settings: toFormat(content.settings, NAMES) },
+    NAMES,
+  );
 }

@@ -21,7 +21,7 @@ import type {
   WindowBounds,
 } from './settings-schema.ts';
 
-export type GroupChange = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
+export type GroupSettingsPatch = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const WRITE_DELAY_MS = 250;
@@ -147,7 +147,7 @@ export class SettingsStore {
   }
 
   /** Updates a known group, with a delayed write: a crash may lose the change. */
-  updateGroupLater(ref: GroupRef, change: GroupChange): void {
+  updateGroupLater(ref: GroupRef, change: GroupSettingsPatch): void {
     const known = this.group(ref);
     if (known === null) return;
     const changed = { ...known, ...change };
@@ -161,7 +161,7 @@ export class SettingsStore {
   }
 
   /** Updates a known group. Writes synchronously. */
-  updateGroupNow(ref: GroupRef, change: GroupChange): void {
+  updateGroupNow(ref: GroupRef, change: GroupSettingsPatch): void {
     const known = this.group(ref);
     if (known !== null) this.saveGroup({ ...known, ...change });
   }

@@ -53,5 +53,5 @@ export async function revokeDeviceInvites(
   shouldRevoke: (invite: InviteView) => boolean,
 ): Promise<void> {
   for (const invite of peer.devices.invites())
-    if (shouldRevoke(invite)) await peer.membership.revokeInvite({ invite: invite.key });
+    if (shouldRevoke(invite)) await peer.membership.revokeInvite({ inviteKey: invite.key });
 }

@@ -43,7 +43,7 @@ interface OwningWindow {
 }
 
 function deviceLinkError(): FormError {
-  return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
+  return { field: 'inviteLink', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
 }
 
 export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
@@ -59,7 +59,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
     this.#view = {
       proposed,
-      invite: '',
+      inviteLink: '',
       isFromClipboard: false,
       error: null,
       version: deps.version,
@@ -84,13 +84,13 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async joinGroup({
     seed,
-    invite,
+    inviteLink,
     code,
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
-    if (isDeviceOrPairingLink(invite)) return err(deviceLinkError());
+    if (isDeviceOrPairingLink(inviteLink)) return err(deviceLinkError());
     const seeds = seed === '' ? [] : [seed];
-    const target = joinTargetOf({ seeds, invite: invite || null, code: code || null });
+    const target = joinTargetOf({ seeds, inviteLink: inviteLink || null, code: code || null });
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return ok(null);
     return this.#join(requested, target);
   }
@@ -121,7 +121,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   /** Prefills the start screen to rejoin a group as a new member. */
   prefillRejoin({ group }: Args<'prefillRejoin'>): null {
     const link = this.#deps.manager.get(group)?.openGroup?.invites.rejoinLink() ?? null;
-    if (link !== null) this.showForm({ invite: link });
+    if (link !== null) this.showForm({ inviteLink: link });
     return null;
   }
 
@@ -131,7 +131,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const invite = parseInvite(link);
     if (!invite.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
-      return err({ field: 'invite', code: 'BAD_INVITE', message });
+      return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
     const { by = '', groupId, name, people, relays, seeds } = invite.value;
     const existingGroup = this.#deps.manager.findByInvite(link)?.ref ?? null;
@@ -149,8 +149,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   /** Shows the start screen with prefilled values and the last attempt's error. */
   showForm(prefill: Prefill, error: FormError | null = null): void {
     this.#prefill = { ...this.#prefill, isFromClipboard: false, ...prefill };
-    const { invite = '', isFromClipboard = false } = this.#prefill;
-    this.#view = { ...this.#view, invite, isFromClipboard, error };
+    const { inviteLink = '', isFromClipboard = false } = this.#prefill;
+    this.#view = { ...this.#view, inviteLink, isFromClipboard, error };
     this.#window.select(null);
   }
 
@@ -158,32 +158,33 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A device or pairing
    * link only opens a confirmation.
    */
-  async showInvite(invite: string): Promise<void> {
-    if (isDeviceOrPairingLink(invite)) {
-      const opened = await this.#deps.user.devices.requests.beginLinking({ link: invite });
+  async showInvite(inviteLink: string): Promise<void> {
+    if (isDeviceOrPairingLink(inviteLink)) {
+      const opened = await this.#deps.user.devices.requests.beginLinking({ link: inviteLink });
       if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
       else if (this.#window.selected === null) this.showForm({});
       return;
     }
-    const target = joinTargetOf({ invite });
+    const target = joinTargetOf({ inviteLink });
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return;
     // Reuses the name from an unfinished join to the same group.
     const [older] = joinsTo(this.#deps.settingsStore, target);
-    this.showForm({ invite, ...(older && { name: older.name }) });
+    this.showForm({ inviteLink, ...(older && { name: older.name }) });
   }
 
   /**
    * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
    * Both have explained what joining implies.
    */
-  async joinWithName(invite: string, name: string): Promise<void> {
+  async joinWithName(inviteLink: string, name: string): Promise<void> {
     if (name === '') {
-      if (!(await this.#showGroupOf(joinTargetOf({ invite })))) this.showForm({ name, invite });
+      if (!(await this.#showGroupOf(joinTargetOf({ inviteLink }))))
+        this.showForm({ name, inviteLink });
       return;
     }
-    const form = { ...this.#view.proposed, name, seed: '', invite, code: '' };
+    const form = { ...this.#view.proposed, name, seed: '', inviteLink, code: '' };
     const joined = await this.joinGroup(form);
-    if (!joined.ok) this.showForm({ name, invite }, joined.error);
+    if (!joined.ok) this.showForm({ name, inviteLink }, joined.error);
   }
 
   /** Returns to the form after a failed join, with the error at its field. */
@@ -237,7 +238,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const opened = await start(ref, mayUseOtherPort);
     if (!opened.ok) return opened;
     this.#prefill = {};
-    this.#view = { ...this.#view, invite: '', error: null };
+    this.#view = { ...this.#view, inviteLink: '', error: null };
     // If the user has selected another group meanwhile, it stays selected.
     if (this.#window.selected === selectedBefore) this.#window.select(ref);
     return opened;
@@ -247,11 +248,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
    * with the invite's seeds.
    */
-  async #showGroupOf({ link, url }: JoinTarget): Promise<boolean> {
-    const session = this.#deps.manager.findByInvite(url ?? '');
+  async #showGroupOf({ parsedLink, inviteLink }: JoinTarget): Promise<boolean> {
+    const session = this.#deps.manager.findByInvite(inviteLink ?? '');
     if (session === null) return false;
     this.#window.select(session.ref);
-    if (!session.hasConnectedPeer) await session.opener.reopenGroup({ seeds: link?.seeds ?? [] });
+    if (!session.hasConnectedPeer)
+      await session.opener.reopenGroup({ seeds: parsedLink?.seeds ?? [] });
     return true;
   }
 }

@@ -4,6 +4,7 @@
  * accepted provisionally, and the admission is validated again when it commits.
  */
 import { hasLearnerFlag } from '../../../shared/features.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -17,7 +18,6 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster/roster.ts';
-import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
@@ -28,7 +28,7 @@ import { type Credentials, verifyInviteChain } from '../network/connection/crede
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
 import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
-import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
+import { encodeExclusionEvidence, VOUCHERS_MAX } from './exclusion-evidence.ts';
 
 /**
  * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
@@ -286,7 +286,7 @@ export class AdmissionControl {
     const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
     return {
       ...REFUSALS.removed,
-      evidence: encodeRemovalEvidence({ message: removal, isFinal, vouchers }),
+      evidence: encodeExclusionEvidence({ message: removal, isFinal, vouchers }),
     };
   }
 

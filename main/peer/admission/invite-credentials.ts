@@ -21,7 +21,7 @@ import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../network/c
 import { RecordVerifier } from '../record/verification.ts';
 
 export interface JoinSecrets {
-  readonly inviteLink: ParsedInviteLink | null;
+  readonly parsedLink: ParsedInviteLink | null;
   /** In the form of `parseJoinCode`. */
   readonly code: string | null;
 }
@@ -47,13 +47,13 @@ export class InviteCredentials {
 
   /** The group id in the invite link; null without a link. */
   get groupId(): Uint8Array | null {
-    return this.#given.inviteLink?.groupId ?? null;
+    return this.#given.parsedLink?.groupId ?? null;
   }
 
   /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
   async keys(): Promise<readonly Uint8Array[]> {
-    const { code, inviteLink } = this.#given;
-    if (inviteLink !== null) return [inviteLink.groupId];
+    const { code, parsedLink } = this.#given;
+    if (parsedLink !== null) return [parsedLink.groupId];
     if (code !== null) {
       this.#derivingCodeKeys ??= deriveJoinCodeKeys(code);
       this.#codeKeys = await this.#derivingCodeKeys;
@@ -72,10 +72,10 @@ export class InviteCredentials {
       return { kind: 'join-code', signature };
     }
     const invite =
-      this.#given.inviteLink ??
+      this.#given.parsedLink ??
       this.#localInvites.find(({ groupId }) => bytesEqual(groupId, knock));
     const { bearerInvite } = must(invite, 'an accepted key belongs to an invite');
-    const person = this.#given.inviteLink?.person;
+    const person = this.#given.parsedLink?.person;
     return {
       kind: 'invited',
       admission: admissionFor(bearerInvite, this.#identity),
@@ -109,15 +109,15 @@ export class InviteCredentials {
     { code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>,
     now: number,
   ): boolean {
-    const { inviteLink } = this.#given;
-    if (inviteLink !== null && code === 'INVITE_EXPIRED') {
-      const { until } = inviteLink.bearerInvite.invite;
+    const { parsedLink } = this.#given;
+    if (parsedLink !== null && code === 'INVITE_EXPIRED') {
+      const { until } = parsedLink.bearerInvite.invite;
       return until !== 0 && now > until;
     }
     if (
-      inviteLink !== null &&
+      parsedLink !== null &&
       code === 'NOT_INVITED' &&
-      !isSignedByMaker(inviteLink.bearerInvite.invite)
+      !isSignedByMaker(parsedLink.bearerInvite.invite)
     )
       return true;
     return (
@@ -129,12 +129,12 @@ export class InviteCredentials {
   }
 
   #heldInvites(): readonly InviteToCheck[] {
-    const { inviteLink } = this.#given;
+    const { parsedLink } = this.#given;
     if (this.#codeKeys !== null) {
       const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
       return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
     }
-    const invites = inviteLink === null ? this.#localInvites : [inviteLink];
+    const invites = parsedLink === null ? this.#localInvites : [parsedLink];
     return invites.map(({ groupId, bearerInvite }) => ({ groupId, invite: bearerInvite.invite }));
   }
 }

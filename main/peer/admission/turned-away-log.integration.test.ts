@@ -11,17 +11,17 @@ import {
 } from '../testing/peers.ts';
 import { expect, test } from 'vitest';
 
-async function isRefused(name: string, invite: string): Promise<void> {
-  const { events } = await openTestPeer(3, { invite, name });
+async function isRefused(name: string, inviteLink: string): Promise<void> {
+  const { events } = await openTestPeer(3, { inviteLink, name });
   await until(() => expect(events.map(({ kind }) => kind)).toContain('error'));
 }
 
 test('the inviter learns whom her full invite has refused, unless the link is forged, revoked or a removed member’s', async () => {
   const { events, peer: ada } = await startPeer(9);
   const full = await linkOf(ada);
-  const { peer: ben } = await startVoter(2, { invite: full });
+  const { peer: ben } = await startVoter(2, { inviteLink: full });
   const revoked = valueOf(await ada.membership.makeInvite({ until: 0, uses: 1 }));
-  await finalAt(ada, ada.membership.revokeInvite({ invite: revoked.key }));
+  await finalAt(ada, ada.membership.revokeInvite({ inviteKey: revoked.key }));
   await isRefused('Revoked', revoked.link);
   const real = valueOf(parseInvite(full));
   const invite = {

@@ -56,7 +56,7 @@ test('a clock that is hours ahead voids no admission, and postpones no removal',
   setClock(0);
   await finalAt(ada, await sent);
   const { link } = valueOf(await ada.membership.makeInvite({ until: Date.now() + HOUR, uses: 1 }));
-  const { peer: cy } = await startPeer(1, { invite: link });
+  const { peer: cy } = await startPeer(1, { inviteLink: link });
   await finalAt(ada, await say(cy, 'I am in'));
   const removal = valueOf(await ada.membership.removeMember({ who: cy.status().key }));
   expect(await timeOf(ada, removal)).toBeLessThanOrEqual(Date.now());

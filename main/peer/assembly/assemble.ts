@@ -49,7 +49,7 @@ import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
-import { OwnRemoval } from '../services/own-removal.ts';
+import { OwnExclusion } from '../services/own-exclusion.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { ReadReceipts } from '../services/read-receipts.ts';
 import { RecentMessagesExchange } from '../services/recent-exchange.ts';
@@ -91,7 +91,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const lifecycle: Lifecycle = new Lifecycle(logger, {
     onEvent,
     close: () => void shutdown.close(),
-    stopAsRemoved: () => shutdown.stopAsRemoved(),
+    stopAsExcluded: () => shutdown.stopAsExcluded(),
   });
   const runner: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
@@ -186,8 +186,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...groupParts,
     isLearner: options.learner === true,
   });
-  const ownRemoval = new OwnRemoval(groupParts);
-  const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownRemoval });
+  const ownExclusion = new OwnExclusion(groupParts);
+  const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
   const recentSource = new RecentMessagesSource(groupParts);
   const recentExchange = new RecentMessagesExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
@@ -206,7 +206,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...groupParts,
     accessEnforcer,
     files,
-    ownRemoval,
+    ownExclusion,
     recentExchange,
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),
@@ -235,7 +235,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...services,
     folder,
     greetings,
-    inviteLink: checkedOptions.inviteLink,
+    parsedLink: checkedOptions.parsedLink,
     mailboxOptions: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
     loadPushSender: pushSender.load,

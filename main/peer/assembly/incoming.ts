@@ -139,12 +139,12 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { forkAnnouncements, ownRemoval, refusalHandler }: IncomingDeps,
+  { forkAnnouncements, ownExclusion, refusalHandler }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
   const { code, evidence } = refused;
   if (evidence !== undefined && code === 'GONE_ON') forkAnnouncements.receive(evidence);
-  else if (evidence === undefined || code !== 'REMOVED' || !ownRemoval.applyEvidence(evidence)) {
+  else if (evidence === undefined || code !== 'REMOVED' || !ownExclusion.applyEvidence(evidence)) {
     refusalHandler.handle(refused);
   }
 }

@@ -38,7 +38,7 @@ function optionsOn({ folder = temporaryFolder(), change, persisted }: Disk, port
     host: '127.0.0.1',
     port,
     seeds: [],
-    invite: null,
+    inviteLink: null,
     code: null,
     name: null,
     inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
@@ -227,7 +227,7 @@ test('the group and its members keep their newest names across a restart', async
     const options = {
       ...optionsOn({ folder: folders[at] }),
       id: at + 1,
-      invite,
+      inviteLink: invite,
       groupName: 'Lake',
     };
     const opened = await openPeer(options, () => told());
@@ -300,7 +300,7 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
   const inApp = await openPeer(
-    { ...optionsOn({ folder }), staysOpenAfterRemoval: true },
+    { ...optionsOn({ folder }), staysOpenIfExcluded: true },
     () => undefined,
   );
   expect(inApp.ok).toBe(true);
@@ -310,14 +310,14 @@ test('a peer that has left for good reopens only in the app, and an empty text i
 test('a removed peer stays readable, and can send nothing', async () => {
   const ada = await openPeer({ ...optionsOn({}), id: 9 }, () => {});
   if (!ada.ok) throw new Error(ada.error.message);
-  const invite = await inviteBy(ada.value);
+  const inviteLink = await inviteBy(ada.value);
   let hears = (_event: PeerEvent): void => {};
   const removed = new Promise<PeerEvent>((resolve) => {
     hears = resolve;
   });
   const folder = temporaryFolder();
-  const options = { ...optionsOn({ folder }), id: 2, staysOpenAfterRemoval: true };
-  const eve = await openPeer({ ...options, invite }, (event) => {
+  const options = { ...optionsOn({ folder }), id: 2, staysOpenIfExcluded: true };
+  const eve = await openPeer({ ...options, inviteLink }, (event) => {
     if (event.kind !== 'status') return;
     const self = event.status.members.find(({ key }) => key === event.status.key);
     if (self?.voter === true) void ada.value.membership.removeMember({ who: self.key });
@@ -347,7 +347,7 @@ test.each([false, true])(
     });
     if (!ada.ok) throw new Error(ada.error.message);
     const { membership } = ada.value;
-    const invite = await inviteBy(ada.value);
+    const inviteLink = await inviteBy(ada.value);
     await inviteBy(ada.value);
     await membership.makeInvite({ until: 1, uses: 0 });
     const isOver = new Promise<void>((resolve) => {
@@ -361,7 +361,7 @@ test.each([false, true])(
         }
       };
     });
-    const eve = await openPeer({ ...optionsOn({}), id: 2, invite }, () => {});
+    const eve = await openPeer({ ...optionsOn({}), id: 2, inviteLink }, () => {});
     if (!eve.ok) throw new Error(eve.error.message);
     await isOver;
     // The removal holds before it is stored, and the rest soon after it.
@@ -389,7 +389,7 @@ test('a member’s features are known to the others, also while it is offline', 
       return said?.kind === 'features' ? [said.features] : [];
     });
   const later = { id: 2, features: polls };
-  let ben = await open({ ...later, invite: await inviteBy(ada) }, bens);
+  let ben = await open({ ...later, inviteLink: await inviteBy(ada) }, bens);
   await expect.poll(told).toEqual([polls]);
   expect(bensInStatus()).toBe(polls);
   await ben.stop();
@@ -424,8 +424,8 @@ test('an invite link names other members’ addresses, also of offline ones', as
       told();
     });
   await until(1);
-  const invite = await inviteBy(founder.value);
-  const joiner = await openPeer({ ...optionsOn({}), id: 2, invite }, () => {});
+  const inviteLink = await inviteBy(founder.value);
+  const joiner = await openPeer({ ...optionsOn({}), id: 2, inviteLink }, () => {});
   if (!joiner.ok) throw new Error(joiner.error.message);
   await until(2);
   await joiner.value.stop();
@@ -443,10 +443,10 @@ test('an address in an invite at which another group answers is skipped', async 
   }
   const [another = '', theOne = ''] = await Promise.all(groups.map(inviteBy));
   const [seed = ''] = /&seed=[^&]*/.exec(another) ?? [];
-  const invite = theOne.replace('&seed=', `${seed}&seed=`);
+  const inviteLink = theOne.replace('&seed=', `${seed}&seed=`);
   const events: PeerEvent[] = [];
   const joined = new Promise<void>((resolve) => {
-    void openPeer({ ...optionsOn({}), id: 2, invite }, (event) => {
+    void openPeer({ ...optionsOn({}), id: 2, inviteLink }, (event) => {
       events.push(event);
       if (event.kind === 'ready' || event.kind === 'closed') resolve();
     }).then((opened) => opened.ok && groups.push(opened.value));

@@ -22,7 +22,7 @@ export class RecordApplier {
    * must precede `cascadingDeletion`, which asks the store whether a message is erased.
    */
   readonly #messageListeners: readonly MessageListener[];
-  readonly #textListeners: readonly MessageListener[];
+  readonly #plainTextListeners: readonly MessageListener[];
   /** Called in this order once a turn's records are applied, and before the `final` and `status` events are emitted. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
@@ -45,7 +45,9 @@ export class RecordApplier {
       deps.recentSource,
       deps.cascadingDeletion,
     ];
-    this.#textListeners = this.#messageListeners.filter(({ wantsPlainTexts }) => wantsPlainTexts);
+    this.#plainTextListeners = this.#messageListeners.filter(
+      ({ wantsPlainTexts }) => wantsPlainTexts,
+    );
     this.#afterTurnListeners = [
       deps.detachedMessages,
       deps.accessEnforcer,
@@ -98,8 +100,8 @@ export class RecordApplier {
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
-    const isText = recordTypeOf(message.body) === TEXT;
-    const listeners = isText ? this.#textListeners : this.#messageListeners;
+    const isPlainText = recordTypeOf(message.body) === TEXT;
+    const listeners = isPlainText ? this.#plainTextListeners : this.#messageListeners;
     for (const listener of listeners) listener.apply(message, arrival);
   }
 

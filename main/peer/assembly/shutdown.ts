@@ -56,10 +56,10 @@ export class Shutdown {
     lifecycle.fail(error);
   }
 
-  /** Call when this peer is removed or retired. It becomes read-only with `staysOpenAfterRemoval`, and otherwise fails with REMOVED. */
-  stopAsRemoved(): void {
+  /** Call when this peer is removed or retired. It becomes read-only with `staysOpenIfExcluded`, and otherwise fails with REMOVED. */
+  stopAsExcluded(): void {
     const { group, lifecycle, options, status } = this.#deps;
-    if (options.staysOpenAfterRemoval === true) {
+    if (options.staysOpenIfExcluded === true) {
       this.#becomeReadOnly();
       return;
     }

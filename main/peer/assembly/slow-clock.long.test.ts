@@ -54,7 +54,7 @@ test('a newcomer hears when the invite ended, and that a clock may be the cause'
     host: '127.0.0.1',
     port: 0,
     seeds: [],
-    invite: link,
+    inviteLink: link,
     code: null,
     name: null,
     inviteStore: NO_INVITES,

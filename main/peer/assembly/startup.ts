@@ -59,7 +59,7 @@ export class Startup {
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
-    if (group.roster.departed.has(group.self) && options.staysOpenAfterRemoval !== true)
+    if (group.roster.departed.has(group.self) && options.staysOpenIfExcluded !== true)
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;
@@ -70,8 +70,8 @@ export class Startup {
     const { knownGroup } = group;
     if (knownGroup === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
-      if (checkedOptions.inviteLink !== null)
-        network.discover(checkedOptions.inviteLink.groupId, null);
+      if (checkedOptions.parsedLink !== null)
+        network.discover(checkedOptions.parsedLink.groupId, null);
     } else if (isFounder) {
       await this.#foundGroup(knownGroup);
     } else if (durable !== null) {
@@ -111,8 +111,8 @@ export class Startup {
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */
   #isFounder(): boolean {
     const { checkedOptions, group, metadata } = this.#deps;
-    const { code, inviteLink, seeds } = checkedOptions;
-    if (group.knownGroup !== null || inviteLink !== null || code !== null) return false;
+    const { code, parsedLink, seeds } = checkedOptions;
+    if (group.knownGroup !== null || parsedLink !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
       return (

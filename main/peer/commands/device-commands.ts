@@ -40,7 +40,7 @@ export interface RetireRequest {
 
 /** The devices and invites that were added through a device, and that stay valid after its retirement. */
 export interface DeviceDescendants {
-  /** The current devices that it has linked, transitively, except this peer. */
+  /** The active devices that were linked from the given device, directly or indirectly, except this peer. */
   readonly devices: readonly MemberDevice[];
   /** The open recovery invites that the device or its descendants have made, or joined with. */
   readonly invites: readonly InviteView[];
@@ -81,7 +81,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, bearerInvite } = this.#createInvite({ device, until, uses });
-    if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
+    if (!(await outbox.sendSystemRecord(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [
       group.roster.invites.get(made.key),

@@ -170,7 +170,7 @@ test('two devices that retire each other apart: afterwards exactly one is in', a
   }
   const all = await Promise.all(
     [laptop, phone, ben].map(({ data }, i) =>
-      startPeer(i + 1, { data, staysOpenAfterRemoval: true }),
+      startPeer(i + 1, { data, staysOpenIfExcluded: true }),
     ),
   );
   await until(() => {
@@ -207,7 +207,7 @@ test('a recovery link works twice and after its maker’s retirement, and the th
     thiefs.key,
   ]);
   valueOf(await restored.peer.devices.retire({ device: person }));
-  await finalAt(ben.peer, restored.peer.membership.revokeInvite({ invite: thiefs.key }));
+  await finalAt(ben.peer, restored.peer.membership.revokeInvite({ inviteKey: thiefs.key }));
   const thief = await openTestPeer(4, { deviceLink: thiefs.link });
   await until(() => expect(errorsOf(thief)).toMatchObject([{ code: 'INVITE_REVOKED' }]));
   const second = await startVoter(3, { deviceLink: file.link });
@@ -228,18 +228,18 @@ test('a recovery link works twice and after its maker’s retirement, and the th
 test('an older app is named while it is a member, and is refused with the reason once a device can come', async () => {
   const features = (OWN_FEATURES & ~(1 << FEATURE.devices)) >>> 0;
   const ada = await startPeer(3);
-  const ben = await startVoter(1, { invite: await linkOf(ada.peer), name: 'Ben', features });
+  const ben = await startVoter(1, { inviteLink: await linkOf(ada.peer), name: 'Ben', features });
   expect(await ada.peer.devices.makeInvite({ kind: 'link' })).toMatchObject({
     error: { code: 'VERSION', about: 'Ben' },
   });
   await finalAt(ada.peer, ada.peer.membership.removeMember({ who: keyOf(ben) }));
   const { link } = valueOf(await ada.peer.devices.makeInvite({ kind: 'link' }));
-  const cleo = await openTestPeer(2, { invite: await linkOf(ada.peer), features });
+  const cleo = await openTestPeer(2, { inviteLink: await linkOf(ada.peer), features });
   await until(() =>
     expect(errorsOf(cleo)).toMatchObject([{ code: 'VERSION', outdated: 'this', fatal: true }]),
   );
   expect(ada.peer.membership.invites().at(-1)?.used).toBe(0);
-  await expect(openTestPeer(4, { invite: link })).rejects.toThrow(DEVICE_LINK_AS_INVITE);
+  await expect(openTestPeer(4, { inviteLink: link })).rejects.toThrow(DEVICE_LINK_AS_INVITE);
   await expect(openTestPeer(4, { deviceLink: await linkOf(ada.peer) })).rejects.toThrow(
     'a device link begins',
   );

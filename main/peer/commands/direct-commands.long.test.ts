@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 
 const BEN = { group: new Uint8Array(16), person: 'b'.repeat(64), name: 'Ben' };
 
-async function refusalOf(invite: string): Promise<string | undefined> {
-  const { events } = await openTestPeer(7, { invite });
+async function refusalOf(inviteLink: string): Promise<string | undefined> {
+  const { events } = await openTestPeer(7, { inviteLink });
   return until(() => {
     const [error] = events.flatMap((event) => (event.kind === 'error' ? [event.error] : []));
     expect(error).toBeDefined();
@@ -17,13 +17,13 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
   const ada = await startPeer(2);
   const earlier = await linkOf(ada.peer);
   valueOf(await ada.peer.direct.begin(BEN));
-  const invite = ada.peer.direct.link() ?? '';
+  const inviteLink = ada.peer.direct.link() ?? '';
   expect(await refusalOf(earlier)).toMatch(/does not let this peer in/);
 
-  const ben = await startPeer(1, { invite });
+  const ben = await startPeer(1, { inviteLink });
   await until(() => expect(ben.peer.status().voterSets).toMatchObject([{ length: 2 }]));
   expect(ben.peer.status().direct).toEqual({ founder: ada.peer.status().key, to: 'Ben' });
-  expect(await refusalOf(invite)).toMatch(/^INVITE_USED/);
+  expect(await refusalOf(inviteLink)).toMatch(/^INVITE_USED/);
   for (const { peer } of [ada, ben]) {
     expect(peer.status().members.map(({ admin }) => admin)).toEqual([undefined, undefined]);
     expect((await peer.membership.makeInvite({ until: 0, uses: 1 })).ok).toBe(false);
@@ -42,7 +42,7 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
 
 test('a group with a second person cannot become a direct chat', async () => {
   const ada = await startPeer(2);
-  await startPeer(1, { invite: await linkOf(ada.peer) });
+  await startPeer(1, { inviteLink: await linkOf(ada.peer) });
   expect(await ada.peer.direct.begin(BEN)).toMatchObject({ error: { code: 'BAD_COMMAND' } });
 });
 

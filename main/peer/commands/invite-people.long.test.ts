@@ -16,7 +16,7 @@ import { expect, test } from 'vitest';
 
 test('a link counts current persons and names its maker first; a device link names nobody', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada' });
-  const { peer: ben } = await startVoter(2, { invite: await linkOf(ada), name: 'Ben Okafor' });
+  const { peer: ben } = await startVoter(2, { inviteLink: await linkOf(ada), name: 'Ben Okafor' });
   await linkPeer(3, ada);
   const { peer: nameless } = await joinPeer(4, ada);
   const peopleAtBen = async () => valueOf(parseInvite(await linkOf(ben))).people;
@@ -30,8 +30,8 @@ test('a link counts current persons and names its maker first; a device link nam
 test('the link of a chat of two names nobody', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada' });
   valueOf(await ada.direct.begin({ group: new Uint8Array(16), person: keyOf(2), name: 'Ben' }));
-  const invite = await until(() => must(ada.direct.link(), 'the chat has begun'));
-  const { peer: ben } = await startPeer(2, { invite, name: 'Ben' });
+  const inviteLink = await until(() => must(ada.direct.link(), 'the chat has begun'));
+  const { peer: ben } = await startPeer(2, { inviteLink, name: 'Ben' });
   await finalAt(ada, ben.messages.sendText({ text: 'hello' }));
   expect(ada.direct.link()).not.toContain('people=');
 });

@@ -1,4 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import {
   type DeviceOrPersonKey,
@@ -33,7 +34,6 @@ import {
   REVOCATION,
 } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
-import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
@@ -86,7 +86,7 @@ export class MembershipCommands {
     if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
-    if (!(await outbox.sendWithoutEvent(INVITE, encodeInvite(invite))))
+    if (!(await outbox.sendSystemRecord(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
@@ -134,7 +134,7 @@ export class MembershipCommands {
   }
 
   /** Only the invite's maker and admins may revoke it. */
-  async revokeInvite({ invite: key }: { readonly invite: InviteKey }): Promise<SendOutcome> {
+  async revokeInvite({ inviteKey: key }: { readonly inviteKey: InviteKey }): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
@@ -198,7 +198,7 @@ export class MembershipCommands {
         invite.key === usedInvite ||
         (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
-      void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.sendSystemRecord(REVOCATION, encodeKey(invite.key));
     }
   }
 

@@ -8,8 +8,8 @@ test('a peer whose catch-up is held has the newest messages and can write, and l
   await finalAt(ada, ada.messages.sendText({ text: 'The newest' }));
   const [consent, asked] = [Promise.withResolvers(), []];
   const delayCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
-  const invite = await linkOf(ada);
-  const { peer: mia } = await startPeer(1, { invite, learner: true, delayCatchUp });
+  const inviteLink = await linkOf(ada);
+  const { peer: mia } = await startPeer(1, { inviteLink, learner: true, delayCatchUp });
   await until(() =>
     expect(mia.history.pending().map(({ payload }) => payload.text)).toContain('The newest'),
   );

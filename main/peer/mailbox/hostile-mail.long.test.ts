@@ -207,7 +207,7 @@ test.each(['before', 'after'])(
 test('a welcome without the history leaves out an admission that the log has voided', async () => {
   const { author, invite, letters, peer, write } = await adaAndEve();
   const { bearerInvite } = await invite();
-  await finalAt(peer, peer.membership.revokeInvite({ invite: bearerInvite.invite.key }));
+  await finalAt(peer, peer.membership.revokeInvite({ inviteKey: bearerInvite.invite.key }));
   for (const letter of 'abc')
     valueOf(await peer.messages.sendText({ text: letter.repeat(25_000) }));
   const admission = admissionFromBearerInvite(bearerInvite, createIdentity().publicKey);
@@ -254,7 +254,8 @@ test('a join request brings only genuine texts of the peer that it admits', asyn
   const { author, invite, peer } = await adaAndEve();
   const greet = async (write: (own: Author) => Message, { isRevoked = false } = {}) => {
     const [{ group, request, bearerInvite }, identity] = [await invite(), createIdentity()];
-    if (isRevoked) valueOf(await peer.membership.revokeInvite({ invite: bearerInvite.invite.key }));
+    if (isRevoked)
+      valueOf(await peer.membership.revokeInvite({ inviteKey: bearerInvite.invite.key }));
     request(identity, undefined, [write(new Author(group, identity))]);
   };
   await greet((own) => say(own, 'not admitted'), { isRevoked: true });

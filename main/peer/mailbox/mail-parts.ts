@@ -54,7 +54,7 @@ export interface RunningMailboxDeps
     Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
-  readonly inviteLink: ParsedInviteLink | null;
+  readonly parsedLink: ParsedInviteLink | null;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
 }
@@ -234,8 +234,8 @@ export function joinerOf(
   return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 
-function joinStageOf({ group, inviteLink }: RunningMailboxDeps): JoinStage | null {
+function joinStageOf({ group, parsedLink }: RunningMailboxDeps): JoinStage | null {
   const { knownGroup, ownAdmission: admission } = group;
-  if (knownGroup === null) return inviteLink && { kind: 'invited', inviteLink };
+  if (knownGroup === null) return parsedLink && { kind: 'invited', parsedLink };
   return admission && { kind: 'admitted', admission, group: knownGroup };
 }

@@ -1,10 +1,10 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order-keys.ts';
 import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { addressOf } from './nostr/address.ts';

@@ -93,8 +93,8 @@ export class MailboxLifecycle {
   }
 
   async open(): Promise<boolean> {
-    const { group, inviteLink, mailboxOptions, store } = this.#deps;
-    const inviteRelays = group.knownGroup === null ? (inviteLink?.relays ?? []) : [];
+    const { group, parsedLink, mailboxOptions, store } = this.#deps;
+    const inviteRelays = group.knownGroup === null ? (parsedLink?.relays ?? []) : [];
     const mayBeJoining =
       group.knownGroup !== null &&
       store.stored.group !== null &&
@@ -104,8 +104,8 @@ export class MailboxLifecycle {
       (inviteRelays.length > 0 || (mailboxOptions.choose ?? []).length > 0 || mayBeJoining);
     const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
     if (mailStore === null) return false;
-    if (inviteLink !== null && inviteRelays.length > 0) {
-      mailStore.beginJoin(inviteLink.bearerInvite.invite.key, inviteRelays);
+    if (parsedLink !== null && inviteRelays.length > 0) {
+      mailStore.beginJoin(parsedLink.bearerInvite.invite.key, inviteRelays);
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
@@ -266,7 +266,7 @@ export class MailboxLifecycle {
     )
       return;
     this.#hasWithdrawn = true;
-    if (!(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    if (!(await outbox.sendSystemRecord(MAILBOX_KEY, encodeMailKeys(null)))) return;
     if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }
 

@@ -59,7 +59,7 @@ test('a text that was written offline rings a newcomer of whom its writer knew n
 test('the writer rings if its leader can’t', async () => {
   const { asPhone, mia, openLaptop, world } = await clubOfTwo();
   const [laptop, cleo] = [await openLaptop({ pushTransport: null }), world.person(7, 'Cleo')];
-  const peer = await cleo.start({ ...asPhone, invite: await linkOf(laptop) });
+  const peer = await cleo.start({ ...asPhone, inviteLink: await linkOf(laptop) });
   const { key } = laptop.status().members.find(({ name }) => name === 'Mia');
   await until(() => expect(subscriptionAt(cleo.data, key)).not.toBe(''));
   await peer.messages.sendText({ text: 'Cancelled' });
@@ -85,12 +85,14 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
   const inviter = await ben.open();
-  const { key, link: invite } = valueOf(await inviter.membership.makeInvite({ until: 0, uses: 0 }));
+  const { key, link: inviteLink } = valueOf(
+    await inviter.membership.makeInvite({ until: 0, uses: 0 }),
+  );
   await quit(inviter);
 
   const mia = world.person(9, 'Mia');
   const ask = async () => {
-    const guest = await mia.startAndRead({ ...asPhone, invite });
+    const guest = await mia.startAndRead({ ...asPhone, inviteLink });
     await until(() => {
       guest.mailbox.setHidden(true);
       expect(ben.rings()).toEqual(['Somebody is waiting']);
@@ -105,7 +107,7 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
 
   // The page replaces its subscription for each of these.
   expect(back.ownSubscription.revokedInvites()).toEqual([]);
-  valueOf(await back.membership.revokeInvite({ invite: key }));
+  valueOf(await back.membership.revokeInvite({ inviteKey: key }));
   await until(() => expect(back.ownSubscription.revokedInvites()).toEqual([key]));
 });
 
@@ -122,7 +124,7 @@ test('for an inviter without a phone, a member who wants every notification is r
   expect(cleo.rings()).toEqual([]);
 
   const { key } = valueOf(parseInvite(asPhone.invite)).bearerInvite.invite;
-  valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
+  valueOf(await (await openLaptop()).membership.revokeInvite({ inviteKey: key }));
   await until(() => expect(admitter.ownSubscription.revokedInvites()).toEqual([key]));
 });
 
@@ -136,8 +138,8 @@ test('a join request’s subscription is kept only while an invite with an expir
   ];
   const guests = [];
   for (const [at, one] of terms.entries()) {
-    const { link: invite } = valueOf(await laptop.membership.makeInvite(one));
-    guests.push(await world.person(at + 1, `Guest ${at}`).start({ invite, learner: true }));
+    const { link: inviteLink } = valueOf(await laptop.membership.makeInvite(one));
+    guests.push(await world.person(at + 1, `Guest ${at}`).start({ inviteLink, learner: true }));
   }
   const due = () => [laptop, ...guests].map((peer) => peer.ownSubscription.isJoinSubscriptionDue());
   await until(() => expect(due()).toEqual([false, false, true, true]));
@@ -164,7 +166,7 @@ test('a used-up invite rings nobody', async () => {
   const inviter = await ben.open();
   const { link: invite } = valueOf(await inviter.membership.makeInvite({ until: 0, uses: 1 }));
   await quit(inviter);
-  const asGuest = { ...asPhone, invite };
+  const asGuest = { ...asPhone, inviteLink: invite };
   await requestToJoin(world.person(8, 'Mia'), invite, { ...asGuest, pushTransport: null });
   const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).bearerInvite);
   const previews = () =>

@@ -29,9 +29,9 @@ async function startGroup(readMark?: PeerOptions['readMark']) {
   const knows = (reader: Peer, phone: Peer) =>
     !reader.status().mailbox.unreachable.includes(phone.status().key) &&
     subscriptionAt(folders.get(reader), phone.status().key) !== '';
-  const invite = valueOf(await ada.membership.makeInvite({ until: 0, uses: 50 })).link;
+  const inviteLink = valueOf(await ada.membership.makeInvite({ until: 0, uses: 50 })).link;
   const join = async (id: number, learner: boolean) => {
-    const { data, peer } = await startPeer(id, { invite, learner, mailbox });
+    const { data, peer } = await startPeer(id, { inviteLink, learner, mailbox });
     folders.set(peer, data);
     return peer;
   };
@@ -51,7 +51,7 @@ async function startGroup(readMark?: PeerOptions['readMark']) {
   };
   return {
     ada,
-    invite,
+    invite: inviteLink,
     join,
     knows,
     joinPhone,
@@ -150,11 +150,19 @@ test('a phone stays silent if its person has read the message on another device,
 });
 
 test('a computer that catches up pushes once, and not what a phone has or another computer has rung for', async () => {
-  const { ada, invite, joinPhone, person, restart, service, subscribe } = await startGroup();
+  const {
+    ada,
+    invite: inviteLink,
+    joinPhone,
+    person,
+    restart,
+    service,
+    subscribe,
+  } = await startGroup();
   const [ben, lena, mia] = [person(1, 'Ben'), person(11, 'Lena'), person(12, 'Mia')];
-  const computer = await ben.start({ invite });
-  const writer = await lena.start({ invite, learner: true });
-  const reader = await subscribe(await mia.start({ invite, learner: true }));
+  const computer = await ben.start({ inviteLink });
+  const writer = await lena.start({ inviteLink, learner: true });
+  const reader = await subscribe(await mia.start({ inviteLink, learner: true }));
   const sleeper = await joinPhone(13);
   const peers = [ada, computer, writer, reader.peer, sleeper.peer];
   await until(async () => {

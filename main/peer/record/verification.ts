@@ -25,7 +25,7 @@ import {
   digestOf,
   isControlRecord,
   isErased,
-  isRemovalOrRetirement,
+  isExclusion,
   recordId,
 } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -149,7 +149,7 @@ export class RecordVerifier {
     const isProven = (message: Message): boolean =>
       this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(message);
     if (frame.kind === 'tentative') {
-      const removals = frame.messages.filter(({ body }) => isRemovalOrRetirement(body));
+      const removals = frame.messages.filter(({ body }) => isExclusion(body));
       return removals.every(isProven) ? frame : null;
     }
     if (frame.kind !== 'submit') return frame;

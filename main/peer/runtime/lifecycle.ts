@@ -13,7 +13,7 @@ export interface LifecycleOwner {
   /** A fatal error was emitted: the peer must close. */
   readonly close: () => void;
   /** An admin has removed this peer. */
-  readonly stopAsRemoved: () => void;
+  readonly stopAsExcluded: () => void;
 }
 
 export class Lifecycle {
@@ -98,7 +98,7 @@ export class Lifecycle {
     this.#owner.close();
   }
 
-  stopAsRemoved(): void {
-    this.#owner.stopAsRemoved();
+  stopAsExcluded(): void {
+    this.#owner.stopAsExcluded();
   }
 }

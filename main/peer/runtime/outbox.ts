@@ -81,10 +81,10 @@ export class Outbox {
   }
 
   /**
-   * Like {@link send}, for a record that the peer writes by itself: no `durable` event, and wall-clock time. Resolves
+   * Like {@link send}, for a record that is no chat message, such as an invite: no `durable` event, and wall-clock time. Resolves
    * with false if it was rejected.
    */
-  sendWithoutEvent(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  sendSystemRecord(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
       this.enqueue({ type, content, sentAt }, { settle, isAutomatic: true });

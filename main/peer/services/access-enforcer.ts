@@ -6,7 +6,7 @@ import { WAIT } from '../admission/admission-refusals.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { Refusal } from '../network/connections.ts';
 import type { LearnerEnforcer } from './learner-enforcer.ts';
-import type { OwnRemoval } from './own-removal.ts';
+import type { OwnExclusion } from './own-exclusion.ts';
 import { fatalError } from './refusal-handler.ts';
 
 export interface AccessEnforcerDeps extends Pick<
@@ -14,7 +14,7 @@ export interface AccessEnforcerDeps extends Pick<
   'directories' | 'group' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner' | 'status'
 > {
   readonly learnerEnforcer: LearnerEnforcer;
-  readonly ownRemoval: OwnRemoval;
+  readonly ownExclusion: OwnExclusion;
 }
 
 /**
@@ -41,7 +41,7 @@ export class AccessEnforcer {
 
   /** Call when a pending record may have changed the roster or a directory. */
   onPendingChange(message: Message): void {
-    this.#deps.ownRemoval.persist({ message, isFinal: false }, 'back');
+    this.#deps.ownExclusion.persist({ message, isFinal: false }, 'back');
     this.#onChange();
   }
 
@@ -102,7 +102,7 @@ export class AccessEnforcer {
     this.#needsEnforcing = false;
     const { excluded } = group.roster;
     if (excluded.has(group.self)) {
-      lifecycle.stopAsRemoved();
+      lifecycle.stopAsExcluded();
       return;
     }
     for (const [id, key] of onlinePeers.connected) {

@@ -16,7 +16,11 @@ function learnersAt(peer: Peer): readonly (readonly [number, string])[] {
 }
 
 async function joinLearner(id: number, host: Peer): Promise<TestPeer> {
-  const joined = await startPeer(id, { invite: await linkOf(host), learner: true, name: 'Mia' });
+  const joined = await startPeer(id, {
+    inviteLink: await linkOf(host),
+    learner: true,
+    name: 'Mia',
+  });
   await finalAt(joined.peer, joined.peer.messages.sendText({ text: 'hello' }));
   return joined;
 }
@@ -32,7 +36,7 @@ test('a learner writes without a vote, and keeps its name and id while it is awa
   const ben = await joinPeer(2, ada.peer);
   expect(ben.peer.status().voters).toEqual([1, 2]);
   expect([learnersAt(ada.peer), learnersAt(ben.peer)]).toEqual([[[9, 'Mia']], [[9, 'Mia']]]);
-  const twin = await openTestPeer(9, { invite: await linkOf(ada.peer) });
+  const twin = await openTestPeer(9, { inviteLink: await linkOf(ada.peer) });
   await until(() => expect(errorsOf(twin)).toContain('ID_TAKEN'));
 });
 
@@ -45,7 +49,7 @@ test('a learner has joined with its admission, so later messages are unread', as
 test('a learner that founded a group hands its vote to the first other peer', async () => {
   const mia = await startPeer(1_000_000, { learner: true, name: 'Mia' });
   await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'alone' }));
-  const ada = await startPeer(5, { invite: await linkOf(mia.peer) });
+  const ada = await startPeer(5, { inviteLink: await linkOf(mia.peer) });
   await until(() => expect(ada.peer.status()).toMatchObject({ leader: 5, voterSets: [[5]] }));
   await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'still here' }));
   expect(learnersAt(ada.peer)).toEqual([[1_000_000, 'Mia']]);
@@ -76,7 +80,7 @@ test('only an admin forbids learners; they are then disconnected and not admitte
     expect(errorsOf(mia)).toContain('BROWSERS_FORBIDDEN');
     expect(mia.peer.status().peers.filter(({ connected }) => connected)).toEqual([]);
   });
-  const late = await openTestPeer(8, { invite: await linkOf(ada.peer), learner: true });
+  const late = await openTestPeer(8, { inviteLink: await linkOf(ada.peer), learner: true });
   await until(() => expect(errorsOf(late)).toContain('BROWSERS_FORBIDDEN'));
   expect(ada.peer.membership.invites().map(({ used }) => used)).toEqual([1, 1, 0]);
   await finalAt(ben.peer, ada.peer.membership.allowBrowsers({ isAllowed: true }));

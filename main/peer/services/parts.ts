@@ -6,7 +6,7 @@ import type { ClockMonitor } from './clock-monitor.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
-import type { OwnRemoval } from './own-removal.ts';
+import type { OwnExclusion } from './own-exclusion.ts';
 import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
 import type { RecentMessagesSource } from './recent-source.ts';
@@ -20,7 +20,7 @@ export interface ServiceParts extends GroupParts {
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
-  readonly ownRemoval: OwnRemoval;
+  readonly ownExclusion: OwnExclusion;
   readonly readReceipts: ReadReceipts;
   readonly recentExchange: RecentMessagesExchange;
   readonly recentSource: RecentMessagesSource;

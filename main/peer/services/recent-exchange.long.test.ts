@@ -22,7 +22,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
     if (ben?.events.some(isNewest) !== true) seen.finals += entries.length;
     else seen.status ??= ben.peer.status();
   };
-  ben = await startPeer(2, { invite: await linkOf(ada), onEvent });
+  ben = await startPeer(2, { inviteLink: await linkOf(ada), onEvent });
   await until(() => expect(ben.peer.status().commit).toBeGreaterThan(LAG_THRESHOLD + 400));
   expect(seen.finals).toBeLessThan(LAG_THRESHOLD / 2);
   const detached = ben.events

@@ -183,7 +183,7 @@ export class RefusalHandler {
     const isUnanimous = monotonicNow() - since >= REFUSAL_GRACE_MS;
     const context = { mayBeFatal, isInviteInvalid, isUnanimous };
     const error = fatalErrorFor(refused, this.#bindingState(), context);
-    const until = this.#deps.checkedOptions.inviteLink?.bearerInvite.invite.until;
+    const until = this.#deps.checkedOptions.parsedLink?.bearerInvite.invite.until;
     if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
@@ -196,8 +196,8 @@ export class RefusalHandler {
    */
   #isEverySeedWrong({ address, code, isVerifiedMember, seed }: ConnectionRefused): boolean {
     const { checkedOptions, group } = this.#deps;
-    const { inviteLink, seeds } = checkedOptions;
-    if (inviteLink !== null || group.knownGroup !== null) return false;
+    const { parsedLink, seeds } = checkedOptions;
+    if (parsedLink !== null || group.knownGroup !== null) return false;
     if (code !== 'NOT_INVITED' || isVerifiedMember || !seed) return false;
     this.#wrongSeeds.add(address);
     return this.#wrongSeeds.size >= seeds.length;

@@ -46,7 +46,7 @@ async function contentsOf(name: string) {
       host: null,
       port: 0,
       seeds: [],
-      invite: null,
+      inviteLink: null,
       code: null,
       name: null,
       createTransport: atStoredPorts(),

@@ -63,7 +63,7 @@ export async function openTestPeer(
     host: '127.0.0.1',
     port: 0,
     seeds: [],
-    invite: null,
+    inviteLink: null,
     code: null,
     name: null,
     inviteStore: NO_INVITES,
@@ -92,7 +92,7 @@ export async function linkOf(host: Pick<Peer, 'membership'>): Promise<string> {
 
 /** Resolves once the newcomer has a final vote. */
 export async function joinPeer(id: number, host: Pick<Peer, 'membership'>): Promise<TestPeer> {
-  return startVoter(id, { invite: await linkOf(host) });
+  return startVoter(id, { inviteLink: await linkOf(host) });
 }
 
 /** Starts another device of the host's person. Resolves like {@link joinPeer}. */

@@ -61,7 +61,7 @@ test('the confirmation opens by itself, and an Enter that was meant for a messag
 
 test('a link between devices that is pasted as an invitation leads to the question', async () => {
   const message = t.devices.request.notInvitation;
-  const invite = err({ field: 'invite', code: 'DEVICE_LINK', message } as const);
+  const invite = err({ field: 'inviteLink', code: 'DEVICE_LINK', message } as const);
   const fake = createFakeBridge({ app: { ...firstView(), devices: devices() }, invite });
   renderApp(fake);
   await press(t.start.invite.door);

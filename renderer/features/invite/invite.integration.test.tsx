@@ -14,7 +14,7 @@ const onSite = `https://chat.example/join/#${byMail}`;
 
 afterEach(cleanup);
 
-const asked = (fake, responder: string) => fake.requests.filter(({ name }) => name === request);
+const asked = (fake, request: string) => fake.requests.filter(({ name }) => name === request);
 const press = async (name: string) => userEvent.click(await screen.findByRole('button', { name }));
 
 async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
@@ -138,9 +138,16 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   const fake = await inviteElsewhere({ link: onSite });
   const own = (...kinds) => {
     const list = kinds.map((kind) => ({ id: kind, kind, name: kind, isSelf: true }));
-    const offer =
+    const initiator =
       kinds.length > 1 ? null : { kind: 'waiting', medium: 'site', link: onSite, until: 0 };
-    const devices = { list, media: ['site'], leftOut: [], withheld: [], offer, responder: null };
+    const devices = {
+      list,
+      media: ['site'],
+      leftOut: [],
+      withheld: [],
+      initiator,
+      responder: null,
+    };
     act(() => fake.emit('app-changed', appView({ devices })));
   };
   own('computer');

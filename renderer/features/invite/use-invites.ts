@@ -58,7 +58,7 @@ export function useInvites() {
         await load();
         setCreatedKey(created.value.key);
         if (wider.length > 0) {
-          await Promise.all(wider.map(({ key }) => revokeInvite({ invite: key })));
+          await Promise.all(wider.map(({ key }) => revokeInvite({ inviteKey: key })));
           await load();
         }
       }
@@ -80,9 +80,9 @@ export function useInvites() {
     isMaking: isMaking || invites === null,
     problem,
     make,
-    revoke: async (invite: InviteKey): Promise<void> => {
-      uncopied.current.delete(invite);
-      const revoked = await revokeInvite({ invite });
+    revoke: async (inviteKey: InviteKey): Promise<void> => {
+      uncopied.current.delete(inviteKey);
+      const revoked = await revokeInvite({ inviteKey });
       setProblem(revoked.ok ? null : revoked.error.message);
       await load();
     },

@@ -36,13 +36,13 @@ export function InvitationField(props: InvitationFieldProps) {
       {!isPrefilled && (
         <Field
           label={t.invitation.label}
-          value={form.invite}
+          value={form.inviteLink}
           placeholder={t.invitation.placeholder}
-          error={errorAt('invite') ?? refused}
-          onChange={(invite) => change({ invite })}
+          error={errorAt('inviteLink') ?? refused}
+          onChange={(inviteLink) => change({ inviteLink })}
         />
       )}
-      {parsed.kind === 'read' && !isSummaryInHeading && errorAt('invite') === undefined && (
+      {parsed.kind === 'read' && !isSummaryInHeading && errorAt('inviteLink') === undefined && (
         <>
           <InviteSummary invite={parsed.invite} hasName={form.name.trim() !== ''} />
           <InvitedPeople people={parsed.invite.people} />

@@ -65,12 +65,14 @@ export function StartCard(props: StartCardProps) {
   const { mode } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
-  const parsed = useParsedInvite(mode === 'invite' ? form.invite.trim() : '');
+  const parsed = useParsedInvite(mode === 'invite' ? form.inviteLink.trim() : '');
   const [revealedInvite, setRevealedInvite] = useState('');
   const isUntouched =
-    start.invite !== '' && form.invite === start.invite && revealedInvite !== start.invite;
+    start.inviteLink !== '' &&
+    form.inviteLink === start.inviteLink &&
+    revealedInvite !== start.inviteLink;
   const isPrefilled =
-    mode === 'invite' && isUntouched && parsed.kind !== 'refused' && error?.field !== 'invite';
+    mode === 'invite' && isUntouched && parsed.kind !== 'refused' && error?.field !== 'inviteLink';
   const head = headOf(start, mode, isPrefilled);
   const named = isPrefilled && !listens ? namedInviteOf(parsed) : null;
   const root = useCardFocus(`${mode} ${isPrefilled}`, error);
@@ -111,7 +113,7 @@ export function StartCard(props: StartCardProps) {
             />
             {listens && <ReachHint parsed={parsed} />}
             <SubmitButton busy={attempt.busy} label={submitLabelFor(mode, parsed)} />
-            {!listens && <LocalPageHint link={form.invite.trim()} parsed={parsed} />}
+            {!listens && <LocalPageHint link={form.inviteLink.trim()} parsed={parsed} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}
@@ -119,7 +121,7 @@ export function StartCard(props: StartCardProps) {
       <OtherModes
         mode={mode}
         onChoose={(other) => fields.change({ mode: other })}
-        onAnother={isPrefilled ? () => setRevealedInvite(start.invite) : null}
+        onAnother={isPrefilled ? () => setRevealedInvite(start.inviteLink) : null}
       />
     </main>
   );

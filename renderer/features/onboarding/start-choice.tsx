@@ -25,7 +25,7 @@ export function StartChoice(
   );
   const isAsking = useChat(({ app }) => app.nearby.outgoingRequest?.state === 'waiting');
   const { discovers } = useCapabilities();
-  usePastedInvite((invite) => change({ mode: 'invite', invite }));
+  usePastedInvite((inviteLink) => change({ mode: 'invite', inviteLink }));
   return (
     <div className="start-form">
       {isAnyNear && (
@@ -49,7 +49,7 @@ export function StartChoice(
 /** Accepts a pasted invite link before its field is shown. */
 function usePastedInvite(onInvite: (invite: string) => void): void {
   useListener(document, 'paste', (event) => {
-    const { invite } = inviteLinkOr(event.clipboardData?.getData('text') ?? '', {});
-    if (invite !== undefined) onInvite(invite);
+    const { inviteLink } = inviteLinkOr(event.clipboardData?.getData('text') ?? '', {});
+    if (inviteLink !== undefined) onInvite(inviteLink);
   });
 }

@@ -23,7 +23,7 @@ describe('the initial mode', () => {
   const error = (field: FormField) => ({ error: { field, code: 'X', message: 'words' } });
   test.each<readonly [string, Partial<StartView>, StartMode | null]>([
     ['is not chosen yet where there is no group', {}, null],
-    ['is an invitation that is there', { invite: 'lockstep://join' }, 'invite'],
+    ['is an invitation that is there', { inviteLink: 'lockstep://join' }, 'invite'],
     ['is not chosen by an error that belongs to no field', error(null), null],
     ['has the field of an error', error('port'), 'start'],
     ['has the field of an error in a code', error('code'), 'address'],
@@ -33,7 +33,9 @@ describe('the initial mode', () => {
 
   test('is creating a group, for a user who already has one', () => {
     expect(defaultStartForm(startView(), true).mode).toBe('start');
-    expect(defaultStartForm(startView({ invite: 'lockstep://join' }), true).mode).toBe('invite');
+    expect(defaultStartForm(startView({ inviteLink: 'lockstep://join' }), true).mode).toBe(
+      'invite',
+    );
   });
 });
 
@@ -73,7 +75,7 @@ describe('joining', () => {
   ])('accepts the seed %s', (seed) => {
     expect(parseJoinForm({ ...form, seed, code: ' k ' })).toEqual({
       ok: true,
-      value: { ...identity, seed, invite: '', code: 'k' },
+      value: { ...identity, seed, inviteLink: '', code: 'k' },
     });
   });
 
@@ -94,10 +96,10 @@ describe('joining', () => {
 
   test('joining by invite requires the link, and ignores seed and code', () => {
     const invited = { ...form, mode: 'invite', code: 'k' } as const;
-    expect(parseJoinForm({ ...invited, invite: ' lockstep://x ' })).toEqual({
+    expect(parseJoinForm({ ...invited, inviteLink: ' lockstep://x ' })).toEqual({
       ok: true,
-      value: { ...identity, seed: '', invite: 'lockstep://x', code: '' },
+      value: { ...identity, seed: '', inviteLink: 'lockstep://x', code: '' },
     });
-    expect(parseJoinForm(invited)).toMatchObject({ ok: false, error: { field: 'invite' } });
+    expect(parseJoinForm(invited)).toMatchObject({ ok: false, error: { field: 'inviteLink' } });
   });
 });

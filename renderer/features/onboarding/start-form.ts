@@ -22,7 +22,7 @@ export type StartMode = 'invite' | 'start' | 'address';
 export interface StartFormValues {
   /** Null until the user has chosen. */
   readonly mode: StartMode | null;
-  readonly invite: string;
+  readonly inviteLink: string;
   readonly seed: string;
   readonly code: string;
   readonly groupName: string;
@@ -44,7 +44,7 @@ export function defaultStartForm(start: StartView, isInGroup: boolean): StartFor
   const { id, name, host, port } = start.proposed;
   return {
     mode: initialMode(start, isInGroup),
-    invite: start.invite,
+    inviteLink: start.inviteLink,
     seed: '',
     code: '',
     groupName: '',
@@ -60,7 +60,7 @@ export function inviteLinkOr(
   typed: string,
   otherwise: Partial<StartFormValues>,
 ): Partial<StartFormValues> {
-  return /lockstep:\/\//i.test(typed) ? { mode: 'invite', invite: typed } : otherwise;
+  return /lockstep:\/\//i.test(typed) ? { mode: 'invite', inviteLink: typed } : otherwise;
 }
 
 /** The fields into which a user may paste an invite link by mistake. */
@@ -79,8 +79,8 @@ export function bindField({ change, errorAt, form }: FieldsProps, field: NonNull
 }
 
 /** The initial mode. After an error it must be one that shows the faulty field. */
-function initialMode({ error, invite }: StartView, isInGroup: boolean): StartMode | null {
-  if (invite !== '') return 'invite';
+function initialMode({ error, inviteLink }: StartView, isInGroup: boolean): StartMode | null {
+  if (inviteLink !== '') return 'invite';
   const field = error?.field ?? null;
   if (field === 'seed' || field === 'code') return 'address';
   return isInGroup || field !== null ? 'start' : null;
@@ -118,11 +118,11 @@ export function parseJoinForm(form: StartFormValues): Result<JoinForm, FormError
   const identity = parseIdentity(form);
   if (!identity.ok) return identity;
   if (form.mode === 'invite') {
-    const invite = form.invite.trim();
-    if (invite === '') {
-      return refuse('invite', t.form.inviteMissing);
+    const inviteLink = form.inviteLink.trim();
+    if (inviteLink === '') {
+      return refuse('inviteLink', t.form.inviteMissing);
     }
-    return ok({ ...identity.value, seed: '', invite, code: '' });
+    return ok({ ...identity.value, seed: '', inviteLink, code: '' });
   }
   // An address typed from dictation may have spaces around dots and colons.
   const seed = form.seed.trim().replaceAll(/\s*([.:])\s*/g, '$1');
@@ -134,7 +134,7 @@ export function parseJoinForm(form: StartFormValues): Result<JoinForm, FormError
   if (port < 1 || port > 65_535) {
     return refuse('seed', t.form.addressPort);
   }
-  return ok({ ...identity.value, seed, invite: '', code: form.code.trim() });
+  return ok({ ...identity.value, seed, inviteLink: '', code: form.code.trim() });
 }
 
 function isTooLong(name: string): boolean {

@@ -95,7 +95,7 @@ test.each([
   ['chat.example.org', 0],
 ])('the form on a page from %s says %i times that it needs this Wi-Fi', async (host, count) => {
   vi.spyOn(location, 'hostname', 'get').mockReturnValue(host);
-  const start = startView({ invite: 'lockstep://join' });
+  const start = startView({ inviteLink: 'lockstep://join' });
   renderApp(
     createFakeBridge({
       app: appView({ capabilities, groups: [], selected: null, start }),
@@ -127,7 +127,7 @@ test.each([
         capabilities,
         groups: [],
         selected: null,
-        start: startView({ invite: link }),
+        start: startView({ inviteLink: link }),
       }),
       invite: ok({ ...invite, ...(mail && { usesMailbox: true }) }),
     }),
@@ -139,7 +139,7 @@ test.each([
 
 test('the form says who is in the group', async () => {
   const people = { count: 12, names: ['Ada', '<b>Ben', 'Cle\u202eo'] };
-  const start = startView({ invite: 'lockstep://join' });
+  const start = startView({ inviteLink: 'lockstep://join' });
   renderApp(
     createFakeBridge({
       app: appView({ capabilities, groups: [], selected: null, start }),

@@ -3,7 +3,7 @@
  * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
-import type { ConversationRows, RowsChange } from '../../../shared/ipc/contract.ts';
+import type { ConversationRows, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
 import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
 import {
@@ -94,7 +94,7 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: ConversationState,
-  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
+  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsUpdate,
 ): ConversationState {
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));

@@ -4,7 +4,7 @@ import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AttentionState, ChatState } from '../chat-state.ts';
 import type { ConversationState } from './conversation.ts';
 
-export interface DividerChange {
+export interface DividerUpdate {
   readonly before: Pick<ChatState, 'attention' | 'conversation'>;
   readonly selfPerson: PersonKey | null;
   /** The final rows that have just changed. */
@@ -20,7 +20,7 @@ export interface DividerChange {
 export function withDividerPlaced(
   attention: AttentionState,
   { foldedPending, rowCount }: ConversationState,
-  change?: DividerChange,
+  change?: DividerUpdate,
 ): AttentionState {
   const { dividerIndex, dividerMessage, isDividerStale } = attention;
   if (dividerMessage === null) return attention;
@@ -48,7 +48,7 @@ export function withDividerPlaced(
 }
 
 /** Other members' pending messages from `first` on, before the change. */
-function othersFrom(first: MessageId, { before, selfPerson }: DividerChange): readonly MessageId[] {
+function othersFrom(first: MessageId, { before, selfPerson }: DividerUpdate): readonly MessageId[] {
   const { rows } = before.conversation.foldedPending;
   return rows
     .slice(rows.findIndex(({ id }) => id === first))

@@ -5,7 +5,8 @@
  */
 import { sendHeartbeatsSoon } from '../peers.ts';
 import type { Input } from '../ready.ts';
-import { type ReplicaState, writable } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
+import { writable } from '../writable.ts';
 
 /** Only heartbeats have been exchanged for `quietAfterMs`. */
 export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {

@@ -5,8 +5,9 @@
  */
 import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { Learner } from '../ready.ts';
-import { type ReplicaState, writable } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import type { PeerId, PeerKey } from '../types.ts';
+import { writable } from '../writable.ts';
 
 /** Replaces the known learners. */
 export function onLearners(s: ReplicaState, learners: readonly Learner[]): void {

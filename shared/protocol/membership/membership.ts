@@ -23,7 +23,6 @@ import {
   newestVoterSet,
   type ReplicaState,
   wallTimeOf,
-  writable,
 } from '../state.ts';
 import {
   type ChainHash,
@@ -38,6 +37,7 @@ import {
   compareEpochs,
 } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
+import { writable } from '../writable.ts';
 import { keyBoundTo } from './known-peers.ts';
 import { learnerWithId } from './learners.ts';
 
@@ -61,7 +61,7 @@ export interface MembershipState {
   readonly unheardSince: Map<PeerId, number>;
   /** How often each peer was evicted; a graceful leave does not count. */
   readonly evictions: Map<PeerId, number>;
-  /** Members that have left permanently or were removed. */
+  /** Members that have left the group or were removed. */
   former: ReadonlySet<PeerKey>;
   /** When this process first saw each key in a final voter set. Voters that it knew before are not new voters. */
   readonly voterSince: Map<PeerKey, number>;
@@ -154,7 +154,7 @@ export function onLeave(s: ReplicaState, from: PeerState): void {
   (s.membership as MembershipState).leaves.add(from.id);
 }
 
-/** Sets the members that left permanently or were removed. They are neither dialled nor kept as voters. */
+/** Sets the members that left the group or were removed. They are neither dialled nor kept as voters. */
 export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
   (s.membership as MembershipState).former = keys;
   markAddressesDirty(s);

@@ -6,9 +6,10 @@ import { assert } from '../../util/assert.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
 import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
 import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from '../output.ts';
-import { newestVoterSet, type ReplicaState, writable } from '../state.ts';
+import { newestVoterSet, type ReplicaState } from '../state.ts';
 import { EPOCH_ZERO, type Entry } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
+import { writable } from '../writable.ts';
 import { dropProvisionalPositions, lookupFloor } from './ordering-state.ts';
 
 /** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */

@@ -5,9 +5,10 @@
  */
 import { disconnect, emit, markStatusDirty } from '../output.ts';
 import { isQuorum } from '../quorum.ts';
-import { activeVoterIds, type ReplicaState, writable } from '../state.ts';
+import { activeVoterIds, type ReplicaState } from '../state.ts';
 import { becomeLeaderless, endAttempt } from '../transitions.ts';
 import type { PeerId, Seq } from '../types.ts';
+import { writable } from '../writable.ts';
 
 /** Records that the final entry at `seq` differs from that of peer `id`, whichever of the two detected it. */
 export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {

@@ -3,8 +3,9 @@
  * therefore not a quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
  */
 import { markStatusDirty } from '../output.ts';
-import { type ReplicaState, writable } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import { type Epoch, type Seq, compareEpochs } from '../types.ts';
+import { writable } from '../writable.ts';
 
 /** Clears the stale flag, as when this peer wins an election with another voter's promise. */
 export function endStaleness(s: ReplicaState): void {

@@ -7,9 +7,10 @@
 import { type Submit, type Tentative, sameRun } from '../frames.ts';
 import { afterWrites, emit, send, sendSubmit, write } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import { type ReplicaState, writable } from '../state.ts';
+import type { ReplicaState } from '../state.ts';
 import type { Message, MessageId, PeerId } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
+import { writable } from '../writable.ts';
 import { attachMailed } from './mailed-messages.ts';
 import { isStranger, requestNext, sendOffer, sendWant } from './offers.ts';
 import {

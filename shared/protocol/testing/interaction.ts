@@ -13,7 +13,7 @@
  *                                 peers notice when they redial, unless it dies silently
  *     pause <id>, resume <id>     suspends the process; resumes it with its queued inputs
  *     leave <id>                  the peer asks to leave the group
- *     former <id>…                informs all running peers that these have left permanently
+ *     former <id>…                informs all running peers that these have left the group
  *     remove <id> <other> <name>  an admin removes another peer, by a message of this name. Peers that have it
  *                                 disconnect the removed peer
  *     rename <id> <name>          the peer has a new display name
@@ -151,7 +151,7 @@ export class Interaction {
     host.snapshot.isStale = isMarked;
   }
 
-  /** Informs every running peer that these members have left permanently. */
+  /** Informs every running peer that these members have left the group. */
   #depart(ids: readonly PeerId[]): void {
     const keys = new Set(ids.map((id) => this.#stage.host(id).self.key));
     for (const id of this.#stage.running().map((host) => host.id)) {

@@ -22,13 +22,7 @@ import type { DirectTerms } from '../direct.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
 import { hasTrait, RETIREMENT } from '../record-types.ts';
-import {
-  isAdmission,
-  isRemovalOrRetirement,
-  isServerChoice,
-  needsAdmin,
-  recordTypeOf,
-} from '../record.ts';
+import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
 import {
   type AdmissionProblem,
   type AdmittedDevice,
@@ -244,7 +238,7 @@ export class Roster {
 
   /** True if applying this message would remove a member or retire a device. Does not check its signature. */
   wouldExclude(message: Message): boolean {
-    return isRemovalOrRetirement(message.body) && excludes(this.#current, message);
+    return isExclusion(message.body) && excludes(this.#current, message);
   }
 
   /**
@@ -253,7 +247,7 @@ export class Roster {
    * effect.
    */
   applyFinalElsewhere(message: Message): boolean {
-    if (!isRemovalOrRetirement(message.body)) return false;
+    if (!isExclusion(message.body)) return false;
     const pendingVouchers = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
     );

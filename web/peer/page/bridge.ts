@@ -37,7 +37,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
       if (!joined.ok) return joined;
-      trackJoinOutcome(form.invite, true);
+      trackJoinOutcome(form.inviteLink, true);
       onJoined();
       return joined;
     },

@@ -26,7 +26,7 @@ const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type LaunchDecision = (typeof DECISIONS)[number];
 
 /** What the page's URL and history entry say about this visit. */
-type LaunchSource = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
+type LaunchSource = Pick<PageInfo, 'acceptedAs' | 'inviteLink' | 'parcel' | 'resumes' | 'tapped'>;
 
 /** Identifies the build: this chunk's file name contains a hash of its content, which includes the worker's hash. */
 const BUILD = import.meta.url;
@@ -37,7 +37,7 @@ export type Launch =
   | {
       readonly kind: 'storage-advice';
       readonly place: 'homeScreen' | 'usualBrowser';
-      readonly invite: string | null;
+      readonly inviteLink: string | null;
     }
   | {
       readonly kind: 'chat';
@@ -92,31 +92,37 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
 
 function launchPage(): Launch {
   const parcel = parcelInAddress();
-  const invite = invitationInAddress();
+  const inviteLink = invitationInAddress();
   const decision = DECISIONS.find((choice) => choice === history.state) ?? null;
   if (decision !== null) history.replaceState(null, '');
-  const isJoinedGroupLink = isLinkOfOwnGroup(invite);
-  const isNewInvite = invite !== null && !isJoinedGroupLink && decision === null;
+  const isJoinedGroupLink = isLinkOfOwnGroup(inviteLink);
+  const isNewInvite = inviteLink !== null && !isJoinedGroupLink && decision === null;
   // `acceptedAs` consumes the name typed on the site. Skip it in a web view, where the name must survive the reload that follows.
-  const accepted = isNewInvite && isWebView ? null : acceptedAs(invite);
+  const accepted = isNewInvite && isWebView ? null : acceptedAs(inviteLink);
   const offersHomeScreen =
-    isNewInvite && isIphoneTab && accepted === null && !isDeviceOrPairingLink(invite);
+    isNewInvite && isIphoneTab && accepted === null && !isDeviceOrPairingLink(inviteLink);
   insertManifest({ keepsAddress: offersHomeScreen });
   if (offersHomeScreen || (isNewInvite && isWebView))
     return {
       kind: 'storage-advice',
       place: offersHomeScreen ? 'homeScreen' : 'usualBrowser',
-      invite,
+      inviteLink,
     };
   const tapped = tapTargetIn(location.hash)?.group ?? null;
-  const arrival = { invite, acceptedAs: accepted, parcel, tapped, resumes: decision === 'resumes' };
+  const arrival = {
+    inviteLink,
+    acceptedAs: accepted,
+    parcel,
+    tapped,
+    resumes: decision === 'resumes',
+  };
   // Also steal the tab lock for an accepted invite or a joined group's link: a messenger opens each in a new tab, where the chat is
   // expected.
   const steals = decision === 'takes-over' || accepted !== null || isJoinedGroupLink;
   // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const mayUseCache = invite === null && parcel === null && !hasDeferredTexts();
+  const mayUseCache = inviteLink === null && parcel === null && !hasDeferredTexts();
   const cached = mayUseCache ? readLastScreen(BUILD, tapped) : null;
   const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
     if (isHeld) startPeers(worker, arrival);

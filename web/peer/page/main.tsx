@@ -35,7 +35,8 @@ function showObstacle(obstacle: TabObstacle): void {
 }
 
 function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat' }>): void {
-  if (arrival.invite !== null) root.render(<PageLoading name={groupNameIn(arrival.invite)} />);
+  if (arrival.inviteLink !== null)
+    root.render(<PageLoading name={groupNameIn(arrival.inviteLink)} />);
   const notifications = new PageNotifications(worker);
   let isWaiting = true;
   void lastScreen.then((screen) => {
@@ -67,8 +68,10 @@ if (launch.kind !== 'unsupported') {
 }
 if (launch.kind === 'chat') showChat(launch);
 if (launch.kind === 'storage-advice') {
-  const { invite, place } = launch;
+  const { inviteLink, place } = launch;
   const stay = (): void => reloadWith('stays');
   addEventListener('hashchange', () => reloadWith(null));
-  root.render(<StorageAdviceScreen place={place} groupName={groupNameIn(invite)} onStay={stay} />);
+  root.render(
+    <StorageAdviceScreen place={place} groupName={groupNameIn(inviteLink)} onStay={stay} />,
+  );
 }

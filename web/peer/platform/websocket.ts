@@ -5,7 +5,7 @@ import { runtime } from './runtime.ts';
 /** Names that only a local network resolves. */
 const LOCAL_NAME = /\.(?:arpa|home|internal|lan|local|localdomain|localhost)$/;
 
-/** Whether the URL uses TLS and a public-looking host name. If that name leads to a private address, only the certificate check stops it. */
+/** Whether the URL uses TLS and a public-looking host name. A browser can't see the resolved IP, so only TLS blocks a private one. */
 export function looksPublic(text: string, secureProtocol: string): boolean {
   try {
     const { hostname, protocol } = new URL(text);

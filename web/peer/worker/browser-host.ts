@@ -346,13 +346,13 @@ export class BrowserHost {
 
   /** Shows the first that exists: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
   async #showFirstScreen(
-    { acceptedAs, invite, tapped }: PageInfo,
+    { acceptedAs, inviteLink, tapped }: PageInfo,
     retention: Retention,
   ): Promise<void> {
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
-    if (invite !== null && acceptedAs !== null && retention === 'everything')
-      return this.#window.startScreen.joinWithName(invite, acceptedAs);
-    if (invite !== null) return this.#window.startScreen.showInvite(invite);
+    if (inviteLink !== null && acceptedAs !== null && retention === 'everything')
+      return this.#window.startScreen.joinWithName(inviteLink, acceptedAs);
+    if (inviteLink !== null) return this.#window.startScreen.showInvite(inviteLink);
     const groups = this.#settingsStore.groups();
     const storedGroup =
       groups.find(({ origin, ref }) => tapped === ref || tapped === origin) ?? groups[0];

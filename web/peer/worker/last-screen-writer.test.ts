@@ -30,7 +30,7 @@ function cacheOf(snapshots) {
   const groups = refs.map((ref) => groupCard({ ref, crossDeviceId: `id of ${ref}` }));
   const writer = new LastScreenWriter(file, {
     build: 'this build',
-    app: () => appView({ groups, start: startView({ invite: 'a secret link' }) }),
+    app: () => appView({ groups, start: startView({ inviteLink: 'a secret link' }) }),
     groups: () => refs,
     snapshot: (ref) => snapshots[ref],
   });

@@ -55,7 +55,7 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
     }
     const host = new BrowserHost(pageInfo, { ...storage, screenFile }, postWhenSaved(storage));
     post({ kind: 'started' });
-    if (pageInfo.invite !== null) setTimeout(warmUp);
+    if (pageInfo.inviteLink !== null) setTimeout(warmUp);
     return host;
   } catch (error) {
     const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';

@@ -72,7 +72,7 @@ function openChat({ link }: InviteLinkFields): void {
   location.replace(`${find('#in-browser').dataset['chat']}#${link}`);
 }
 
-/** Shows the form for joining in the browser. The browser peer tests its storage first, and asks once more if it can keep little. */
+/** Shows the form for joining in the browser. The browser peer tests its storage first, and asks for confirmation if little is available. */
 function offerBrowser(invite: InviteLinkFields): void {
   const form = find('#in-browser');
   const field = find('#name') as HTMLInputElement;

@@ -47,7 +47,7 @@ export function jsonMembershipCommands(): JsonCommandTable {
     ),
     revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),
-      ({ invite }, { peer }) => peer.membership.revokeInvite({ invite }),
+      ({ invite: inviteKey }, { peer }) => peer.membership.revokeInvite({ inviteKey }),
     ),
     code: fieldlessCommand((context) =>
       replyWith('code', context.peer.membership.makeJoinCode(), context),

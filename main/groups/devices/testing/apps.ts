@@ -195,7 +195,7 @@ export class TestApp {
   }
 
   async join(invite: string, groupName: string, name = 'Ada'): Promise<void> {
-    const form = { id: null, name, host: HOST, port: 0, seed: '', invite, code: '' };
+    const form = { id: null, name, host: HOST, port: 0, seed: '', inviteLink: invite, code: '' };
     valueOf(await this.session.startScreen.joinGroup(form));
     await this.untilSettled(groupName);
   }

@@ -1,4 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
+import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../../shared/invites/grace.ts';
 import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
@@ -7,7 +8,6 @@ import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/status/mailbox.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
@@ -69,7 +69,7 @@ function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest 
 export class MailAdmitter {
   readonly #deps: MailAdmitterDeps;
   /** By tag. */
-  #rendezvousByTag = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
+  #rendezvousByTag = new Map<string, Rendezvous & { readonly inviteKey: InviteKey }>();
   /** The invites through which a peer can still be admitted. */
   #openInvites: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
@@ -97,13 +97,14 @@ export class MailAdmitter {
     this.#openInvites = new Set(open.map(({ key }) => key));
     const ended = invites.filter(({ key }) => !this.#openInvites.has(key));
     const previous = new Map(
-      [...this.#rendezvousByTag.values()].map((rendezvous) => [rendezvous.invite, rendezvous]),
+      [...this.#rendezvousByTag.values()].map((rendezvous) => [rendezvous.inviteKey, rendezvous]),
     );
     const watched =
       knownGroup === null || !hasHistory
         ? []
         : [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)].map(
-            ({ key }) => previous.get(key) ?? { ...rendezvousOf(knownGroup.id, key), invite: key },
+            ({ key }) =>
+              previous.get(key) ?? { ...rendezvousOf(knownGroup.id, key), inviteKey: key },
           );
     this.#rendezvousByTag = new Map(watched.map((rendezvous) => [rendezvous.tag, rendezvous]));
     return [...this.#rendezvousByTag.keys()];
@@ -112,7 +113,7 @@ export class MailAdmitter {
   /** The watched tags of the invites that are still open. */
   get openTags(): readonly string[] {
     return [...this.#rendezvousByTag.values()]
-      .filter(({ invite }) => this.#openInvites.has(invite))
+      .filter(({ inviteKey }) => this.#openInvites.has(inviteKey))
       .map(({ tag }) => tag);
   }
 
@@ -121,12 +122,12 @@ export class MailAdmitter {
     const rendezvous = this.#rendezvousByTag.get(tag ?? '');
     if (rendezvous === undefined) return false;
     const waiting = [...this.#requests.values()].filter(
-      ({ admission }) => admission.invite.key === rendezvous.invite,
+      ({ admission }) => admission.invite.key === rendezvous.inviteKey,
     );
     const request = waiting.length < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
     if (request === null) return true;
     const { admission, keys } = request;
-    const isValid = isAuthenticRequest(request, rendezvous.invite, author);
+    const isValid = isAuthenticRequest(request, rendezvous.inviteKey, author);
     if (!isValid || isLowOrderKey(keys.box)) return true;
     const isLive =
       this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
@@ -176,7 +177,7 @@ export class MailAdmitter {
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
-        void outbox.sendWithoutEvent(
+        void outbox.sendSystemRecord(
           admissionTypeOf(admission),
           encodeAdmission(admission),
           verdict.sentAt,
@@ -203,8 +204,8 @@ export class MailAdmitter {
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
     const { outbox } = this.#deps;
     if (isLearner)
-      void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-    return outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(keys));
+      void outbox.sendSystemRecord(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+    return outbox.sendSystemRecord(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
   /**

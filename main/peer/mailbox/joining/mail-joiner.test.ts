@@ -33,7 +33,7 @@ function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, 
   const joiner = new MailJoiner({
     joinPushes: { send },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
-    stage: { kind: 'invited', inviteLink: { groupId: new Uint8Array(32), relays, bearerInvite } },
+    stage: { kind: 'invited', parsedLink: { groupId: new Uint8Array(32), relays, bearerInvite } },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,

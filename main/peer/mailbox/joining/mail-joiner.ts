@@ -35,7 +35,7 @@ const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
 export type JoinStage =
-  | { readonly kind: 'invited'; readonly inviteLink: ParsedInviteLink }
+  | { readonly kind: 'invited'; readonly parsedLink: ParsedInviteLink }
   | { readonly kind: 'admitted'; readonly admission: Admission; readonly group: GroupIdentity };
 
 export interface MailJoinerDeps extends Pick<
@@ -75,7 +75,7 @@ export class MailJoiner {
 
   constructor(deps: MailJoinerDeps) {
     const { relays, stage, mailStore } = deps;
-    const inviteLink = stage.kind === 'invited' ? stage.inviteLink : null;
+    const inviteLink = stage.kind === 'invited' ? stage.parsedLink : null;
     const onChange = (): void => this.#onChange();
     this.#deps = deps;
     this.#inviteLink = inviteLink;
@@ -243,7 +243,7 @@ function requestTermsOf({
     const { admission, group } = stage;
     return { admission, deadline: 0, groupId: group.id, origin: group.origin };
   }
-  const { groupId, origin = groupId, bearerInvite } = stage.inviteLink;
+  const { groupId, origin = groupId, bearerInvite } = stage.parsedLink;
   const admission = admissionFor(bearerInvite, keys.identity);
   return { admission, deadline: bearerInvite.invite.until, groupId, origin };
 }

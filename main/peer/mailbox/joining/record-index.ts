@@ -56,7 +56,7 @@ function isEntry(record: Message): record is Entry {
   return 'seq' in record;
 }
 
-/** The group info records, the lists and the changes of messages. Signatures are checked on demand. */
+/** Finds the records that a welcome needs for the group's info, a list or a changed message. Signatures are checked on demand. */
 export class RecordIndex {
   readonly #deps: RecordIndexDeps;
   readonly #scope: LogScope;

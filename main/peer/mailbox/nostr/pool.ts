@@ -20,7 +20,7 @@ import { distinctBy, normaliseUrl, serverOf, withoutFinalSlash } from './address
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
 import { RateLimitedServers } from './rate-limited-servers.ts';
-import { ReadBudget } from './read-budget.ts';
+import { RelayReadBudget } from './relay-read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
 import { FRAME_LIMITS } from './request-queue.ts';
@@ -148,7 +148,13 @@ class RelayPool implements Relays {
     const connection = new RelayConnection(url, {
       endpoint: isForbidden
         ? null
-        : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget(), frames },
+        : {
+            url,
+            isPublicOnly,
+            webSockets: this.#webSockets,
+            budget: new RelayReadBudget(),
+            frames,
+          },
       limiter,
       logger: this.#logger,
       onChange: () => {

@@ -4,7 +4,7 @@ import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websoc
 import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
-import type { ReadBudget } from './read-budget.ts';
+import type { RelayReadBudget } from './relay-read-budget.ts';
 import { parseReply, type RelayReply } from './reply.ts';
 
 /** strfry's limit. The mailbox's largest event has 45 kB. */
@@ -18,7 +18,7 @@ export interface RelayEndpoint {
   readonly url: string;
   readonly isPublicOnly: boolean;
   readonly webSockets: WebSockets;
-  readonly budget: ReadBudget;
+  readonly budget: RelayReadBudget;
   /** Counts the frames sent to the server, across sockets. */
   readonly frames: TokenBucket;
 }
@@ -30,7 +30,7 @@ export interface RelaySocketListener {
 }
 
 export class RelaySocket {
-  readonly #budget: ReadBudget;
+  readonly #budget: RelayReadBudget;
   readonly #frames: TokenBucket;
   readonly #listener: RelaySocketListener;
   readonly #client: WebSocketClient;

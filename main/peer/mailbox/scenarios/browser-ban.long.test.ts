@@ -21,11 +21,11 @@ test('a browser is told of the ban and not admitted by mail, and its invite stay
   const world = await World.create();
   const [ada, ben, mia] = [world.person(3, 'Ada'), world.person(2, 'Ben'), world.person(1, 'Mia')];
   let peer = await ada.startAndRead();
-  const { link: invite } = valueOf(await peer.membership.makeInvite({ until: 0, uses: 1 }));
+  const { link: inviteLink } = valueOf(await peer.membership.makeInvite({ until: 0, uses: 1 }));
   await finalAt(peer, peer.membership.allowBrowsers({ isAllowed: false }));
   await quit(peer);
 
-  await requestToJoin(mia, invite, BROWSER);
+  await requestToJoin(mia, inviteLink, BROWSER);
   peer = await ada.startAndRead();
   await until(async () => {
     await peer.mailbox.flush();
@@ -34,11 +34,11 @@ test('a browser is told of the ban and not admitted by mail, and its invite stay
   expect(namesAt(peer)).toEqual(['Ada']);
   await quit(peer);
 
-  peer = await mia.start({ invite, ...BROWSER });
+  peer = await mia.start({ inviteLink, ...BROWSER });
   await until(() => expect(errorsOf(mia)).toContain('BROWSERS_FORBIDDEN'));
   await peer.stop();
 
-  await requestToJoin(ben, invite);
+  await requestToJoin(ben, inviteLink);
   const again = await ada.startAndRead();
   await until(() => expect(namesAt(again).toSorted()).toEqual(['Ada', 'Ben']));
 });
@@ -47,9 +47,9 @@ test('a browser that has joined by mail neither reads nor writes during a ban, a
   const world = await World.create();
   const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
   let peer = await ada.startAndRead();
-  const invite = await linkOf(peer);
+  const inviteLink = await linkOf(peer);
   await quit(peer);
-  await requestToJoin(mia, invite, BROWSER);
+  await requestToJoin(mia, inviteLink, BROWSER);
   peer = await ada.start();
   await until(() =>
     expect(peer.status().members).toContainEqual(
@@ -57,7 +57,7 @@ test('a browser that has joined by mail neither reads nor writes during a ban, a
     ),
   );
   await quit(peer);
-  peer = await mia.start({ invite, ...BROWSER });
+  peer = await mia.start({ inviteLink, ...BROWSER });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
   await quit(peer);
   const keys = await mia.keys();

@@ -191,7 +191,7 @@ test.each([true, false])(
           tracker.receive(from, frame);
         return tracker.view.readOwnTo;
       };
-      session.selfPerson = peer.status().key;
+      Object.defineProperty(session, 'selfPerson', { value: peer.status().key });
       return { key: session.selfPerson, peer, readOwnTo, receipts };
     };
     const writer = await visit(ada);
@@ -219,10 +219,10 @@ test('a text is posted for a member who has just gone, although another member s
   // Ben's last heartbeat stays the newest for a while.
   const slow = { heartbeatMs: 3_000, evictAfterMs: 60_000 };
   const ada = await world.person(3, 'Ada').start(slow);
-  const invite = valueOf(await ada.membership.makeInvite({ until: 0, uses: 2 })).link;
-  const ben = await world.person(2, 'Ben').start({ ...slow, invite });
+  const inviteLink = valueOf(await ada.membership.makeInvite({ until: 0, uses: 2 })).link;
+  const ben = await world.person(2, 'Ben').start({ ...slow, inviteLink });
   const cleo = world.person(1, 'Cleo');
-  const phone = await cleo.start({ ...slow, invite, learner: true });
+  const phone = await cleo.start({ ...slow, inviteLink, learner: true });
   await until(async () => {
     await ada.mailbox.flush();
     const { commit, mailbox, members, peers } = ada.status();

@@ -67,10 +67,10 @@ test('a request is served once, also after the clock is set back', async () => {
 });
 
 test('a history survives a short outage of the only server that has it', async () => {
-  const { ben, invite, last, world } = await oldGroup();
+  const { ben, invite: inviteLink, last, world } = await oldGroup();
   world.servers[1].blobs.clear();
   world.servers[0].faults.requestsLeft = 0;
-  const peer = await ben.start({ invite, ...PHONE });
+  const peer = await ben.start({ inviteLink, ...PHONE });
   await until(() => expect(world.servers[1].requests.at(-1)).toMatchObject({ status: 404 }));
   world.servers[0].faults.requestsLeft = undefined;
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
@@ -80,7 +80,7 @@ test('a recent file that came over a connection can be fetched again by mail', a
   const world = await World.withFileServers();
   const [ada, ben] = [world.person(2, 'Ada'), world.person(1, 'Ben')];
   const host = await ada.start();
-  const peer = await ben.start({ invite: await linkOf(host) });
+  const peer = await ben.start({ inviteLink: await linkOf(host) });
   await until(() =>
     expect(host.status()).toMatchObject({
       voterSets: [{ length: 2 }],
@@ -122,9 +122,9 @@ test('a fork still deletes the history that was uploaded before it', async () =>
 });
 
 test('half a history and its key leave the disk when the group gives up its servers', async () => {
-  const { ada, ben, invite, world } = await oldGroup();
+  const { ada, ben, invite: inviteLink, world } = await oldGroup();
   for (const { faults } of world.servers) faults.requestsLeft = 1;
-  let peer = await ben.start({ invite, ...PHONE });
+  let peer = await ben.start({ inviteLink, ...PHONE });
   await until(() => expect(existsSync(join(ben.data, 'history-in'))).toBe(true));
   await quit(peer);
   peer = await ada.startAndRead();
@@ -140,10 +140,10 @@ test('half a history and its key leave the disk when the group gives up its serv
 });
 
 test('a history is offered after its first copy, although the second server stalls', async () => {
-  const { ada, invite, last, world } = await oldGroup();
+  const { ada, invite: inviteLink, last, world } = await oldGroup();
   const cleo = world.person(1, 'Cleo');
   world.servers[1].faults.stalls = true;
-  await requestToJoin(cleo, invite, PHONE);
+  await requestToJoin(cleo, inviteLink, PHONE);
   const host = await ada.start();
   await until(() => expect(world.servers[0].blobs.size).toBe(6));
   await until(async () => {
@@ -151,7 +151,7 @@ test('a history is offered after its first copy, although the second server stal
     expect(stateOf(ada).blobs.histories.map(({ pointer }) => pointer)).toEqual([null, null]);
   });
   await host.stop();
-  const peer = await cleo.start({ invite, ...PHONE });
+  const peer = await cleo.start({ inviteLink, ...PHONE });
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
 });
 
@@ -169,13 +169,13 @@ test('a text that is deleted after the sealing does not stay with the newcomer',
   let peer = await ada.start();
   const message = valueOf(await peer.messages.sendText({ text: 'a regretted word' }));
   const last = await writeMuch(peer);
-  const invite = await linkOf(peer);
+  const inviteLink = await linkOf(peer);
   await quit(peer);
-  await admit(ada, ben, invite);
+  await admit(ada, ben, inviteLink);
   peer = await ada.startAndRead();
   await finalAt(peer, peer.messages.deleteMessage({ message }));
   await quit(peer);
-  peer = await ben.start({ invite, ...PHONE });
+  peer = await ben.start({ inviteLink, ...PHONE });
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
   await quit(peer);
   const holding = readdirSync(ben.data, { recursive: true, withFileTypes: true }).filter(
@@ -193,8 +193,8 @@ test('a phone that got its log over a connection passes the history on', async (
     world.person(1, 'Cleo'),
   ];
   const host = await ada.start();
-  const { link: invite } = valueOf(await host.membership.makeInvite({ until: 0, uses: 5 }));
-  const guest = await ben.start({ invite, ...PHONE });
+  const { link: inviteLink } = valueOf(await host.membership.makeInvite({ until: 0, uses: 5 }));
+  const guest = await ben.start({ inviteLink, ...PHONE });
   // Without the guest's mail keys, the host can't post it a checkpoint.
   await until(async () => {
     const keys = (await host.history.entries(1, 100)).filter(({ body }) => body[0] === MAILBOX_KEY);
@@ -204,17 +204,17 @@ test('a phone that got its log over a connection passes the history on', async (
   await until(() => expect(guest.status().commit).toBeGreaterThanOrEqual(last.seq));
   await quit(host);
   await quit(guest);
-  await admit(ben, cleo, invite, PHONE);
-  await quit(await cleo.startAndRead({ invite, ...PHONE }));
+  await admit(ben, cleo, inviteLink, PHONE);
+  await quit(await cleo.startAndRead({ inviteLink, ...PHONE }));
   await quit(await ben.startAndRead(PHONE));
   const peer = await cleo.start(PHONE);
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
 });
 
 test('no entry is adopted without a trusted checkpoint for that very history', async () => {
-  const { ada, ben, invite, world } = await oldGroup();
+  const { ada, ben, invite: inviteLink, world } = await oldGroup();
   for (const { faults } of world.servers) faults.requestsLeft = 0;
-  const peer = await ben.start({ invite, ...PHONE });
+  const peer = await ben.start({ inviteLink, ...PHONE });
   await until(() => expect(stateOf(ben).blobs.historyPointers).toHaveLength(1));
   await quit(peer);
   for (const { faults } of world.servers) faults.requestsLeft = undefined;

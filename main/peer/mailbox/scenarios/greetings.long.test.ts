@@ -31,13 +31,13 @@ test.each([
 ])('greetings arrive while their author is away, and once (%s history)', async (_, history) => {
   const world = await World.create();
   const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
-  const invite = await inviteOf(ada, history);
+  const inviteLink = await inviteOf(ada, history);
   const earlyMessages = earlyStore('hi');
-  await requestToJoin(mia, invite, { earlyMessages });
+  await requestToJoin(mia, inviteLink, { earlyMessages });
   const tooLong = { kind: 'queued', text: 'y'.repeat(6_000) } as const;
   const after = { kind: 'queued', text: 'short, but later' } as const;
   earlyMessages.write([...earlyMessages.read(), { kind: 'queued', text: 'hi' }, tooLong, after]);
-  await requestToJoin(mia, invite, { earlyMessages });
+  await requestToJoin(mia, inviteLink, { earlyMessages });
   const posted = { kind: 'greeting', text: 'hi', isPosted: true };
   expect(earlyMessages.read()).toMatchObject([posted, posted, tooLong, after]);
 
@@ -46,7 +46,7 @@ test.each([
   valueOf(await host.messages.sendText({ text: 'welcome' }));
   await quit(host);
 
-  const guest = await mia.start({ invite, earlyMessages });
+  const guest = await mia.start({ inviteLink, earlyMessages });
   await until(async () =>
     expect([...(await finalTexts(guest)), ...pendingTexts(guest)]).toContain('welcome'),
   );
@@ -96,9 +96,9 @@ test('a greeting arrives in a fork', async () => {
 
 test('texts that are written in a row share one request', async () => {
   const world = await World.create();
-  const invite = await inviteOf(world.person(2, 'Ada'));
+  const inviteLink = await inviteOf(world.person(2, 'Ada'));
   const [earlyMessages, posted] = [earlyStore(), world.watch()];
-  const guest = await world.person(1, 'Mia').start({ invite, earlyMessages });
+  const guest = await world.person(1, 'Mia').start({ inviteLink, earlyMessages });
   await guest.mailbox.flush();
   await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
   for (let i = 0; i < 10; i++) {
@@ -114,21 +114,21 @@ test('texts that are written in a row share one request', async () => {
 test('a peer whose host has lost its greetings still writes', async () => {
   const world = await World.create();
   const [ada, mia] = [world.person(2, 'Ada'), world.person(1, 'Mia')];
-  const invite = await inviteOf(ada);
-  await requestToJoin(mia, invite, { earlyMessages: earlyStore('hi') });
+  const inviteLink = await inviteOf(ada);
+  await requestToJoin(mia, inviteLink, { earlyMessages: earlyStore('hi') });
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
-  const guest = await mia.start({ invite });
+  const guest = await mia.start({ inviteLink });
   valueOf(await guest.messages.sendText({ text: 'again' }));
   await until(async () => expect(await finalTexts(guest)).toEqual(['hi', 'again']));
 });
 
 test('a greeting on one of two relays is not called sent, and is posted again when the other is back', async () => {
   const world = await World.create();
-  const invite = await inviteOf(world.person(2, 'Ada'));
+  const inviteLink = await inviteOf(world.person(2, 'Ada'));
   world.relays[0]?.disappear();
   const earlyMessages = earlyStore('hi');
-  const guest = await world.person(1, 'Mia').start({ invite, earlyMessages });
+  const guest = await world.person(1, 'Mia').start({ inviteLink, earlyMessages });
   await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
   expect(earlyMessages.read()).toMatchObject([{ kind: 'greeting', isPosted: false }]);
   world.relays[0]?.reappear();
@@ -148,11 +148,11 @@ test('a second invite for a waiting join admits one person, with one greeting', 
       await manager.flushMail();
       expect(session.view().groups).toMatchObject([{ earlyMessages: [{ isPosted: true }] }]);
     });
-  valueOf(await session.startScreen.joinGroup({ ...form, invite: first }));
+  valueOf(await session.startScreen.joinGroup({ ...form, inviteLink: first }));
   session.drafts.queueEarlyMessage({ group: session.selected ?? '', text: 'hi' });
   await untilPosted();
   const posted = world.watch();
-  valueOf(await session.startScreen.joinGroup({ ...form, invite: second }));
+  valueOf(await session.startScreen.joinGroup({ ...form, inviteLink: second }));
   await until(() => expect(posted()).not.toEqual([]));
   await untilPosted();
 
@@ -183,18 +183,20 @@ test('waiting guests read each other, but nobody who has been welcomed', async (
   const world = await World.create();
   const ada = world.person(9, 'Ada');
   const founder = await ada.startAndRead();
-  const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 50 }));
+  const { link: inviteLink } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 50 }));
   await quit(founder);
-  await requestToJoin(world.person(1, 'Ben'), invite, { earlyMessages: earlyStore('regretted') });
+  await requestToJoin(world.person(1, 'Ben'), inviteLink, {
+    earlyMessages: earlyStore('regretted'),
+  });
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['regretted']));
   await quit(host);
 
-  await requestToJoin(world.person(2, 'Cleo'), invite, { earlyMessages: earlyStore('before') });
-  const mia = await world.person(3, 'Mia').start({ invite, earlyMessages: earlyStore('own') });
+  await requestToJoin(world.person(2, 'Cleo'), inviteLink, { earlyMessages: earlyStore('before') });
+  const mia = await world.person(3, 'Mia').start({ inviteLink, earlyMessages: earlyStore('own') });
   const read = () =>
     mia.status().mailbox?.otherGreetings?.map(({ name, text }) => `${name}: ${text}`);
   await until(() => expect(read()).toEqual(['Cleo: before']));
-  await requestToJoin(world.person(4, 'Dev'), invite, { earlyMessages: earlyStore('live') });
+  await requestToJoin(world.person(4, 'Dev'), inviteLink, { earlyMessages: earlyStore('live') });
   await until(() => expect(read()).toEqual(['Cleo: before', 'Dev: live']));
 });

@@ -11,10 +11,10 @@ async function expectUpTo(peer: Peer, { hash, seq }) {
 }
 
 test('a phone gets the whole history, and passes it on to the phone that it admits', async () => {
-  const { ada, ben, invite, last, world } = await oldGroup();
+  const { ada, ben, invite: inviteLink, last, world } = await oldGroup();
   expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([3, 3]);
   world.servers[0].faults.lies = true;
-  let peer = await ben.start({ invite, ...PHONE });
+  let peer = await ben.start({ inviteLink, ...PHONE });
   await expectUpTo(peer, last);
   expect(peer.history.pending().filter(({ isDetached }) => isDetached)).toEqual([]);
   await quit(peer);
@@ -23,17 +23,17 @@ test('a phone gets the whole history, and passes it on to the phone that it admi
   expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]);
 
   const cleo = world.person(1, 'Cleo');
-  await admit(ben, cleo, invite, PHONE);
-  peer = await cleo.start({ invite, ...PHONE });
+  await admit(ben, cleo, inviteLink, PHONE);
+  peer = await cleo.start({ inviteLink, ...PHONE });
   await expectUpTo(peer, last);
   expect(namesAt(peer).toSorted()).toEqual(['Ada', 'Ben', 'Cleo']);
 });
 
 test('a history that the servers have forgotten is sent again', async () => {
-  const { ada, ben, invite, last, world } = await oldGroup();
+  const { ada, ben, invite: inviteLink, last, world } = await oldGroup();
   for (const { blobs } of world.servers) blobs.clear();
   letPass(DAY_MS / 2);
-  const peer = await ben.start({ invite, ...PHONE });
+  const peer = await ben.start({ inviteLink, ...PHONE });
   await until(() => expect(world.servers[1].requests.at(-1)).toMatchObject({ status: 404 }));
   await quit(peer);
   await quit(await ada.startAndRead());
@@ -46,7 +46,7 @@ test('a member who is back after weeks gets everything at once, across a change 
   const cleo = world.person(3, 'Cleo');
   const host = await ada.startAndRead();
   await writeMuch(host);
-  const guest = await cleo.start({ invite: await linkOf(host) });
+  const guest = await cleo.start({ inviteLink: await linkOf(host) });
   await until(() => expect(guest.status()).toMatchObject({ leader: 3, established: true }));
   const last = await writeMuch(guest);
   await expectUpTo(host, last);

@@ -21,7 +21,7 @@ async function choir() {
 }
 
 test('she sees the description, the pins and the founder’s texts as they last read, until she is in', async () => {
-  const { ada, host, invite, pin, world } = await choir();
+  const { ada, host, invite: inviteLink, pin, world } = await choir();
   await finalAt(host, host.info.setGroupDescription({ text: 'We sing' }));
   await finalAt(host, host.messages.sendText({ text: 'not pinned' }));
   const [time, deleted, hidden] = [await pin('At 6'), await pin('Oops'), await pin('Rude')];
@@ -33,7 +33,7 @@ test('she sees the description, the pins and the founder’s texts as they last 
 
   const pins = ['Bring a pencil', 'At 7'].map((text) => ({ author: 'Ada', text }));
   const mia = world.person(1, 'Mia');
-  let guest = await mia.start({ invite });
+  let guest = await mia.start({ inviteLink });
   const sees = () =>
     expect(guest.status().mailbox?.teaser).toEqual({
       description: 'We sing',
@@ -50,7 +50,7 @@ test('she sees the description, the pins and the founder’s texts as they last 
     });
   await until(sees);
   await guest.stop();
-  guest = await mia.start({ invite });
+  guest = await mia.start({ inviteLink });
   await until(sees);
 
   await ada.start();
@@ -66,7 +66,7 @@ test('she sees no unpinned message from after the first admission, and a later i
   const newInvite = async () =>
     valueOf(await host.membership.makeInvite({ until: 0, uses: 0 })).link;
   const first = await newInvite();
-  const ben = await world.person(1, 'Ben').start({ invite: first });
+  const ben = await world.person(1, 'Ben').start({ inviteLink: first });
   await until(() => expect(ben.status().mailbox?.state).toBe('on'));
   await finalAt(ben, ben.messages.sendText({ text: 'Private' }));
   await finalAt(host, host.messages.sendText({ text: 'Private too' }));
@@ -74,8 +74,8 @@ test('she sees no unpinned message from after the first admission, and a later i
   await quit(ben);
   await quit(host);
 
-  const previewOf = async (invite, id) => {
-    const guest = await world.person(id, 'Mia').startAndRead({ invite });
+  const previewOf = async (inviteLink, id) => {
+    const guest = await world.person(id, 'Mia').startAndRead({ inviteLink });
     await until(() => expect(guest.status().mailbox?.teaser).toBeDefined());
     return guest.status().mailbox.teaser;
   };
@@ -100,7 +100,7 @@ test('one is posted for a change and after two days, and none for an empty group
   const back = await ada.startAndRead();
   await until(() => expect(posts()).toBe(2));
   const { key } = valueOf(parseInvite(invite)).bearerInvite.invite;
-  await finalAt(back, back.membership.revokeInvite({ invite: key }));
+  await finalAt(back, back.membership.revokeInvite({ inviteKey: key }));
   await finalAt(back, back.info.setGroupDescription({ text: 'Secret' }));
   await quit(back);
   expect(posts()).toBe(2);

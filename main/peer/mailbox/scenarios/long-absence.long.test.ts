@@ -88,7 +88,7 @@ async function closeWhileJoining(guest, invite) {
     opened.value.write = () => undefined;
     return opened;
   };
-  const peer = await guest.start({ invite, openStore });
+  const peer = await guest.start({ inviteLink: invite, openStore });
   await until(() => expect(guest.events.map(({ kind }) => kind)).toContain('ready'));
   await peer.close();
 }

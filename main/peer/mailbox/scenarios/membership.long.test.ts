@@ -28,7 +28,7 @@ test('an invite admits by mail once and during its grace, and the others learn t
     await invite(Date.now() + 2 * DAY_MS),
     await invite(Date.now() + DAY_MS / 2),
   ];
-  valueOf(await peer.membership.revokeInvite({ invite: revoked.key }));
+  valueOf(await peer.membership.revokeInvite({ inviteKey: revoked.key }));
   await quit(peer);
 
   await requestToJoin(world.person(1, 'First'), once.link);
@@ -63,20 +63,20 @@ test('an invite admits by mail once and during its grace, and the others learn t
   expect(namesAt(peer).toSorted()).toEqual(['Ada', 'First', 'In grace']);
   await quit(peer);
 
-  peer = await late.start({ invite: inGrace.link });
+  peer = await late.start({ inviteLink: inGrace.link });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
   expect(JSON.stringify(late.events)).not.toContain('isRequestRefused');
   await peer.stop();
 
   for (const [guest, link] of refused) {
-    const waiting = await guest.start({ invite: link });
+    const waiting = await guest.start({ inviteLink: link });
     await until(() => expect(waiting.status().mailbox?.isRequestRefused).toBe(true));
     await waiting.stop();
   }
   peer = await ada.start();
   const fresh = await linkOf(peer);
   await quit(peer);
-  const again = await refused[0][0].startAndRead({ invite: fresh });
+  const again = await refused[0][0].startAndRead({ inviteLink: fresh });
   expect(again.status().mailbox).toMatchObject({ isRequestPosted: true });
   expect(again.status().mailbox?.isRequestRefused).toBeUndefined();
 });
@@ -86,17 +86,17 @@ test('long after its invite has expired, a request waits for a new welcome or a 
   const [ada, mia, zoe] = [world.person(9, 'Ada'), world.person(1, 'Mia'), world.person(2, 'Zoe')];
   let host = await ada.startAndRead();
   const terms = { until: Date.now() + DAY_MS, uses: 0 };
-  const { link: invite } = valueOf(await host.membership.makeInvite(terms));
+  const { link: inviteLink } = valueOf(await host.membership.makeInvite(terms));
   await quit(host);
-  await requestToJoin(mia, invite);
+  await requestToJoin(mia, inviteLink);
   host = await ada.startAndRead();
   await until(() => expect(namesAt(host)).toContain('Mia'));
   await quit(host);
-  await requestToJoin(zoe, invite);
+  await requestToJoin(zoe, inviteLink);
 
   letPass(20 * DAY_MS);
   for (const relay of world.relays) relay.lose();
-  const guests = [await mia.startAndRead({ invite }), await zoe.startAndRead({ invite })];
+  const guests = [await mia.startAndRead({ inviteLink }), await zoe.startAndRead({ inviteLink })];
   await until(() => expect(world.events).toHaveLength(2));
   for (const guest of guests) {
     await until(() => expect(guest.status().mailbox?.isUnanswered).toBe(true));
@@ -107,7 +107,7 @@ test('long after its invite has expired, a request waits for a new welcome or a 
   host = await ada.startAndRead();
   await until(() => expect(host.status().turnedAway).toMatchObject([{ name: 'Zoe' }]));
   await quit(host);
-  const [admitted, refused] = [await mia.start({ invite }), await zoe.start({ invite })];
+  const [admitted, refused] = [await mia.start({ inviteLink }), await zoe.start({ inviteLink })];
   await until(() => expect(admitted.status().mailbox?.state).toBe('on'));
   await until(() => expect(refused.status().mailbox?.isRequestRefused).toBe(true));
   expect(JSON.stringify(mia.events)).not.toContain('isRequestRefused');
@@ -184,11 +184,11 @@ test('a peer that joined by mail under a voter’s id cannot fork with that id',
   const world = await World.create();
   const [ada, twin] = [world.person(2, 'Ada'), world.person(2, 'Twin')];
   let peer = await ada.start();
-  const invite = await linkOf(peer);
+  const inviteLink = await linkOf(peer);
   await quit(peer);
-  await requestToJoin(twin, invite);
+  await requestToJoin(twin, inviteLink);
   await quit(await ada.startAndRead());
-  peer = await twin.start({ invite });
+  peer = await twin.start({ inviteLink });
   await until(() => expect(peer.status().commit).toBeGreaterThan(0));
   const { groupId } = peer.status();
   await peer.stop();

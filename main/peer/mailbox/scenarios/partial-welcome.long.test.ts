@@ -43,15 +43,15 @@ async function bury(peer: Peer): Promise<void> {
 
 /** Resolves with the guest, who is the only one online. */
 async function admit(host: Person, running: Peer, guest: Person): Promise<Peer> {
-  const invite = await linkOf(running);
+  const inviteLink = await linkOf(running);
   await running.close();
   // The backlog is posted before the admission, or its letters would reach the guest too. A new run has a full burst for that.
   await quit(await host.startAndRead());
-  await requestToJoin(guest, invite);
+  await requestToJoin(guest, inviteLink);
   const admitter = await host.startAndRead();
   await until(() => expect(namesAt(admitter)).toContain(guest.name));
   await quit(admitter);
-  const peer = await guest.start({ invite });
+  const peer = await guest.start({ inviteLink });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
   expect(peer.status().commit).toBe(0);
   return peer;
@@ -109,7 +109,7 @@ test('a newcomer sees the old description, pins and open lists, and picks before
 
   await quit(ben);
   ada = await people[0].startAndRead();
-  ben = await people[1].start({ invite: await linkOf(ada) });
+  ben = await people[1].start({ inviteLink: await linkOf(ada) });
   await until(async () => {
     expect(await ben.lists.resultOf(message)).toMatchObject({ list: { options } });
     expect(ben.history.pending()).toEqual([]);
@@ -143,7 +143,7 @@ test('among 30 members the latest pins go before the lists, and leave room for t
   for (let id = 2; id <= 30; id++) {
     // The guests reach no relay. Their requests for refills would make Ada's backlog depend on timing, and outgrow a burst.
     const person = new Person(id, `Guest ${id}`, []);
-    const guest = await person.start({ invite: await linkOf(ada), learner: true });
+    const guest = await person.start({ inviteLink: await linkOf(ada), learner: true });
     await until(() => expect(guest.status().mailbox?.state).toBe('on'));
     await until(async () => {
       const entries = await ada.history.entries(1, 1_000);

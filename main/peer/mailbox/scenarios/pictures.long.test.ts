@@ -66,13 +66,13 @@ test('a welcome has the texts first, and the newest photo in the room that is le
   const texts = ['x'.repeat(8_000), 'one', 'two', 'three'] as const;
   valueOf(await ada.messages.sendText({ text: texts[0] }));
   for (const text of texts.slice(1)) await sendPhoto(ada, text);
-  const invite = await linkOf(ada);
+  const inviteLink = await linkOf(ada);
   await quit(ada);
-  await requestToJoin(people[1], invite);
+  await requestToJoin(people[1], inviteLink);
   ada = await people[0].start();
   await until(() => expect(namesAt(ada)).toContain('Ben'));
   await quit(ada);
-  const ben = await people[1].start({ invite });
+  const ben = await people[1].start({ inviteLink });
   await until(() => expect(pendingTexts(ben).toSorted()).toEqual(texts.toSorted()));
   // Without the history he knows nobody's features, and has no quorum.
   await sendPhoto(ben, 'mine');

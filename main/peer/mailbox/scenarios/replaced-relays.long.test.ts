@@ -82,11 +82,11 @@ test('an open link that names the replaced relays still admits', async () => {
   const world = await World.create(2, 2);
   const [ada, ben] = [world.person(2, 'Ada'), world.person(1, 'Ben')];
   let peer = await ada.startAndRead();
-  const invite = await linkOf(peer);
+  const inviteLink = await linkOf(peer);
   await replaceRelays(world, peer);
-  await requestToJoin(ben, invite);
+  await requestToJoin(ben, inviteLink);
   peer = await ada.start();
   await until(() => expect(namesAt(peer)).toContain('Ben'));
   await postText(peer, 'welcome');
-  await untilRead(await ben.start({ invite }), 'welcome');
+  await untilRead(await ben.start({ inviteLink }), 'welcome');
 });

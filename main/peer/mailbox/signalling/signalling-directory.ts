@@ -30,20 +30,20 @@ export interface SignallingDirectory {
 }
 
 export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescriber' | 'status'> {
-  readonly inviteLink: ParsedInviteLink | null;
+  readonly parsedLink: ParsedInviteLink | null;
   readonly topology: MailTopology;
 }
 
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
-  const { group, inviteLink, memberDescriber, topology, status } = deps;
+  const { group, parsedLink, memberDescriber, topology, status } = deps;
   const computers = (): readonly MailDevice[] =>
     topology.otherDevices.filter(({ member }) => !memberDescriber.isLearner(member.key));
   return {
-    relays: () => (group.knownGroup === null ? (inviteLink?.relays ?? []) : topology.relays),
+    relays: () => (group.knownGroup === null ? (parsedLink?.relays ?? []) : topology.relays),
     memberTag: () => (group.knownGroup === null ? null : memberTagOf(group.knownGroup.id)),
     ownInvite: () =>
-      group.knownGroup === null && inviteLink !== null
-        ? rendezvousOf(inviteLink.groupId, inviteLink.bearerInvite.invite.key)
+      group.knownGroup === null && parsedLink !== null
+        ? rendezvousOf(parsedLink.groupId, parsedLink.bearerInvite.invite.key)
         : null,
     openInvites: () => {
       const { knownGroup, roster } = group;

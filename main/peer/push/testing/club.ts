@@ -17,7 +17,7 @@ export async function startClub() {
   const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 0 }));
   await quit(founder);
   const asPhone = {
-    invite,
+    inviteLink: invite,
     learner: true,
     pushTransport: forwardingTransport(forwarder.url),
   };

@@ -4,6 +4,10 @@ import { startPeer, type TestPeer } from '../../../peer/testing/peers.ts';
 import { pageTransport } from './page-transport.ts';
 
 /** A learner in the test's own process that connects as a browser does. */
-export function startBrowserPeer(id: number, invite: string, server: Address): Promise<TestPeer> {
-  return startPeer(id, { invite, learner: true, createTransport: () => pageTransport(server) });
+export function startBrowserPeer(
+  id: number,
+  inviteLink: string,
+  server: Address,
+): Promise<TestPeer> {
+  return startPeer(id, { inviteLink, learner: true, createTransport: () => pageTransport(server) });
 }

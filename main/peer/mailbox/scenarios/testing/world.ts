@@ -145,7 +145,7 @@ export class World {
     const host = await people[0].start();
     const peers = [host];
     for (const guest of people.slice(1))
-      peers.push(await guest.start({ invite: await linkOf(host) }));
+      peers.push(await guest.start({ inviteLink: await linkOf(host) }));
     // The mailbox's status lags behind the log, and may not know of a guest without keys yet.
     await until(async () => {
       const keys = (await host.history.entries(1, 1_000)).filter(
@@ -176,13 +176,13 @@ export class World {
     const [ada, ben] = [this.person(2, 'Ada'), this.person(1, 'Ben')];
     let peer = await ada.start();
     for (const text of history) void peer.messages.sendText({ text });
-    const invite = await linkOf(peer);
+    const inviteLink = await linkOf(peer);
     await quit(peer);
-    await requestToJoin(ben, invite);
+    await requestToJoin(ben, inviteLink);
     peer = await ada.start();
     await until(() => expect(namesAt(peer)).toContain('Ben'));
     await quit(peer);
-    peer = await ben.start({ invite });
+    peer = await ben.start({ inviteLink });
     await until(() => expect(peer.status().mailbox?.state).toBe('on'));
     await quit(peer);
     return [ada, ben];
@@ -201,10 +201,10 @@ export function earlyStore(...texts: string[]): EarlyMessageStore {
 
 export async function requestToJoin(
   guest: Person,
-  invite: string,
+  inviteLink: string,
   given: Partial<PeerOptions> = {},
 ): Promise<void> {
-  const peer = await guest.start({ invite, ...given });
+  const peer = await guest.start({ inviteLink, ...given });
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.status().mailbox).toMatchObject({ state: 'joining', isRequestPosted: true });

@@ -7,7 +7,7 @@ import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry
 /** The maximum number of admissions in the evidence of a removal. */
 export const VOUCHERS_MAX = 32;
 
-export interface RemovalEvidence {
+export interface ExclusionEvidence {
   /** The signed removal or retirement. */
   readonly message: Message;
   /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
@@ -16,7 +16,7 @@ export interface RemovalEvidence {
   readonly isFinal: boolean;
 }
 
-export function encodeRemovalEvidence(evidence: RemovalEvidence): Uint8Array {
+export function encodeExclusionEvidence(evidence: ExclusionEvidence): Uint8Array {
   const { isFinal, message, vouchers = [] } = evidence;
   const w = new ByteWriter();
   writeMessages(w, [message, ...vouchers]);
@@ -26,7 +26,7 @@ export function encodeRemovalEvidence(evidence: RemovalEvidence): Uint8Array {
 }
 
 /** Null if the bytes are malformed. */
-export function decodeRemovalEvidence(bytes: Uint8Array): RemovalEvidence | null {
+export function decodeExclusionEvidence(bytes: Uint8Array): ExclusionEvidence | null {
   const r = new ByteReader(bytes);
   const [message, ...vouchers] = readMessages(r);
   if (r.error !== null || message === undefined || vouchers.length > VOUCHERS_MAX) return null;

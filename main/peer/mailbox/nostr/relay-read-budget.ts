@@ -10,7 +10,7 @@ const CHARS = { capacity: 512 * 1024 * 1024, rate: 128 * 1024 };
 /** A forgery costs a signature check, and an honest relay sends none. */
 const FORGERIES = { capacity: 64, rate: 0.1 };
 
-export class ReadBudget {
+export class RelayReadBudget {
   readonly #messages = new TokenBucket(MESSAGES, monotonicNow());
   readonly #chars = new TokenBucket(CHARS, monotonicNow());
   readonly #forgeries = new TokenBucket(FORGERIES, monotonicNow());

@@ -1,24 +1,27 @@
-/** This peer's own removal: verifies the evidence that a member sends, and stores the record. */
+/** This peer's own exclusion, by a removal or a retirement: verifies the evidence that a member sends, and stores the record. */
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { RETIREMENT } from '../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
-import { decodeRemovalEvidence, type RemovalEvidence } from '../admission/removal-evidence.ts';
+import {
+  decodeExclusionEvidence,
+  type ExclusionEvidence,
+} from '../admission/exclusion-evidence.ts';
 import type { GroupParts } from '../group/parts.ts';
 
-type OwnRemovalDeps = Pick<GroupParts, 'directories' | 'group' | 'lifecycle' | 'runner'>;
+type OwnExclusionDeps = Pick<GroupParts, 'directories' | 'group' | 'lifecycle' | 'runner'>;
 
-export class OwnRemoval {
-  readonly #deps: OwnRemovalDeps;
+export class OwnExclusion {
+  readonly #deps: OwnExclusionDeps;
 
-  constructor(deps: OwnRemovalDeps) {
+  constructor(deps: OwnExclusionDeps) {
     this.#deps = deps;
   }
 
-  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
+  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was excluded. */
   applyEvidence(bytes: Uint8Array): boolean {
     const { directories, group } = this.#deps;
     const { roster, self } = group;
-    const decoded = decodeRemovalEvidence(bytes);
+    const decoded = decodeExclusionEvidence(bytes);
     if (decoded === null) return false;
     const { isFinal, message, vouchers = [] } = decoded;
     const newVouchers = vouchers.filter((voucher) => {
@@ -30,11 +33,11 @@ export class OwnRemoval {
     if (roster.wouldExclude(message)) {
       if (directories.applyEvidence(message, 'pending')) this.persist(evidence, 'back');
     } else if (isFinal && !roster.excluded.has(self)) {
-      // If two admins remove each other, this peer's pending removal voids the other one here. That one was committed first, so it wins.
+      // If two admins remove each other, the committed record beats this peer's pending one.
       if (directories.applyEvidence(message, 'final-elsewhere')) this.persist(evidence, 'front');
     }
     if (!roster.excluded.has(self)) return false;
-    this.#deps.lifecycle.stopAsRemoved();
+    this.#deps.lifecycle.stopAsExcluded();
     return true;
   }
 
@@ -45,7 +48,7 @@ export class OwnRemoval {
    * The order decides which of two mutual removals wins, since the next start applies the pending records as they are stored. A removal that
    * is already final goes to the 'front', ahead of this peer's own; 'back' keeps the order of arrival.
    */
-  persist(evidence: RemovalEvidence, at: 'front' | 'back'): void {
+  persist(evidence: ExclusionEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;
     const { group, runner } = this.#deps;
     if (group.roster.excluded.get(group.self)?.id !== message.id) return;
