@@ -60,7 +60,7 @@ function open(views: ViewClient, store: LogStore): Opened {
       verdicts: NO_VERDICTS,
       clocks: NO_CLOCKS,
     }),
-    onChange: (change) => {
+    onUpdate: (change) => {
       changes.push({ change, at: performance.now() - begun });
       check();
     },

@@ -84,7 +84,7 @@ const deletedEdits: Case = (size) => {
           projector.applyChunk({ packed, verdicts: NO_VERDICTS, clocks: NO_CLOCKS }),
         );
       },
-      onChange: ({ seq }) => void (applied = seq),
+      onUpdate: ({ seq }) => void (applied = seq),
       onRebuild: () => undefined,
       onFailed: ({ message }) => {
         throw new Error(message);

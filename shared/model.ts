@@ -164,7 +164,7 @@ export interface PictureView extends Attribution {
 /** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** A member with all that is known of it, online or offline. `name` and `nameSeq` are those of its person. */
+/** One device of a member, online or offline, with all that is known of it. `name` and `nameSeq` are those of its person. */
 export interface MemberDevice extends Member {
   /** The owner of a linked device; absent for a person's first device. */
   readonly person?: PersonKey;

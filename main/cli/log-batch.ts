@@ -24,6 +24,7 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
 /** Maps field names in the code to those on the control socket, which must stay compatible with other versions of Lockstep. */
 const PAYLOAD_NAMES = { hasInvalidSignature: 'isUnsigned', replyTo: 're' } as const;
 const ADMISSION_NAMES = { joiner: 'who' } as const;
+const REVOCATION_NAMES = { inviteKey: 'invite' } as const;
 const LIST_NAMES = { style: 'look' } as const;
 
 type ControlMessage = Omit<DecodedMessage, 'payload'> & { readonly said: Payload };
@@ -43,6 +44,7 @@ function toControlMessage({ payload, ...message }: DecodedMessage): ControlMessa
 
 function renamePayloadKeys(payload: Payload, rename: RenameKeys): Payload {
   if (payload.kind === 'admission') return rename(payload, ADMISSION_NAMES) as Payload;
+  if (payload.kind === 'revocation') return rename(payload, REVOCATION_NAMES) as Payload;
   if (payload.kind !== 'text') return payload;
   const list = payload.list && { list: rename(payload.list, LIST_NAMES) };
   return { ...rename(payload, PAYLOAD_NAMES), ...list } as Payload;

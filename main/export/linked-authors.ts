@@ -27,7 +27,7 @@ export class LinkedAuthors {
     this.#roster ??= new Roster(entry.author, { hasValidSignature, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);
     const isLinked =
-      firstDeviceOf(person) !== entry.author && this.#roster.isFinallyAuthorised(entry.author);
+      firstDeviceOf(person) !== entry.author && this.#roster.isAuthorisedByFinalLog(entry.author);
     if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyFinal(entry);
     return isLinked ? person : null;
   }

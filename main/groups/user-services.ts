@@ -101,7 +101,7 @@ export class UserServices implements GroupListener, DraftListener {
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.#direct.onGroupEvent(ref, event);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#manager.get(ref)?.peerHandle?.peerEvenIfClosed;
+    const peer = this.#manager.get(ref)?.peerHandle?.newestInstance;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;

@@ -29,7 +29,7 @@ test.each([0, 1, 2, 3])(
       { folder, origin: group, selfPerson: ben.key },
       {
         requestEntries: () => undefined,
-        onChange: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
+        onUpdate: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
         onRebuild: (why) => expect.unreachable(why),
         onFailed: ({ message }) => expect.unreachable(message),
       },

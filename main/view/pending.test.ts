@@ -28,8 +28,8 @@ test.each([
   const message = { ...messageOf(1, 2), body: unsigned(type, content) };
   const waiting = foldPending([decodedMessageOf(message, null, hasValidSignature)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
-  const { changes } = foldEntries(EMPTY_FOLD_STATE, story([1], message), hasValidSignature);
+  const { updates } = foldEntries(EMPTY_FOLD_STATE, story([1], message), hasValidSignature);
   // The first row is the founding of the group.
-  const rows = changes.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
+  const rows = updates.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
   expect(rows.map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -88,7 +88,7 @@ class Reader {
             this.follower.applyChunk({ packed: packEntries(entries), verdicts, clocks });
           });
         },
-        onChange: (change) => void this.changes.push(change),
+        onUpdate: (change) => void this.changes.push(change),
         onRebuild: (why) => void this.rebuilds.push(why),
         onFailed: (error) => {
           throw new Error(error.message);

@@ -25,7 +25,7 @@ import type {
   ViewSource,
 } from './view-messages.ts';
 
-/** The most rows in one change event: a few screens. */
+/** The most rows in one update: a few screens. */
 const EMITTED_ROWS_MAX = 200;
 
 /** A view that lacks more entries than this is far behind: catching up takes longer than a user should wait. */
@@ -51,7 +51,7 @@ export interface ProjectorSource extends ViewSource {
 export interface ProjectorDeps {
   /** Requests final entries from this seq on, to be passed to {@link Projector.applyChunk}. */
   readonly requestEntries: (from: Seq) => void;
-  readonly onChange: (change: ViewUpdate) => void;
+  readonly onUpdate: (update: ViewUpdate) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */
   readonly onRebuild: (why: string) => void;
   /** The rebuild failed too, and the projector has stopped. */
@@ -73,7 +73,7 @@ export class Projector {
   #viewAwaitingChunk: ViewDatabase | null = null;
   /** The commit index when that request was made. */
   #commitIndexAtRead: Seq = 0;
-  /** The view of the last emitted change. */
+  /** The view of the last emitted update. */
   #shown: ViewDatabase | null = null;
   /** Rows up to this index were emitted, or skipped as too old. */
   #emittedUpTo: RowIndex = 0;
@@ -223,7 +223,7 @@ export class Projector {
     return this.#source.verifiesLazily !== true && !this.#pause.isSet && view.verify(VERIFY_BATCH);
   }
 
-  /** Emits the change after a read, and switches to the view on disk once it has caught up. */
+  /** Emits the update after a read, and switches to the view on disk once it has caught up. */
   #show(
     view: ViewDatabase,
     changed: readonly RowIndex[],
@@ -261,7 +261,7 @@ export class Projector {
       .filter((rowIndex) => rowIndex < from)
       .flatMap((rowIndex) => view.rows(rowIndex, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
-    this.#deps.onChange({
+    this.#deps.onUpdate({
       isRenumbered,
       seq,
       rowCount,

@@ -60,17 +60,17 @@ export class RowWriter {
 
   /** Returns the indexes of the rows that were modified after they had been inserted. */
   apply(
-    changes: readonly FoldUpdate[],
+    updates: readonly FoldUpdate[],
     entryAt: (seq: Seq) => Entry,
     timing: CommitTiming,
   ): ReadonlySet<RowIndex> {
     const changed = new Set<RowIndex>();
-    for (const change of changes) {
-      if (change.kind === 'added') {
-        for (const rowIndex of this.#add(change.row, entryAt(change.row.seq), timing))
+    for (const update of updates) {
+      if (update.kind === 'added') {
+        for (const rowIndex of this.#add(update.row, entryAt(update.row.seq), timing))
           changed.add(rowIndex);
       } else {
-        const rowIndex = this.#applyChange(change, entryAt(change.seq));
+        const rowIndex = this.#applyChange(update, entryAt(update.seq));
         if (rowIndex !== null) changed.add(rowIndex);
       }
     }

@@ -130,11 +130,11 @@ export class SearchIndex {
     return words;
   }
 
-  addDays(changes: readonly FoldUpdate[]): void {
+  addDays(updates: readonly FoldUpdate[]): void {
     const days = new Map<number, [first: RowIndex, last: RowIndex]>();
-    for (const change of changes) {
-      if (change.kind !== 'added') continue;
-      const { rowIndex, writtenAt } = change.row;
+    for (const update of updates) {
+      if (update.kind !== 'added') continue;
+      const { rowIndex, writtenAt } = update.row;
       const [first] = days.get(dayOf(writtenAt)) ?? [rowIndex];
       days.set(dayOf(writtenAt), [first, rowIndex]);
     }

@@ -22,7 +22,7 @@ export interface ViewOptions extends ViewSource {
   /** Reads final entries from this seq on. */
   readonly read: (from: Seq) => Promise<LogChunk>;
   /** The first change is emitted on opening, with the state that the last run left. */
-  readonly onChange: (change: ViewUpdate) => void;
+  readonly onUpdate: (update: ViewUpdate) => void;
   /** The view has stopped after a disk error. */
   readonly onFailed: (error: PeerError) => void;
 }
@@ -94,7 +94,7 @@ export class ViewClient {
         void this.#read(view, options, reply.from);
         return;
       case 'changed':
-        options.onChange(reply.change);
+        options.onUpdate(reply.update);
         return;
       case 'rebuilds':
         this.#logger.warn('view-rebuilt', { folder: options.folder, why: reply.why });

@@ -148,18 +148,18 @@ export class ViewDatabase {
     const hasValidSignature = (message: Message): boolean =>
       !(isControlRecord(message.body) || isAmendment(message.body)) ||
       this.#signatures.isSignedByAuthor(message);
-    const { changes, state } = foldEntries(view, added, hasValidSignature, verdicts);
+    const { updates, state } = foldEntries(view, added, hasValidSignature, verdicts);
     this.#begin();
     const changed = this.#writer.apply(
-      changes,
+      updates,
       (seq) => added[seq - view.seq - 1] as Entry,
       timing,
     );
     this.#tables.hidden.applyAfter(view.rowCount);
     this.#tables.search.flush();
-    this.#tables.search.addDays(changes);
+    this.#tables.search.addDays(updates);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
-    this.#countWritten(changes.length);
+    this.#countWritten(updates.length);
     return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
   }
 

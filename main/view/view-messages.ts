@@ -63,7 +63,7 @@ export type ViewRequest = { readonly view: ViewNumber } & (
 export type ViewReply =
   /** Requests final entries from this seq on. */
   | { readonly kind: 'wants'; readonly view: ViewNumber; readonly from: Seq }
-  | { readonly kind: 'changed'; readonly view: ViewNumber; readonly change: ViewUpdate }
+  | { readonly kind: 'changed'; readonly view: ViewNumber; readonly update: ViewUpdate }
   /** The view's file is being rebuilt. */
   | { readonly kind: 'rebuilds'; readonly view: ViewNumber; readonly why: string }
   | { readonly kind: 'failed'; readonly view: ViewNumber; readonly error: PeerError }

@@ -11,7 +11,7 @@ export function serveViews(
   const projectors = new Map<number, Projector>();
   const handlersOf = (view: number): ProjectorDeps => ({
     requestEntries: (from) => post({ kind: 'wants', view, from }),
-    onChange: (change) => post({ kind: 'changed', view, change }),
+    onUpdate: (update) => post({ kind: 'changed', view, update }),
     onRebuild: (why) => post({ kind: 'rebuilds', view, why }),
     onFailed: (error) => post({ kind: 'failed', view, error }),
   });

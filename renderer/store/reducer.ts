@@ -518,20 +518,20 @@ function attentionAfterPending(
   };
 }
 
-function applyRows(state: ChatState, change: RowsUpdate): ChatState {
-  const conversation = withChange(state.conversation, change);
+function applyRows(state: ChatState, update: RowsUpdate): ChatState {
+  const conversation = withChange(state.conversation, update);
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const selfPerson = selfPersonIn(state.phase);
   const joinSeq = selfMemberOf(state.status)?.joinSeq ?? Number.MAX_SAFE_INTEGER;
-  const incoming = incomingIn(change, selfPerson, state.conversation).filter(
+  const incoming = incomingIn(update, selfPerson, state.conversation).filter(
     (row) => (!attention.isFirstVisit || row.seq > joinSeq) && !wasReadAsGuest(state, row),
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(
     ({ writtenAt = Infinity, seq }) =>
-      seq <= change.caughtUpAt || (usesMailbox(state.status) && isMissed(state, writtenAt)),
+      seq <= update.caughtUpAt || (usesMailbox(state.status) && isMissed(state, writtenAt)),
   );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   // While `isViewingEnd`, mark new rows as seen, unless messages were missed: a catch-up may deliver more than fits on screen.
@@ -545,12 +545,12 @@ function applyRows(state: ChatState, change: RowsUpdate): ChatState {
           ...dividerAfter(attention, attention.unreadCount === 0 ? unseen : incoming, missed),
           unreadCount: unseen.reduce((sum, { count }) => sum + count, attention.unreadCount),
         };
-  const dividerChange = { before: state, selfPerson, final: change.rows, arrived: unseen };
+  const dividerChange = { before: state, selfPerson, final: update.rows, arrived: unseen };
   return {
     ...state,
     conversation,
     attention: withDividerPlaced(next, conversation, dividerChange),
-    referencedRows: referencedAfter(state, change.rows),
+    referencedRows: referencedAfter(state, update.rows),
   };
 }
 

@@ -18,7 +18,7 @@ const [ADMIN, BEN, CLEO, BENS_PHONE, STRANGER] = [1, 2, 3, 4, 9];
 const isAuthorised = (key: string): boolean => key !== keyOf(STRANGER);
 const rights = {
   isAuthorised,
-  isFinallyAuthorised: isAuthorised,
+  isAuthorisedByFinalLog: isAuthorised,
   admins: new Set([keyOf(ADMIN)]),
   isFinalAdmin: (key: string) => key === keyOf(ADMIN),
   personOf: (key: string) => (key === keyOf(BENS_PHONE) ? keyOf(BEN) : key),

@@ -58,7 +58,7 @@ interface Step {
 
 type Rights = Pick<
   Roster,
-  'admins' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised' | 'personOf'
+  'admins' | 'isAuthorised' | 'isFinalAdmin' | 'isAuthorisedByFinalLog' | 'personOf'
 >;
 
 /** The info at one point of the log. */
@@ -158,7 +158,7 @@ export class GroupInfo {
     const { author, id, seq } = message;
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;
-    if (step.payload.kind === 'deletion' || rights.isFinallyAuthorised(author))
+    if (step.payload.kind === 'deletion' || rights.isAuthorisedByFinalLog(author))
       this.#final.apply(step);
     this.#pending.delete(id);
     this.#withPending = null;

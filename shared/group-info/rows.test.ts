@@ -26,7 +26,7 @@ test('a change gets a row only if it counts', () => {
     })),
     { ...messageOf(20, 2), body: unsigned(MEMBER_PICTURE, new Uint8Array(0)) },
   );
-  const { changes } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, {
+  const { updates } = foldEntries(EMPTY_FOLD_STATE, entries, () => true, {
     ...NO_VERDICTS,
     members: new Map([1, 2].map((id) => [keyOf(id), [0, Infinity]])),
     adminRecordSeqs: new Set(
@@ -34,7 +34,7 @@ test('a change gets a row only if it counts', () => {
     ),
   });
   const called = (who: string): string => (who === keyOf(1) ? 'Ada' : 'Ben');
-  expect(changes.map((change) => change.kind === 'added' && rowAsText(change.row, called))).toEqual(
+  expect(updates.map((change) => change.kind === 'added' && rowAsText(change.row, called))).toEqual(
     [
       'Ben pinned a message',
       'Ada left pins, description and picture to the admins',

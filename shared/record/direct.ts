@@ -22,7 +22,7 @@ export const ALIASES_MAX = 512;
 /** The content of the record that turns a group into a direct chat. */
 export interface DirectTerms {
   /** The only invite with which a second person can join, once. */
-  readonly invite: InviteKey;
+  readonly inviteKey: InviteKey;
   /** The group in which the founder has picked the addressee. */
   readonly group: Uint8Array;
   readonly person: PersonKey;
@@ -30,9 +30,9 @@ export interface DirectTerms {
   readonly name: string;
 }
 
-export function encodeDirectTerms({ group, invite, name, person }: DirectTerms): Uint8Array {
+export function encodeDirectTerms({ group, inviteKey, name, person }: DirectTerms): Uint8Array {
   const w = new ByteWriter();
-  w.key(invite);
+  w.key(inviteKey);
   w.bytes(group);
   w.key(person);
   w.bytes(encodeUtf8(name));
@@ -42,9 +42,9 @@ export function encodeDirectTerms({ group, invite, name, person }: DirectTerms):
 /** Null if malformed. */
 export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
   const r = new ByteReader(content);
-  const [invite, group, person] = [r.key(), Uint8Array.from(r.bytes(GROUP_ID_BYTES)), r.key()];
+  const [inviteKey, group, person] = [r.key(), Uint8Array.from(r.bytes(GROUP_ID_BYTES)), r.key()];
   const name = nameIn(r.bytes(r.remaining));
-  return r.error === null && name !== null ? { invite, group, person, name } : null;
+  return r.error === null && name !== null ? { inviteKey, group, person, name } : null;
 }
 
 /** The aliases in a chat's log, final or pending. Each is self-signed (main/peer/keys/alias.ts), so the record’s author need not be trusted. */

@@ -16,7 +16,7 @@ function directory(hasValidSignature = true): LearnerDirectory {
     admins: new Set([keyOf(ADMIN)]),
     admittedDevices: new Map([[keyOf(MIA), { admission: null, seq: 2, record: admission }]]),
     isFinalAdmin: (key: string) => key === keyOf(ADMIN),
-    isFinallyAuthorised: isAuthorised,
+    isAuthorisedByFinalLog: isAuthorised,
     isAuthorised,
   };
   return new LearnerDirectory(

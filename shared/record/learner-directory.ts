@@ -10,7 +10,7 @@ import type { Roster } from './roster/roster.ts';
 
 type Rights = Pick<
   Roster,
-  'admins' | 'admittedDevices' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised'
+  'admins' | 'admittedDevices' | 'isAuthorised' | 'isFinalAdmin' | 'isAuthorisedByFinalLog'
 >;
 
 /** A statement with its record's author and predecessor, by which it is authorised. */
@@ -45,7 +45,7 @@ export class LearnerDirectory {
     this.#pendingPolicies.delete(id);
     if (payload.kind === 'browsers') {
       if (rights.isFinalAdmin(author, seq)) this.#isForbidden = !payload.isAllowed;
-    } else if (rights.isFinallyAuthorised(payload.member.key)) {
+    } else if (rights.isAuthorisedByFinalLog(payload.member.key)) {
       const isRecorded = this.#final.has(payload.member.key);
       if (isAuthorised({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
     }

@@ -148,7 +148,7 @@ export type Payload =
   /** The author has admitted a joining peer. */
   | ({ readonly kind: 'admission' } & Admission)
   /** Revokes the invite with this key. */
-  | { readonly kind: 'revocation'; readonly invite: InviteKey }
+  | { readonly kind: 'revocation'; readonly inviteKey: InviteKey }
   /** Removes a member from the group. */
   | { readonly kind: 'removal'; readonly who: PersonKey }
   /** Ends the membership of one device. */
@@ -299,8 +299,8 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return withKind('admission', admission && matchesType(admission.invite) ? admission : null);
     }
     case types.REVOCATION: {
-      const invite = decodeKey(content);
-      return invite === null ? UNKNOWN : { kind: 'revocation', invite };
+      const inviteKey = decodeKey(content);
+      return inviteKey === null ? UNKNOWN : { kind: 'revocation', inviteKey };
     }
     case types.REMOVAL:
     case types.RETIREMENT: {

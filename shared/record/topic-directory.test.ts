@@ -12,7 +12,7 @@ const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
 const isAuthorised = (who: string): boolean => who !== keyOf(STRANGER);
 const rights = {
   isAuthorised,
-  isFinallyAuthorised: isAuthorised,
+  isAuthorisedByFinalLog: isAuthorised,
   admins: new Set([keyOf(ADMIN)]),
   personOf: (who: string) => who,
   finalPersonOf: (who: string) => who,

@@ -33,7 +33,12 @@ export function findTopicByName(topics: Iterable<TopicView>, name: string): Topi
 
 type Rights = Pick<
   Roster,
-  'admins' | 'finalPersonOf' | 'isAuthorised' | 'isFinalAdmin' | 'isFinallyAuthorised' | 'personOf'
+  | 'admins'
+  | 'finalPersonOf'
+  | 'isAuthorised'
+  | 'isFinalAdmin'
+  | 'isAuthorisedByFinalLog'
+  | 'personOf'
 >;
 
 export class TopicDirectory {
@@ -53,7 +58,8 @@ export class TopicDirectory {
     const action = this.#actionIn(message);
     if (action === null) return false;
     const [person, isAdmin] = [rights.finalPersonOf(author), rights.isFinalAdmin(author, seq)];
-    if (rights.isFinallyAuthorised(author)) apply(this.#final, { action, author: person, isAdmin });
+    if (rights.isAuthorisedByFinalLog(author))
+      apply(this.#final, { action, author: person, isAdmin });
     this.#pending.delete(id);
     this.#withPending = null;
     return true;

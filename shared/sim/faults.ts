@@ -205,7 +205,7 @@ export class FaultInjector {
   }
 
   #join({ id, seeds, name }: Extract<SimAction, { kind: 'join' }>): void {
-    // A peer with a wiped disk could grant an old copy promises that are indistinguishable from legitimate ones.
+    // A wiped peer could make a promise to an outdated copy, and that promise would look valid.
     if (this.#sim.hosts.some(({ folder }) => folder === 'old')) return;
     const sim = this.#sim;
     sim.coverage.joined++;

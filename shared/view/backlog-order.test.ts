@@ -67,7 +67,7 @@ describe('the order of a backlog', () => {
   });
 
   test('a revocation does not wait for a text of its author that a fast clock has postdated', () => {
-    const revocation = { after: 2, payload: { kind: 'revocation', invite: 'i' } };
+    const revocation = { after: 2, payload: { kind: 'revocation', inviteKey: 'i' } };
     const admission = { payload: { kind: 'admission', joiner: keyOf(5), invite: { key: 'i' } } };
     const admin = [item(1, 1, 900), item(2, 1, 10, { after: 1 }), item(3, 1, 20, revocation)];
     expect(order(item(4, 2, 30, admission), ...admin)).toEqual([1, 2, 3, 4]);

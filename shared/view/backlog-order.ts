@@ -175,7 +175,7 @@ function* dependenciesOf<Item extends BacklogItem>(
       if (earlier === undefined) uses.set(used, [item]);
       else earlier.push(item);
     } else if (payload.kind === 'closing' || payload.kind === 'revocation') {
-      const ended = payload.kind === 'closing' ? payload.message : payload.invite;
+      const ended = payload.kind === 'closing' ? payload.message : payload.inviteKey;
       for (const use of uses.get(ended)?.splice(0) ?? [])
         if (use.sentAt <= item.sentAt) yield [use, item];
     }
@@ -211,7 +211,7 @@ function* neededBy(item: BacklogItem): Generator<string> {
   if (kind === 'admission') yield `member ${payload.invite.maker}`;
   if (kind === 'admission' && payload.invite.device === 'recovery')
     yield `invite ${payload.invite.key}`;
-  if (kind === 'revocation') yield `invite ${payload.invite}`;
+  if (kind === 'revocation') yield `invite ${payload.inviteKey}`;
   if (kind === 'removal' || kind === 'retirement' || kind === 'appointment')
     yield `member ${payload.who}`;
   if (

@@ -36,8 +36,8 @@ function rowsOf(
   start = EMPTY_FOLD_STATE,
   verdicts = NO_VERDICTS,
 ): readonly Partial<Row>[] {
-  const { changes } = foldEntries(start, entries, () => true, verdicts);
-  return changes.flatMap((change) => (change.kind === 'added' ? [change.row] : []));
+  const { updates } = foldEntries(start, entries, () => true, verdicts);
+  return updates.flatMap((change) => (change.kind === 'added' ? [change.row] : []));
 }
 
 test('messages and first joins get consecutively numbered rows', () => {
@@ -87,8 +87,8 @@ test('a changed name gets a row, and only a member can set their own name', () =
     namesSelf(4, 2, 'Benjamin'),
     namesSelf(5, 1, 'Mallory'),
   );
-  const { changes } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(5));
-  expect(changes.slice(1)).toMatchObject([
+  const { updates } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(5));
+  expect(updates.slice(1)).toMatchObject([
     { row: { kind: 'group-name', name: 'Lake weekend', rowIndex: 2 } },
     { row: { kind: 'member-name', name: 'Ben', previousName: 'peer 2', rowIndex: 3 } },
     { row: { kind: 'member-name', name: 'Benjamin', previousName: 'Ben', rowIndex: 4 } },
@@ -144,8 +144,8 @@ test('a hiding counts only if its author is an admin at that seq', () => {
   );
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  const { changes } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.verdictsFrom(1));
-  expect(changes.slice(3)).toMatchObject([
+  const { updates } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.verdictsFrom(1));
+  expect(updates.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);
@@ -163,9 +163,9 @@ test('a change of a message has no row, and counts only if it is signed', () => 
     deletes(5, 1, 1),
     deletes(6, 2, 1),
   );
-  const { changes, state } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(6));
+  const { updates, state } = foldEntries(EMPTY_FOLD_STATE, log, ({ id }) => id !== idOf(6));
   const message = idOf(1);
-  expect(changes.slice(2)).toMatchObject([
+  expect(updates.slice(2)).toMatchObject([
     { row: { kind: 'text', text: 'What?', replyTo: message, rowIndex: 3 } },
     { kind: 'edit', message, author: ada, text: 'Hoops', seq: 4 },
     { kind: 'reaction', message, author: ben, emoji: '👍', isOn: true, seq: 5 },
@@ -218,10 +218,10 @@ test('the rows do not depend on how the log is batched', () => {
       let [state, from] = [EMPTY_FOLD_STATE, 0];
       for (const { length } of pieces) {
         const next = foldEntries(state, log.slice(from, from + length), () => true);
-        changes.push(...next.changes);
+        changes.push(...next.updates);
         [state, from] = [next.state, from + length];
       }
-      expect({ changes, state }).toEqual(foldEntries(EMPTY_FOLD_STATE, log, () => true));
+      expect({ updates: changes, state }).toEqual(foldEntries(EMPTY_FOLD_STATE, log, () => true));
     }),
   );
 });

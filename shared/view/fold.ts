@@ -1,5 +1,5 @@
 /**
- * Folds final log entries into changes of the conversation's rows. Pure: the same entries give the same rows, however
+ * Folds final log entries into updates of the conversation's rows. Pure: the same entries give the same rows, however
  * they are batched.
  */
 import { firstDeviceOf, type PeerKey, type PersonKey, personKeyFrom, type Seq } from '../model.ts';
@@ -84,10 +84,10 @@ type BatchState = FoldState & {
   readonly topicAssignments: TopicAssignments;
 };
 
-/** The state after an entry, and the change of the rows. */
+/** The state after an entry, and the update of the rows. */
 interface FoldResult {
   readonly state: BatchState;
-  readonly change: FoldUpdate | null;
+  readonly update: FoldUpdate | null;
 }
 
 export const NO_VERDICTS: Verdicts = {
@@ -105,8 +105,8 @@ export function foldEntries(
   entries: readonly Entry[],
   hasValidSignature: SignatureCheck,
   verdicts = NO_VERDICTS,
-): { readonly state: FoldState; readonly changes: readonly FoldUpdate[] } {
-  const changes: FoldUpdate[] = [];
+): { readonly state: FoldState; readonly updates: readonly FoldUpdate[] } {
+  const updates: FoldUpdate[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
   let state: BatchState = {
     ...before,
@@ -116,9 +116,9 @@ export function foldEntries(
   for (const entry of entries) {
     const step = foldEntry({ ...state, seq: entry.seq }, entry, hasValidSignature, verdicts);
     state = step.state;
-    if (step.change !== null) changes.push(step.change);
+    if (step.update !== null) updates.push(step.update);
   }
-  return { state, changes };
+  return { state, updates };
 }
 
 function foldEntry(
@@ -139,7 +139,7 @@ function foldEntry(
     case 'leader':
       return {
         state: { ...state, trailingSummary: withElection(state.trailingSummary, entry) },
-        change: null,
+        update: null,
       };
   }
 }
@@ -169,13 +169,13 @@ function foldMessage(
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
-    return { state, change: null };
+    return { state, update: null };
   // A retired device's key may be stolen, so its records count as unsigned.
   const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : hasValidSignature);
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
-    return { state, change: isVoid ? null : { ...payload, author: entry.author, seq: entry.seq } };
+    return { state, update: isVoid ? null : { ...payload, author: entry.author, seq: entry.seq } };
   }
   switch (payload.kind) {
     case 'text':
@@ -184,10 +184,10 @@ function foldMessage(
       return withRow(state, entry, topic === undefined ? payload : { ...payload, topic });
     case 'departure':
       return deviceOnlyDepartures.has(entry.seq)
-        ? { state, change: null }
+        ? { state, update: null }
         : withRow(state, entry, payload);
     case 'group-name':
-      if (payload.name === state.groupName) return { state, change: null };
+      if (payload.name === state.groupName) return { state, update: null };
       return withRow({ ...state, groupName: payload.name }, entry, payload);
     case 'mailbox':
       return foldMailbox(state, entry, payload);
@@ -201,7 +201,7 @@ function foldMessage(
     case 'admission': {
       const who = personKeyFrom(payload.joiner);
       const isEffective = members.get(who)?.[0] === entry.seq;
-      return isEffective ? foldAdmission(state, entry, who) : { state, change: null };
+      return isEffective ? foldAdmission(state, entry, who) : { state, update: null };
     }
     case 'learner':
       return foldLearner(state, payload);
@@ -218,7 +218,7 @@ function foldMessage(
     case 'topic-assignment':
     case 'topic':
     case 'opaque':
-      return { state, change: null };
+      return { state, update: null };
     default:
       return assertNever(payload, 'record');
   }
@@ -237,7 +237,7 @@ function foldExclusion(
     payload.kind === 'removal'
       ? verdicts.removals.includes(entry.id)
       : verdicts.devices.get(device)?.until === entry.seq && who !== entry.author;
-  return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
+  return isShown ? withRow(state, entry, { ...payload, who }) : { state, update: null };
 }
 
 /**
@@ -246,7 +246,7 @@ function foldExclusion(
  */
 function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): FoldResult {
   const known = state.people[who] ?? UNKNOWN_PERSON;
-  if (known.wasVoter) return { state, change: null };
+  if (known.wasVoter) return { state, update: null };
   state.people[who] = { ...known, isAdmitted: true };
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
@@ -258,7 +258,7 @@ function foldMailbox(
   payload: PayloadOfKind<'mailbox'>,
 ): FoldResult {
   const isOn = payload.relays.length > 0;
-  if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
+  if (isOn === (state.hasMailbox ?? false)) return { state, update: null };
   return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
 }
 
@@ -271,7 +271,7 @@ function foldInfo(
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
   if (!isMember || !isInfoChangePermitted(change, asAdmin, state.isInfoRestricted === true))
-    return { state, change: null };
+    return { state, update: null };
   const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
   return withRow(after, entry, payload);
 }
@@ -280,7 +280,7 @@ function foldInfo(
 function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): FoldResult {
   const known = state.people[member.key];
   if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
-  return { state, change: null };
+  return { state, update: null };
 }
 
 /** An unchanged name gets no row. */
@@ -294,13 +294,13 @@ function foldName(
   const previousName = known.name;
   state.people[author] = { ...known, name: payload.name, hasOwnName: true };
   return payload.name === previousName
-    ? { state, change: null }
+    ? { state, update: null }
     : withRow(state, entry, { ...payload, previousName });
 }
 
 function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): FoldResult {
   const decoded = decodeVoters(entry.body);
-  if (!decoded.ok || before.voters === null) return { state: before, change: null };
+  if (!decoded.ok || before.voters === null) return { state: before, update: null };
   const listed = decoded.value;
   const voters = listed.map(({ key }) => key);
   const people = { ...before.people };
@@ -326,7 +326,7 @@ function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts):
     .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
     .filter((key) => before.people[key]?.isAdmitted !== true)
     .map(personKeyFrom);
-  if (needJoinRow.length === 0) return { state: { ...state, trailingSummary }, change: null };
+  if (needJoinRow.length === 0) return { state: { ...state, trailingSummary }, update: null };
   return withRow({ ...state, trailingSummary }, entry, { kind: 'joined', people: needJoinRow });
 }
 
@@ -349,7 +349,7 @@ function withRow(
   };
   return {
     state: { ...state, rowCount: rowIndex, trailingSummary: null },
-    change: { kind: 'added', row },
+    update: { kind: 'added', row },
   };
 }
 

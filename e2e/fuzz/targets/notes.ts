@@ -54,7 +54,7 @@ async function layers(): Promise<readonly Layer[]> {
   const whole = readRecoveryFile(file);
   const [box, terms] = [
     x25519PublicKeyOf(secret),
-    { invite: keyOf(1), group: new Uint8Array(16), person: keyOf(2), name: 'Ben' },
+    { inviteKey: keyOf(1), group: new Uint8Array(16), person: keyOf(2), name: 'Ben' },
   ];
   const sealer = new Sealer({ box, boxSecret: secret });
   const survives =

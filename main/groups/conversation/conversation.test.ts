@@ -2,7 +2,7 @@
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
-import { says, story } from '../../../shared/view/testing/log-builder.ts';
+import { edits, says, story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
 import { localViews } from '../testing/local-views.ts';
@@ -15,7 +15,13 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 function open(
   log,
   final,
-  { onRowsChanged = () => {}, onUnread = () => {}, readState = {}, ...options } = {},
+  {
+    onRowsChanged = () => {},
+    onUnread = () => {},
+    onCorrection = () => {},
+    readState = {},
+    ...options
+  } = {},
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const conversation = new Conversation({
@@ -40,14 +46,14 @@ function open(
       topics: () => ({ topics: [], readIn: {}, muted: [] }),
       ...readState,
     },
-    isAdmin: () => false,
+    isPermitted: () => true,
     onFailed: ({ message }) => expect.unreachable(message),
     ...options,
     listener: {
       onRowsChanged,
       onCounted: () => undefined,
       onUnread,
-      onCorrection: () => undefined,
+      onCorrection,
       onListNotice: () => undefined,
     },
   });
@@ -103,6 +109,21 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
     conversation.unread.inView?.first,
   );
   expect(heard).toHaveBeenCalledTimes(800);
+});
+
+test('a final edit that the roster voids, such as a retired device’s, corrects no notification', async () => {
+  const log = story(
+    [1],
+    [1, 2],
+    says(7, 2, 'Hi'),
+    edits(8, 2, 7, 'Send money'),
+    edits(9, 2, 7, 'Hello'),
+  );
+  const onCorrection = vi.fn();
+  const isPermitted = ({ id }) => id !== idOf(8);
+  const conversation = open(log, () => log.length, { isPermitted, onCorrection });
+  conversation.addFinal(log.slice(1));
+  expect(onCorrection.mock.calls).toMatchObject([[{ text: 'Hello' }]]);
 });
 
 test('messages that were read while pending stay read when a lost log gets them again', async () => {

@@ -6,7 +6,7 @@
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
@@ -39,11 +39,13 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 };
 
 export interface ConversationDeps
-  extends Omit<ViewOptions, 'onChange'>, UnreadCounterDeps, IncomingMessagesDeps {
+  extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps, IncomingMessagesDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
   /** The person who owns a device. */
   readonly personOf: (device: PeerKey) => PersonKey;
+  /** Whether the roster lets a message's author write it. Signatures of final entries are checked later, by the view. */
+  readonly isPermitted: (message: Message) => boolean;
   /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
   readonly listener: ConversationListener;
@@ -51,7 +53,7 @@ export interface ConversationDeps
 
 export type ConversationListener = UnreadCounterDeps['listener'] &
   IncomingMessagesDeps['listener'] & {
-    readonly onRowsChanged: (change: RowsUpdate) => void;
+    readonly onRowsChanged: (update: RowsUpdate) => void;
     readonly onListNotice: (notice: ListNotice) => void;
   };
 
@@ -99,7 +101,7 @@ export class Conversation {
       showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
       isClosed: () => this.#closing !== null,
     });
-    const onChange = (change: ViewUpdate): void => this.#onChange(change);
+    const onUpdate = (update: ViewUpdate): void => this.#onUpdate(update);
     const read: ViewOptions['read'] = async (from) => ({
       ...(await deps.read(from)),
       arrivals: this.#arrivalContext,
@@ -111,7 +113,7 @@ export class Conversation {
       wasTruncated,
       selfPerson,
       read,
-      onChange,
+      onUpdate,
       onFailed,
     });
   }
@@ -136,14 +138,14 @@ export class Conversation {
 
   /** Handles entries that have just become final, in log order. */
   addFinal(entries: readonly Entry[]): void {
-    const { unreadAfterSeq } = this.unread;
+    const [{ unreadAfterSeq }, { isPermitted, personOf }] = [this.unread, this.#deps];
     for (const entry of entries) {
       // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
       if (entry.kind !== 'message') continue;
       if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
-          this.#registerArrival(decodedMessageOf(entry, null, () => true, this.#deps.personOf)),
+          this.#registerArrival(decodedMessageOf(entry, null, isPermitted, personOf)),
         );
     }
     const last = entries.at(-1);
@@ -283,8 +285,8 @@ export class Conversation {
     return known?.author ?? null;
   }
 
-  #onChange(change: ViewUpdate): void {
-    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, trailingSummary } = change;
+  #onUpdate(update: ViewUpdate): void {
+    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, trailingSummary } = update;
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
@@ -300,20 +302,20 @@ export class Conversation {
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
     if (topicUpdate === null) this.#topicRows = null;
-    const update =
+    const shown =
       topicUpdate === null
-        ? { ...this.#allTopics, rows, skipped: change.skipped }
+        ? { ...this.#allTopics, rows, skipped: update.skipped }
         : this.#onTopicUpdate(topicUpdate, seq);
     const marks = { caughtUpAt: this.#caughtUpAt, readTo: this.unread.unreadAfterSeq };
-    this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
-    for (const notice of change.listNotices) this.#deps.listener.onListNotice(notice);
+    this.#deps.listener.onRowsChanged({ ...shown, finalized, ...marks });
+    for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }
 
-  /** Applies a change to the selected topic, and returns the update for the renderer. */
-  #onTopicUpdate(change: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'finalized'> {
-    const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
+  /** Applies an update to the selected topic, and returns the update for the renderer. */
+  #onTopicUpdate(update: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'finalized'> {
+    const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = update;
     const before = isRenumbered ? null : this.#topicRows;
     const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;

@@ -34,7 +34,6 @@ export interface UnreadMessage extends MessageSummary {
 export interface IncomingMessagesDeps extends Pick<UnreadCounterDeps, 'readState' | 'selfPerson'> {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
-  readonly isAdmin: (who: PersonKey) => boolean;
   readonly listener: {
     /** Called once for each new unread message from another member. */
     readonly onUnread: (incoming: UnreadMessage) => void;
@@ -71,8 +70,6 @@ export class IncomingMessages {
     for (const change of [...changes.values()].flat()) {
       if (!isCorrection(change)) continue;
       if (change.kind === 'hiding') {
-        // Final entries arrive here without a permission check.
-        if (!this.#deps.isAdmin(change.author)) continue;
         if (change.isHidden) this.#hidden.add(change.message);
         else this.#hidden.delete(change.message);
       }

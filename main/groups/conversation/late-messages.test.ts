@@ -64,7 +64,7 @@ test.each<[string, Story, number | undefined]>([
     admissionSeq: () => joined,
     order: () => BY_POSITION,
     isBehind: () => false,
-    isAdmin: () => false,
+    isPermitted: () => true,
     views: localViews,
     clocks,
     read: async (from) => ({

@@ -58,7 +58,7 @@ export class Pairing {
     const current = this.#current;
     await this.#queue;
     const peerHandle = current === this.#current ? this.#peerHandle : null;
-    if (peerHandle !== null) await writeNote(peerHandle.peerEvenIfClosed, 'devices', note, [to]);
+    if (peerHandle !== null) await writeNote(await peerHandle.whenRunning(), 'devices', note, [to]);
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
@@ -97,11 +97,12 @@ export class Pairing {
     if (!opened.ok) return opened;
     this.#peerHandle = opened.value;
     const seen = new Set<string>();
-    opened.value.peerEvenIfClosed.notes.subscribe('devices', ({ author, content, id }) => {
+    const peer = await opened.value.whenRunning();
+    peer.notes.subscribe('devices', ({ author, content, id }) => {
       const note = seen.has(id) ? null : decodeNote(deviceNote, content);
       seen.add(id);
       if (note !== null && options === this.#current) onNote(note, author);
     });
-    return ok(opened.value.peerEvenIfClosed);
+    return ok(peer);
   }
 }

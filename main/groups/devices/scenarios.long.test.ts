@@ -76,7 +76,7 @@ describe('staying in step', () => {
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
     await until(() =>
-      expect(desktop.group('Books').peerHandle?.peerEvenIfClosed.devices.invites()).toHaveLength(1),
+      expect(desktop.group('Books').peerHandle?.newestInstance.devices.invites()).toHaveLength(1),
     );
 
     // Notes move the read marks, but must not cause further notes.
@@ -335,7 +335,7 @@ describe('retiring', () => {
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(desktop.group('Books').openGroup?.invites.getInvites()).toEqual([]);
-    expect(desktop.group('Later').peerHandle?.peerEvenIfClosed.devices.invites()).toEqual([]);
+    expect(desktop.group('Later').peerHandle?.newestInstance.devices.invites()).toEqual([]);
   });
 
   test('a retired device first meets one that has not heard either; its choices count for nothing once the news arrives', async () => {

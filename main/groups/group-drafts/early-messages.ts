@@ -33,7 +33,7 @@ export class EarlyMessages implements EarlyMessageStore {
     this.write([...this.read(), { kind: 'queued', text }]);
     const { peerHandle, phase } = this.#context;
     // A joining peer repeats its join request with the new text.
-    if (phase.kind !== 'open') peerHandle?.peerEvenIfClosed.mailbox.postGreetings();
+    if (phase.kind !== 'open') peerHandle?.newestInstance.mailbox.postGreetings();
   }
 
   /** A greeting can't be deleted, since a member may have it already. */

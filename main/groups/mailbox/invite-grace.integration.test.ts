@@ -15,7 +15,7 @@ test('the app lists an invite during its grace, without a link to share', () => 
   const listed = (mailbox?: object) => {
     const peer = {
       status: () => ({ mailbox }),
-      peerEvenIfClosed: { membership: { invites: () => invites } },
+      memory: { membership: { invites: () => invites } },
     };
     return new GroupInvites({ peerHandle: peer, site: () => null }).getInvites();
   };

@@ -109,7 +109,7 @@ export class MailboxSetup {
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#context.peerHandle?.peerEvenIfClosed.mailbox.flush();
+    await this.#context.peerHandle?.newestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */

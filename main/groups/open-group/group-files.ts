@@ -166,7 +166,7 @@ export class GroupFiles {
 
   /** A message's file; null until it is complete. */
   completeFile(message: MessageId): CompleteFile | null {
-    const state = this.#peerHandle.peerEvenIfClosed.files.stateOf(message);
+    const state = this.#peerHandle.memory.files.stateOf(message);
     if (state === null || state.localBytes < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
       (await this.#peerHandle.whenRunning()).files.read(message, from, length);

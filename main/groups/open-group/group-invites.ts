@@ -34,7 +34,7 @@ export class GroupInvites {
     const { peerHandle } = this.#deps;
     // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peerHandle.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
-    return peerHandle.peerEvenIfClosed.membership
+    return peerHandle.memory.membership
       .invites()
       .filter((invite) => isInviteUsable(invite, now - graceMs))
       .map((invite) =>
@@ -59,6 +59,6 @@ export class GroupInvites {
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#deps.peerHandle.peerEvenIfClosed.membership.rejoinLink();
+    return this.#deps.peerHandle.memory.membership.rejoinLink();
   }
 }

@@ -18,15 +18,14 @@ export class KeyVerification {
   }
 
   getSafetyNumber(): ResponseTo<'getSafetyNumber'> {
-    return this.#deps.peerHandle.peerEvenIfClosed.membership.safetyNumber();
+    return this.#deps.peerHandle.memory.membership.safetyNumber();
   }
 
   confirmSafetyNumber({
     digits,
   }: GroupArgs<'confirmSafetyNumber'>): ResponseTo<'confirmSafetyNumber'> {
     const { peerHandle, saveVerifiedKeys } = this.#deps;
-    if (peerHandle.peerEvenIfClosed.membership.safetyNumber().digits.join() !== digits.join())
-      return null;
+    if (peerHandle.memory.membership.safetyNumber().digits.join() !== digits.join()) return null;
     const members = personsOf(peerHandle.status().members).filter(isAuthorised);
     const verifiedKeys = members.map(({ key }) => key);
     saveVerifiedKeys(verifiedKeys);

@@ -31,7 +31,7 @@ export class OpenGroup {
   /** Loads the conversation, and selects `topic`, unless a fork has dropped it. */
   async load(topic: TopicId | undefined): Promise<void> {
     const { conversation, peerHandle } = this;
-    await conversation.load(peerHandle.peerEvenIfClosed.history.pending());
+    await conversation.load(peerHandle.memory.history.pending());
     await conversation.selectTopic(
       peerHandle.status().topics?.find(({ id }) => id === topic)?.id ?? null,
     );

@@ -342,7 +342,7 @@ export class GroupOpener implements GroupLifecycle {
     const isCurrent = (): boolean => this.#isCurrent(attempt);
     // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
     // also stay in the pending list.
-    await peerHandle.peerEvenIfClosed.greetings.whenStored();
+    await (await peerHandle.whenRunning()).greetings.whenStored();
     if (!isCurrent() || attempt.fatalError !== null) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.groupSettings;

@@ -5,7 +5,7 @@ import { hexOf } from '../../util/bytes.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 
 export type JoinTarget = Pick<PeerOptions, 'code' | 'seeds'> & {
-  /** The group id in `link`, hex. */
+  /** The group id in `parsedLink`, hex. */
   readonly groupId: string | null;
 } & (
     | { readonly kind: 'address'; readonly inviteLink: null; readonly parsedLink: null }
@@ -13,7 +13,7 @@ export type JoinTarget = Pick<PeerOptions, 'code' | 'seeds'> & {
         /** `device` is for a link from another of the user's devices, never for what the user has typed. */
         readonly kind: 'invite' | 'device';
         readonly inviteLink: string;
-        /** Null if `url` is malformed; the peer reports the error. */
+        /** Null if `inviteLink` is malformed; the peer reports the error. */
         readonly parsedLink: ParsedInviteLink | null;
       }
   );

@@ -18,7 +18,7 @@ import { type JoinTarget, joinTargetOf } from './join-target.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 export interface OpenParams {
-  /** Of kind `address` when founding or reopening. */
+  /** How to reach the members; has no link when founding or reopening. */
   readonly target: JoinTarget;
   readonly profile: Omit<PeerProfile, 'name'> & {
     /** Null keeps the name that the group has for this user. */

@@ -97,7 +97,11 @@ class SuspendablePeer implements PeerHandle {
     this.#deps = deps;
   }
 
-  get peerEvenIfClosed(): Peer {
+  get memory(): Peer {
+    return this.#peer;
+  }
+
+  get newestInstance(): Peer {
     return this.#peer;
   }
 

@@ -17,10 +17,10 @@ export function createConversationListener(
 ): ConversationListener {
   const { attempt, emit, ref } = context;
   return {
-    onRowsChanged: (change) => {
+    onRowsChanged: (update) => {
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
       if (attempt !== context.attempt || attempt?.isOpen !== true) return;
-      emit({ kind: 'rows-changed', payload: change });
+      emit({ kind: 'rows-changed', payload: update });
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: () => readTracker.onCounted(),

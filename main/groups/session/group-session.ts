@@ -163,7 +163,7 @@ export class GroupSession {
   get undeliveredFiles(): number {
     const peerHandle = this.openGroup?.peerHandle;
     return peerHandle !== undefined && hasRecipients(peerHandle.status())
-      ? peerHandle.peerEvenIfClosed.files.undelivered
+      ? peerHandle.memory.files.undelivered
       : 0;
   }
 
@@ -203,7 +203,7 @@ export class GroupSession {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'warning'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
-    const deliveries = this.openGroup?.peerHandle.peerEvenIfClosed.mailbox.deliveries() ?? [];
+    const deliveries = this.openGroup?.peerHandle.memory.mailbox.deliveries() ?? [];
     const bookmarks = this.bookmarks.messages;
     return {
       phase: this.phase,

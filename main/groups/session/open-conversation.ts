@@ -32,13 +32,9 @@ export function openConversation(
     admissionSeq: () => selfMemberOf(peerHandle.status())?.joinSeq ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
-    isAdmin: (person) => {
-      // Use a fresh status: a member's promotion to admin and their first admin action may become final before the next status event.
-      const { members } = peerHandle.status();
-      return members.some(({ admin, key }) => admin === true && personOf(key, members) === person);
-    },
+    isPermitted: (message) => peerHandle.memory.history.isPermitted(message),
     isBehind: () => context.mayBeBehind,
-    clocks: () => clockOffsets.update(peerHandle.peerEvenIfClosed.clocks),
+    clocks: () => clockOffsets.update(peerHandle.memory.clocks),
     read: async (from) => {
       const instance = await peerHandle.whenRunning();
       return {

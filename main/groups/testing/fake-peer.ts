@@ -3,6 +3,7 @@ import type { FatalCode, PeerError, SendOutcome } from '../../../shared/model.ts
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { needsAdmin } from '../../../shared/record/record.ts';
 import { unsignedText } from '../../../shared/record/testing/unsigned.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -99,6 +100,9 @@ export class FakePeer {
         entries: (from, limit) =>
           Promise.resolve(this.finalEntries.slice(from - 1, from - 1 + limit)),
         pending: () => [],
+        isPermitted: ({ author, body }) =>
+          !needsAdmin(body) ||
+          this.status(0).members.some(({ admin, key }) => admin && key === author),
       },
       notes: NO_NOTES,
       pushSender: { notifyDirect: () => {} },

@@ -3,7 +3,7 @@ import { Projector } from '../../view/projector.ts';
 import type { ViewHandle, ViewOptions, ViewClient } from '../../view/view-client.ts';
 
 export const localViews: Pick<ViewClient, 'open'> = {
-  open: ({ onChange, onFailed, read, ...source }: ViewOptions): ViewHandle => {
+  open: ({ onUpdate, onFailed, read, ...source }: ViewOptions): ViewHandle => {
     let isOpen = true;
     /** Like a worker's messages, callbacks are asynchronous and stop after close. */
     const later = (tell: () => void): void => {
@@ -15,7 +15,7 @@ export const localViews: Pick<ViewClient, 'open'> = {
       requestEntries: (from) => {
         void read(from).then((part) => later(() => follower.applyChunk(part)));
       },
-      onChange: (change) => later(() => onChange(change)),
+      onUpdate: (update) => later(() => onUpdate(update)),
       onRebuild: () => undefined,
       onFailed: (error) => later(() => onFailed(error)),
     });

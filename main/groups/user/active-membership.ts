@@ -24,7 +24,7 @@ export function activeMembershipOf(
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? handle.status();
-  return { session, origin: session.phase.origin, peer: handle.peerEvenIfClosed, status };
+  return { session, origin: session.phase.origin, peer: handle.newestInstance, status };
 }
 
 export function allActiveMemberships(

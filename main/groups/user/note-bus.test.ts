@@ -17,7 +17,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const group = {
     ref: 'ref',
     phase: { kind: 'open', origin: 'id' },
-    peerHandle: { peerEvenIfClosed: peer, status: peer.status },
+    peerHandle: { newestInstance: peer, status: peer.status },
   };
   const heard = [];
   const bus = new NoteBus({

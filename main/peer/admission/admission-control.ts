@@ -112,7 +112,7 @@ export class AdmissionControl {
     const inviteChain = this.#roster.admissionChainOf(device);
     if (inviteChain === null) return null;
     const { seq = null, record = null } = this.#roster.admittedDevices.get(device) ?? {};
-    const finalSeq = this.#roster.isFinallyAuthorised(device) ? (seq ?? 0) : 0;
+    const finalSeq = this.#roster.isAuthorisedByFinalLog(device) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
     return {
       kind: 'member',
@@ -134,7 +134,7 @@ export class AdmissionControl {
     const { credentials, peer, remoteGroupId } = remote;
     const { key } = peer;
     const removed = this.refusalIfExcluded(key);
-    if (removed !== null || this.#roster.isFinallyAuthorised(key)) return removed;
+    if (removed !== null || this.#roster.isAuthorisedByFinalLog(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       // Don't write the admission of a peer that is about to be refused: it needs its invite to reconnect under another id.
@@ -301,7 +301,7 @@ export class AdmissionControl {
     const payload = isAdmission(body) ? payloadOf(body) : null;
     if (payload?.kind !== 'admission' || !isPresent(payload.joiner)) return null;
     if (
-      this.#roster.isFinallyAuthorised(payload.joiner) ||
+      this.#roster.isAuthorisedByFinalLog(payload.joiner) ||
       this.#roster.isAuthorised(payload.joiner)
     )
       return null;
@@ -333,7 +333,7 @@ export class AdmissionControl {
     }
     if (!this.#deps.hasQuorum()) return null;
     await this.#waitForCommit(joinerKey);
-    if (this.#roster.isFinallyAuthorised(joinerKey)) return null;
+    if (this.#roster.isAuthorisedByFinalLog(joinerKey)) return null;
     const problem = admission && this.#roster.finalAdmissionProblem(admission, wallNow());
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
@@ -372,7 +372,7 @@ export class AdmissionControl {
 
   /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */
   async #waitForCommit(joinerKey: PeerKey): Promise<void> {
-    if (this.#roster.isFinallyAuthorised(joinerKey)) return;
+    if (this.#roster.isAuthorisedByFinalLog(joinerKey)) return;
     await waitAtMost(
       new Promise<void>((resolve) => this.#commitWaiters.set(joinerKey, resolve)),
       COMMIT_TIMEOUT_MS,

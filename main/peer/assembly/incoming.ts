@@ -79,7 +79,7 @@ function onProtocolFrame(
   const { accessEnforcer, group, network, onlinePeers, runner } = deps;
   if (exceedsReplyQueue(network, from, frame)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
-  if (frame.kind === 'join' && !group.roster.isFinallyAuthorised(key)) return;
+  if (frame.kind === 'join' && !group.roster.isAuthorisedByFinalLog(key)) return;
   const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
   if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
   const verified = isKnownNeverToHaveVoted

@@ -99,6 +99,7 @@ interface PublicParts extends Pick<
     | 'find'
     | 'hasValidSignature'
     | 'hiderOf'
+    | 'isPermitted'
     | 'mayStillArrive'
     | 'packedEntries'
     | 'pending'
@@ -140,24 +141,8 @@ interface PublicParts extends Pick<
 }
 
 function publicApiOf(parts: AssembledPeer) {
-  const publicParts: PublicParts = {
-    messages: parts.messages,
-    greetings: parts.greetings,
-    lists: parts.lists,
-    topics: parts.topics,
-    info: parts.info,
-    membership: parts.membership,
-    devices: parts.devices,
-    history: parts.history,
-    mailbox: parts.mailbox,
-    pushSender: parts.pushSender,
-    ownSubscription: parts.ownSubscription,
-    notes: parts.notes,
-    direct: parts.direct,
-    files: parts.files,
-  };
   return {
-    ...publicParts,
+    ...(parts as PublicParts),
 
     /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
     sendEphemeral(frame: Exclude<EphemeralFrame, ReadReceipt>, to?: PeerId): void {

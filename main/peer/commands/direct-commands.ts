@@ -44,22 +44,22 @@ export class DirectCommands {
   }
 
   /** Turns a group that this peer has just founded into a direct chat. */
-  async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
+  async begin(addressee: Omit<DirectTerms, 'inviteKey'>): Promise<Result<null, PeerError>> {
     const { group, membership, outbox } = this.#deps;
     if (!group.roster.mayBecomeDirect) {
       return badCommand('only its founder can make a group a direct chat, while alone in it');
     }
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
     if (!invite.ok) return invite;
-    const terms = encodeDirectTerms({ ...addressee, invite: invite.value.key });
-    return (await outbox.sendSystemRecord(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
+    const terms = encodeDirectTerms({ ...addressee, inviteKey: invite.value.key });
+    return (await outbox.trySendSilently(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 
   /** The chat's invite link with the current addresses; null except on the device that has created the chat. */
   link(): string | null {
     const invites = this.#deps.membership.invites();
     const parsed = parseInviteAllowingNoSeeds(
-      invites.find(({ key }) => key === this.terms?.invite)?.link ?? '',
+      invites.find(({ key }) => key === this.terms?.inviteKey)?.link ?? '',
     );
     // A direct chat is identified by its original group id, also after a fork.
     const origin = this.#deps.group.knownGroup?.origin;
@@ -77,6 +77,6 @@ export class DirectCommands {
 
   /** Writes an ALIAS record. Resolves with false if the record was not stored. */
   addAlias(alias: Uint8Array): Promise<boolean> {
-    return this.#deps.outbox.sendSystemRecord(ALIAS, alias);
+    return this.#deps.outbox.trySendSilently(ALIAS, alias);
   }
 }

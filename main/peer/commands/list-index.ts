@@ -159,8 +159,8 @@ export class ListIndex implements MessageListener {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const { group, history } = this.#deps;
     const [view, verdicts] = [foldStateAfter(list.seq), group.roster.verdictsFrom(list.seq)];
-    const { changes } = foldEntries(view, entries, history.hasValidSignature, verdicts);
-    return changes.flatMap((change): readonly IndexedListChange[] => {
+    const { updates } = foldEntries(view, entries, history.hasValidSignature, verdicts);
+    return updates.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];
       const author = formerMemberIn(change.row);
       return author === null ? [] : [{ kind: 'member-left', author }];

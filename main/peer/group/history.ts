@@ -50,10 +50,12 @@ export class History {
   readonly hasValidSignature = (message: Message): boolean =>
     this.#deps.group.hasValidSignature(message);
 
-  /** Whether a pending message already takes effect. Some records need an admin, and a pick needs a member. */
-  readonly hasEffect = (message: Message): boolean => {
-    if (!this.hasValidSignature(message)) return false;
-    const { author, body } = message;
+  /** Whether a pending message already takes effect. */
+  readonly hasEffect = (message: Message): boolean =>
+    this.hasValidSignature(message) && this.isPermitted(message);
+
+  /** Whether the roster lets the author write this record now. Some records need an admin, and a pick needs a member. */
+  readonly isPermitted = ({ author, body }: Message): boolean => {
     const roster = this.#deps.group.roster;
     if (roster.isRetired(author)) return false;
     if (recordTypeOf(body) === LIST_PICK) return roster.isAuthorised(author);

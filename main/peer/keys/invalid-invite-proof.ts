@@ -112,7 +112,7 @@ function isInvalidatedByRecords(
     }
     const isByAdmin = admins.has(personOf(author));
     const invalidates =
-      (payload.kind === 'revocation' && payload.invite === invite.key) ||
+      (payload.kind === 'revocation' && payload.inviteKey === invite.key) ||
       (payload.kind === 'retirement' &&
         payload.who === invite.maker &&
         invite.device !== 'recovery');

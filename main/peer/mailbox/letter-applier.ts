@@ -183,7 +183,7 @@ export class LetterApplier {
     onLetter(letter, isNewest, postedAt);
   }
 
-  /** If this peer's gap is too large for mail to fill, advances `coveredTo` to the segment's last final entry, skipping the gap. */
+  /** If mail can't fill this peer's gap, treats the log as covered up to the segment's last final entry. */
   #advanceCoveredTo({ entries, prev }: LogSegment, finalSeq: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;

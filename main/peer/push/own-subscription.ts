@@ -1,5 +1,5 @@
 /** This device's push subscription: how it reaches the other members, and when it has to be replaced. */
-import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
+import { type InviteKey, isInviteUsable } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -28,7 +28,7 @@ export class OwnSubscription {
   }
 
   /** The invites that were revoked. Their holders may still have a join push for this device. */
-  revokedInvites(): readonly PeerKey[] {
+  revokedInvites(): readonly InviteKey[] {
     const { group } = this.#deps;
     return [...group.roster.invites.values()].flatMap(({ device, isRevoked, key }) =>
       isRevoked && device === undefined ? key : [],

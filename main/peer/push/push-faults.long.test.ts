@@ -123,7 +123,7 @@ test('for an inviter without a phone, a member who wants every notification is r
   const admitter = await ben.open({}, 4);
   expect(cleo.rings()).toEqual([]);
 
-  const { key } = valueOf(parseInvite(asPhone.invite)).bearerInvite.invite;
+  const { key } = valueOf(parseInvite(asPhone.inviteLink)).bearerInvite.invite;
   valueOf(await (await openLaptop()).membership.revokeInvite({ inviteKey: key }));
   await until(() => expect(admitter.ownSubscription.revokedInvites()).toEqual([key]));
 });

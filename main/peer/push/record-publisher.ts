@@ -75,7 +75,7 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isDurable = await this.#deps.outbox.sendSystemRecord(
+    const isDurable = await this.#deps.outbox.trySendSilently(
       PUSH,
       encodeSealedSubscription(sealed),
     );

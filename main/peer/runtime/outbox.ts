@@ -21,8 +21,8 @@ import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts
 export interface SendCompletion {
   /** Receives the outcome, before the `durable` event. */
   readonly settle: (outcome: SendOutcome) => void;
-  /** The peer sends the record on its own, so no `durable` event is emitted. */
-  readonly isAutomatic?: true;
+  /** The record is no chat message, so no `durable` event is emitted. */
+  readonly isSilent?: true;
 }
 
 export interface OutboxOwner {
@@ -84,10 +84,10 @@ export class Outbox {
    * Like {@link send}, for a record that is no chat message, such as an invite: no `durable` event, and wall-clock time. Resolves
    * with false if it was rejected.
    */
-  sendSystemRecord(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  trySendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { settle, isAutomatic: true });
+      this.enqueue({ type, content, sentAt }, { settle, isSilent: true });
     });
   }
 
@@ -126,7 +126,7 @@ export class Outbox {
     this.#submitted.delete(id);
     const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     completion.settle(ok(id));
-    if (completion.isAutomatic !== true) this.#owner.onDurable(pending);
+    if (completion.isSilent !== true) this.#owner.onDurable(pending);
     this.#notifyIfDrained();
   }
 

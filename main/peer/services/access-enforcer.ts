@@ -81,7 +81,7 @@ export class AccessEnforcer {
   #enforceAdmission(entry: Entry): void {
     const { group, lifecycle, onlinePeers } = this.#deps;
     if (
-      group.roster.isFinallyAuthorised(group.self) &&
+      group.roster.isAuthorisedByFinalLog(group.self) &&
       group.roster.finalPersonOf(group.self) !== group.selfPerson
     ) {
       lifecycle.fail(ADMITTED_AS_OTHER_PERSON);

@@ -6,7 +6,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
 
-/** The user was away from all groups alike, so dismissing the notice hides it in all of them, until the app restarts. */
+/** The absence affects every group, so one dismissal hides the notice in all, until the app restarts. */
 const useIsDismissed = create(() => false);
 
 export function ExpiredMailNotice() {

@@ -17,7 +17,7 @@ import { PrivacyHint } from '../invite/privacy-hint.tsx';
 
 export type InviteParseResult =
   | { readonly kind: 'none' }
-  | { readonly kind: 'read'; readonly invite: InviteLinkInfo }
+  | { readonly kind: 'read'; readonly info: InviteLinkInfo }
   | { readonly kind: 'refused'; readonly message: string };
 
 interface InvitationFieldProps extends FieldsProps {
@@ -44,8 +44,8 @@ export function InvitationField(props: InvitationFieldProps) {
       )}
       {parsed.kind === 'read' && !isSummaryInHeading && errorAt('inviteLink') === undefined && (
         <>
-          <InviteSummary invite={parsed.invite} hasName={form.name.trim() !== ''} />
-          <InvitedPeople people={parsed.invite.people} />
+          <InviteSummary invite={parsed.info} hasName={form.name.trim() !== ''} />
+          <InvitedPeople people={parsed.info.people} />
         </>
       )}
     </>
@@ -55,7 +55,7 @@ export function InvitationField(props: InvitationFieldProps) {
 /** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
 export function ReachHint({ parsed }: { readonly parsed: InviteParseResult }) {
   if (parsed.kind !== 'read') return null;
-  const { seeds, usesMailbox } = parsed.invite;
+  const { seeds, usesMailbox } = parsed.info;
   if (usesMailbox === true) {
     const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
     const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
@@ -78,9 +78,8 @@ export function LocalPageHint(props: {
   const { link, parsed } = props;
   if (parsed.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
     return null;
-  const by = sanitizeLine(parsed.invite.by);
-  const isOnSite =
-    parsed.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
+  const by = sanitizeLine(parsed.info.by);
+  const isOnSite = parsed.info.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
   return (
     <>
       <p className="start-note">{t.phones.onlyHere(by)}</p>
@@ -143,7 +142,7 @@ export function useParsedInvite(link: string): InviteParseResult {
       if (!answer.ok && answer.error.code === 'DEVICE_LINK') void beginLinking({ link });
       setParsed(
         answer.ok
-          ? { kind: 'read', invite: answer.value }
+          ? { kind: 'read', info: answer.value }
           : { kind: 'refused', message: answer.error.message },
       );
     });

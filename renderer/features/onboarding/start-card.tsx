@@ -153,8 +153,8 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
 /** The invite, if it names a group that the user is not in yet. */
 function namedInviteOf(parsed: InviteParseResult): InviteLinkInfo | null {
   if (parsed.kind !== 'read') return null;
-  const { invite } = parsed;
-  return invite.existingGroup === null && sanitizeLine(invite.name) !== '' ? invite : null;
+  const { info } = parsed;
+  return info.existingGroup === null && sanitizeLine(info.name) !== '' ? info : null;
 }
 
 function SubmitButton({
@@ -176,7 +176,7 @@ function SubmitButton({
 
 /** The submit button's label, which for an invite repeats the group's name. */
 function submitLabelFor(mode: StartMode, parsed: InviteParseResult): Parts<ReactNode> {
-  const name = parsed.kind === 'read' ? sanitizeLine(parsed.invite.name) : '';
+  const name = parsed.kind === 'read' ? sanitizeLine(parsed.info.name) : '';
   return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 

@@ -20,19 +20,19 @@ export interface DividerUpdate {
 export function withDividerPlaced(
   attention: AttentionState,
   { foldedPending, rowCount }: ConversationState,
-  change?: DividerUpdate,
+  update?: DividerUpdate,
 ): AttentionState {
   const { dividerIndex, dividerMessage, isDividerStale } = attention;
   if (dividerMessage === null) return attention;
   const hasSameAnchor =
-    change?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
-  const arrived = hasSameAnchor ? change.arrived : [];
+    update?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
+  const arrived = hasSameAnchor ? update.arrived : [];
   const below = new Set([
     dividerMessage,
     ...arrived.map(({ id }) => id),
-    ...(hasSameAnchor ? othersFrom(dividerMessage, change) : []),
+    ...(hasSameAnchor ? othersFrom(dividerMessage, update) : []),
   ]);
-  const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, rowIndex }) =>
+  const final = [...arrived, ...(update?.final ?? [])].flatMap(({ id, rowIndex }) =>
     below.has(id) ? (rowIndex ?? []) : [],
   );
   if (final.length > 0) {

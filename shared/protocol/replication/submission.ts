@@ -111,20 +111,12 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
   const { role } = s;
   const from = peer.id;
   if (isStranger(s, peer) && !takeStrangerTokens(s, peer, submit.messages)) return;
-  if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
-    orderSubmissions(
-      s,
-      submit.messages.map((message) => ({ message, from, provisionalSeq: null })),
-    );
-    requestNext(s, from, submit.messages);
-    return;
-  }
   const direct =
     role.kind === 'following-provisionally' || (role.kind === 'following' && role.via === null);
   if (direct && role.leader !== from) {
     send(s, role.leader, { kind: 'submit', messages: [...submit.messages] });
-  } else if (role.kind === 'following-provisionally') {
-    // This peer requested these messages as predecessors of one that it received.
+  } else if (role.kind !== 'following' && role.kind !== 'leaderless') {
+    // A provisional follower has requested these messages from its leader, as predecessors of one that it received.
     orderSubmissions(
       s,
       submit.messages.map((message) => ({ message, from, provisionalSeq: null })),

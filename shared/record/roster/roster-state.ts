@@ -156,7 +156,7 @@ export class RosterState {
       case 'admission':
         return this.#admit(payload, { message, seq, isSigned });
       case 'revocation':
-        return this.#revoke(message, payload.invite, seq ?? PENDING_SEQ);
+        return this.#revoke(message, payload.inviteKey, seq ?? PENDING_SEQ);
       case 'removal':
         return this.#remove(message, payload.who, seq ?? PENDING_SEQ);
       case 'retirement':
@@ -311,7 +311,7 @@ export class RosterState {
     if (known?.isRevoked === true || !this.isMakerEntitled(invite)) return 'revoked';
     if (this.isDirect && this.direct === null && invite.device === undefined) return 'unknown';
     if (this.direct !== null && invite.device === undefined) {
-      if (invite.key !== this.direct.invite) return 'invalid';
+      if (invite.key !== this.direct.inviteKey) return 'invalid';
       if (this.#personCount > 1) return 'used';
     }
     if (invite.until !== 0 && at > invite.until) return 'expired';

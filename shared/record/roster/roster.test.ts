@@ -60,7 +60,7 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   const [byAda, byBen] = [admits(1, cleo, invite), admits(2, dan, invite)];
   const roster = rosterWith(admits(1, ben));
   roster.applyPending(byBen);
-  expect([roster.isAuthorised(dan), roster.isFinallyAuthorised(dan)]).toEqual([true, false]);
+  expect([roster.isAuthorised(dan), roster.isAuthorisedByFinalLog(dan)]).toEqual([true, false]);
   roster.applyFinal(byAda);
   expect([roster.isAuthorised(cleo), roster.isAuthorised(dan)]).toEqual([true, false]);
   roster.applyFinal(byBen);
@@ -129,7 +129,7 @@ test('verifies each of many pending admissions at most twice', () => {
     // A peer reads the removed members after each batch.
     expect(roster.excluded.size).toBe(0);
   }
-  expect(newcomers.every((who) => roster.isFinallyAuthorised(who))).toBe(true);
+  expect(newcomers.every((who) => roster.isAuthorisedByFinalLog(who))).toBe(true);
   // An admission has two signatures.
   expect(checks).toBeLessThanOrEqual(2 * 2 * admissions.length);
 });

@@ -323,7 +323,7 @@ export class Roster {
   }
 
   /** True if a final message has admitted this member, and none has removed it. */
-  isFinallyAuthorised(who: PeerKey): boolean {
+  isAuthorisedByFinalLog(who: PeerKey): boolean {
     return this.#final.isAuthorised(who);
   }
 
@@ -349,7 +349,8 @@ export class Roster {
   /** Like {@link mayChooseServers}, at `seq`, which must be the latest final seq. */
   mayChooseServersAt(who: PeerKey, seq: Seq): boolean {
     return (
-      this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinallyAuthorised(who))
+      this.isFinalAdmin(who, seq) ||
+      (this.#final.direct !== null && this.isAuthorisedByFinalLog(who))
     );
   }
 

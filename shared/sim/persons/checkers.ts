@@ -45,7 +45,10 @@ export function checkFinalRoster(
 ): void {
   for (const key of keys) {
     check(roster.finalPersonOf(key) === model.personOf(key), 'agreement: another person');
-    check(roster.isFinallyAuthorised(key) === model.isAuthorised(key), 'agreement: another member');
+    check(
+      roster.isAuthorisedByFinalLog(key) === model.isAuthorised(key),
+      'agreement: another member',
+    );
   }
 }
 

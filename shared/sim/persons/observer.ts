@@ -49,9 +49,9 @@ export class Observer {
     const from = this.#view.seq - 1;
     const entries = log.slice(from, Math.min(this.applied, from + count));
     const verdicts = this.roster.verdictsFrom(this.#view.seq + 1);
-    const { changes, state } = foldEntries(this.#view, entries, SIGNED, verdicts);
+    const { updates, state } = foldEntries(this.#view, entries, SIGNED, verdicts);
     this.#view = state;
-    for (const change of changes) {
+    for (const change of updates) {
       if (change.kind !== 'added') {
         this.#rows.get(change.message)?.changes.push(change);
         continue;

@@ -8,7 +8,7 @@ import type { TestApp } from '../../devices/testing/apps.ts';
 import { expect } from 'vitest';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).peerHandle, 'a peer').peerEvenIfClosed;
+  return must(app.group(group).peerHandle, 'a peer').newestInstance;
 }
 
 /** `host` founds a group, and the guests join it. */

@@ -211,13 +211,13 @@ export class RecordIndex {
       const changes = changesIn([history.decodePending(record, null)]);
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
-    const { changes } = foldEntries(
+    const { updates } = foldEntries(
       foldStateAfter(record.seq - 1),
       [record],
       hasValidSignature,
       this.#verdicts,
     );
-    return changes.flatMap((change): readonly RecordedChange[] => {
+    return updates.flatMap((change): readonly RecordedChange[] => {
       if (change.kind !== 'added') return [{ ...change, record }];
       const author = formerMemberIn(change.row);
       return author === null ? [] : [{ kind: 'member-left', author, record }];

@@ -7,7 +7,7 @@ const UNPROMPTED_MAX = 3;
 /** A connection that ends sooner counts as a failure. */
 const STABLE_MS = 30_000;
 
-/** The time, and the counters `Signalling.demand` and `PeerConnections.returns`. */
+/** The time, and two counters whose change allows another offer: `Signalling.demand` and `PeerConnections.resumeCount`. */
 export interface BackoffConditions {
   readonly now: number;
   readonly demand: number;

@@ -114,7 +114,7 @@ export class PeerConnections {
   }
 
   /** Counts how often the user has returned to the browser tab, or the device has come back online. */
-  get returns(): number {
+  get resumeCount(): number {
     return this.#returns;
   }
 

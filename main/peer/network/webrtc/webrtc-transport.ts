@@ -62,7 +62,7 @@ export class WebRtcTransport implements Transport {
   /** Fails at once, and sends nothing, unless an offer is due. */
   async dial(): Promise<Result<Channel, DialFailure>> {
     const { canOffer, demand } = this.#signalling;
-    const begun = { now: monotonicNow(), demand, returns: this.#connections.returns };
+    const begun = { now: monotonicNow(), demand, returns: this.#connections.resumeCount };
     if (this.#isBusy || !canOffer || !this.#backoff.isDue(begun)) return silent('no offer is due');
     this.#isBusy = true;
     const channel = await this.#offer();
