@@ -101,10 +101,10 @@ function endsAt(text: string, at: number): boolean {
 /** An unsigned text may be forged, so it mentions nobody. */
 export function isMentioned(
   {
-    hasInvalidSignature,
+    mayBeForged,
     mentions = [],
-  }: { readonly hasInvalidSignature?: true; readonly mentions?: readonly Mention[] },
+  }: { readonly mayBeForged?: true; readonly mentions?: readonly Mention[] },
   person: PersonKey,
 ): boolean {
-  return hasInvalidSignature !== true && mentions.some(({ who }) => who === null || who === person);
+  return mayBeForged !== true && mentions.some(({ who }) => who === null || who === person);
 }

@@ -16,5 +16,5 @@ test('a text mentions a person by key or with everyone, unless it is unsigned', 
   expect(isMentioned(to(null), 'ada')).toBe(true);
   expect(isMentioned(to('ben'), 'ada')).toBe(false);
   expect(isMentioned({}, 'ada')).toBe(false);
-  expect(isMentioned({ ...to('ada'), hasInvalidSignature: true }, 'ada')).toBe(false);
+  expect(isMentioned({ ...to('ada'), mayBeForged: true }, 'ada')).toBe(false);
 });

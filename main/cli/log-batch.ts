@@ -22,7 +22,7 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
 }
 
 /** Maps field names in the code to those on the control socket, which must stay compatible with other versions of Lockstep. */
-const PAYLOAD_NAMES = { hasInvalidSignature: 'isUnsigned', replyTo: 're' } as const;
+const PAYLOAD_NAMES = { mayBeForged: 'isUnsigned', replyTo: 're' } as const;
 const ADMISSION_NAMES = { joiner: 'who' } as const;
 const REVOCATION_NAMES = { inviteKey: 'invite' } as const;
 const LIST_NAMES = { style: 'look' } as const;

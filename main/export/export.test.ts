@@ -255,7 +255,7 @@ const rows: readonly Row[] = [
     writtenAt: noon + 86_400_000,
     kind: 'text',
     text: 'really',
-    hasInvalidSignature: true,
+    mayBeForged: true,
   },
   {
     ...base,

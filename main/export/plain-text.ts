@@ -52,7 +52,7 @@ function linesOf(
     ...(topic === '' ? [] : [` (${topic})`]),
     ...(parent === undefined ? [] : [` ${t.exported.to(parentLabel).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
-    ...(text?.hasInvalidSignature === true ? [` (${t.exported.unsigned})`] : []),
+    ...(text?.mayBeForged === true ? [` (${t.exported.unsigned})`] : []),
   ];
   const below = linesBelow(row, names).map((line) => `  ${line.replaceAll(LINE_BREAKS, ' ')}\n`);
   return `${start}${exportedName(names, row.author)}${labels.join('')}: ${words}\n${below.join('')}`;

@@ -147,7 +147,7 @@ class PageWriter {
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),
-      ...(row.hasInvalidSignature === true ? [small(unsignedWarning)] : []),
+      ...(row.mayBeForged === true ? [small(unsignedWarning)] : []),
       ...linesBelow(row, this.#names).map((line) => small(escapeExportHtml(line))),
     ].join('');
   }

@@ -62,7 +62,7 @@ export interface PeerOptions {
   readonly seeds: readonly string[];
   /** An invite link: with it, or with a code and a seed, a peer joins a group. */
   readonly inviteLink: string | null;
-  /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
+  /** A device link, in place of `inviteLink`: this peer joins as another device of the link's maker. */
   readonly deviceLink?: string | null;
   /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
   readonly earlyMessages?: EarlyMessageStore | undefined;

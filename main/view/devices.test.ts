@@ -44,5 +44,5 @@ test('a linked device writes and edits as its person until an admin retires it, 
     { kind: 'retirement', author: ada.key, who: ben.key },
     { author: ben.key, text: 'send money' },
   ]);
-  expect(rows.filter((row) => 'hasInvalidSignature' in row).map(({ seq }) => seq)).toEqual([9]);
+  expect(rows.filter((row) => 'mayBeForged' in row).map(({ seq }) => seq)).toEqual([9]);
 });

@@ -638,7 +638,7 @@ test('a message from a slow clock gets the corrected time and keeps a valid sign
   reader.follower.close();
   const again = await readAll(folder, said);
   expect(again.rows()[1]).toMatchObject({ text: 'just now', writtenAt: 1_005 });
-  expect(again.rows()[1]).not.toHaveProperty('hasInvalidSignature');
+  expect(again.rows()[1]).not.toHaveProperty('mayBeForged');
 });
 
 test('a text that its author has not signed is marked', async () => {
@@ -647,8 +647,8 @@ test('a text that its author has not signed is marked', async () => {
   for (const _ of ['first look', 'as remembered']) {
     const reader = await readAll(folder, told);
     const [, mine, other] = reader.rows();
-    expect(mine).not.toHaveProperty('hasInvalidSignature');
-    expect(other).toHaveProperty('hasInvalidSignature', true);
+    expect(mine).not.toHaveProperty('mayBeForged');
+    expect(other).toHaveProperty('mayBeForged', true);
     reader.follower.close();
   }
 });
@@ -667,7 +667,7 @@ test('unread texts are verified in the background, and their signatures then lea
   expect(signatures()).toBe(300);
   const second = ViewDatabase.open(folder, GROUP);
   while (second.verify(64));
-  expect(second.rows(1, 400).filter((row) => 'hasInvalidSignature' in row)).toMatchObject([
+  expect(second.rows(1, 400).filter((row) => 'mayBeForged' in row)).toMatchObject([
     { text: 'not mine' },
   ]);
   second.close();

@@ -40,7 +40,7 @@ export class ProofsTable {
 
   /** `contentBytes`: the length of the record's content, which is in the row. */
   add(row: Row, { after, author, body }: Entry, contentBytes: number): void {
-    if (row.kind === 'text' && row.hasInvalidSignature === true) {
+    if (row.kind === 'text' && row.mayBeForged === true) {
       this.#sql.markForged.run(row.rowIndex);
       return;
     }

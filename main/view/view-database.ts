@@ -383,12 +383,12 @@ export class ViewDatabase {
       storedValidity === null
         ? this.#tables.proofs.verify(rowIndex, rowIndex)
         : storedValidity === 1;
-    return hasValidSignature ? row : { ...row, hasInvalidSignature: true };
+    return hasValidSignature ? row : { ...row, mayBeForged: true };
   }
 
   /** Whether a message mentions `selfPerson` or replies to one of their messages. */
   #isMention(row: Row, selfPerson: PersonKey): boolean {
-    if (row.kind !== 'text' || row.hasInvalidSignature === true) return false;
+    if (row.kind !== 'text' || row.mayBeForged === true) return false;
     if (isMentioned(row, selfPerson)) return true;
     return row.replyTo !== undefined && this.find([row.replyTo])[0]?.author === selfPerson;
   }

@@ -345,7 +345,7 @@ export type GroupPhase =
       /** The user, if this is a linked device. */
       readonly person?: PersonKey;
       readonly origin: string;
-      /** The person who has forked the group without this peer, which may follow the fork. */
+      /** The device that forked the group without this peer. This peer may follow the fork. */
       readonly forkedBy?: PeerKey;
     }
   | { readonly kind: 'ended'; readonly error: PeerError | null };

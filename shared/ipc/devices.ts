@@ -64,8 +64,8 @@ export type PairingInitiatorStep =
 export type PairingResponderView =
   /** A pairing link or device links were opened, and the user must confirm. Nothing has been contacted yet. */
   | { readonly kind: 'question'; readonly usesInternet: boolean }
-  /** `number`, which the user compares, is null until the other device responds. `isSilent`: that device seems unreachable. */
-  | { readonly kind: 'waiting'; readonly number: string | null; readonly isSilent: boolean }
+  /** `number`, which the user compares, is null until the other device responds. */
+  | { readonly kind: 'waiting'; readonly number: string | null; readonly seemsUnreachable: boolean }
   /** Linked. The groups that this device had before are shared only if the user says so. */
   | { readonly kind: 'sharing' }
   | { readonly kind: 'failed'; readonly message: string };

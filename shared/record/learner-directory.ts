@@ -47,7 +47,8 @@ export class LearnerDirectory {
       if (rights.isFinalAdmin(author, seq)) this.#isForbidden = !payload.isAllowed;
     } else if (rights.isAuthorisedByFinalLog(payload.member.key)) {
       const isRecorded = this.#final.has(payload.member.key);
-      if (isAuthorised({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
+      if (mayDeclareLearner({ ...payload, after, author }, rights, isRecorded))
+        this.#commit(payload);
     }
     return true;
   }
@@ -87,7 +88,7 @@ export class LearnerDirectory {
     let newest = this.#final.get(key);
     for (const statement of this.#pending.values()) {
       if (statement.member.key !== key || !rights.isAuthorised(key)) continue;
-      if (isAuthorised(statement, rights, newest !== undefined)) newest = statement;
+      if (mayDeclareLearner(statement, rights, newest !== undefined)) newest = statement;
     }
     return newest?.isLearner === true ? newest.member : null;
   }
@@ -123,7 +124,7 @@ export class LearnerDirectory {
   }
 }
 
-function isAuthorised(
+function mayDeclareLearner(
   { after, author, member }: AuthoredStatement,
   rights: Rights,
   isRecorded: boolean,

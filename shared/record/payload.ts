@@ -108,8 +108,8 @@ export interface DecodedMessage {
 export type Payload =
   | ({
       readonly kind: 'text';
-      /** The signature is invalid: the text may be forged. */
-      readonly hasInvalidSignature?: true;
+      /** The signature is invalid, or the key that made it is retired and may be stolen. */
+      readonly mayBeForged?: true;
     } & Text)
   /** Replaces the text of an earlier message, if both have the same author. */
   | ({ readonly kind: 'edit' } & Edit)
@@ -186,13 +186,13 @@ export type SignatureCheck = (message: Message) => boolean;
 
 /**
  * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `opaque`. A forged text is
- * kept, and flagged as unsigned.
+ * kept, and flagged.
  */
 export function verifiedPayloadOf(message: Message, hasValidSignature: SignatureCheck): Payload {
   const payload = payloadOf(message.body);
   if (payload.kind === 'erased' || payload.kind === 'unknown' || hasValidSignature(message))
     return payload;
-  return payload.kind === 'text' ? { ...payload, hasInvalidSignature: true } : OPAQUE;
+  return payload.kind === 'text' ? { ...payload, mayBeForged: true } : OPAQUE;
 }
 
 /** A message in the form in which the peer reports it. One that fails `hasEffect` is treated like a forged one. */

@@ -98,7 +98,7 @@ test('pending messages are folded on top of the final rows', () => {
     waiting('b', { kind: 'text', text: 'Oops' }),
     waiting('c', { kind: 'deletion', message: 'b' }),
     waiting('d', { kind: 'deletion', message: 'z' }),
-    waiting('e', { kind: 'text', text: 'Mine?', hasInvalidSignature: true }),
+    waiting('e', { kind: 'text', text: 'Mine?', mayBeForged: true }),
     waiting('f', { kind: 'edit', message: 'a', text: 'Hi' }),
     waiting('g', { kind: 'reaction', message: 'a', emoji: '👍', isOn: true }, { author: 'ben' }),
     waiting('h', { kind: 'text', text: 'To you', replyTo: 'a' }),
@@ -108,7 +108,7 @@ test('pending messages are folded on top of the final rows', () => {
   expect(rows).toEqual([
     { ...base, id: 'a', provisionalSeq: 1, kind: 'text', text: 'Hi', isEdited: true, reactions },
     { ...base, id: 'b', kind: 'erased' },
-    { ...base, id: 'e', kind: 'text', text: 'Mine?', hasInvalidSignature: true },
+    { ...base, id: 'e', kind: 'text', text: 'Mine?', mayBeForged: true },
     { ...base, id: 'h', kind: 'text', text: 'To you', replyTo: 'a' },
   ]);
   const old = {

@@ -50,7 +50,7 @@ export interface KnownPerson {
   readonly isAdmitted?: true;
 }
 
-const NEVER_SIGNED: SignatureCheck = () => false;
+const TRUST_NONE: SignatureCheck = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, wasVoter: false };
 
@@ -170,9 +170,9 @@ function foldMessage(
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
     return { state, update: null };
-  // A retired device's key may be stolen, so its records count as unsigned.
+  // A retired device's key may be stolen, so its signatures prove nothing.
   const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
-  const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : hasValidSignature);
+  const payload = verifiedPayloadOf(signed, isRetired ? TRUST_NONE : hasValidSignature);
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
     return { state, update: isVoid ? null : { ...payload, author: entry.author, seq: entry.seq } };

@@ -100,7 +100,7 @@ export class EntryFormatter {
       case 'text': {
         const replyLabel =
           payload.replyTo === undefined ? '' : ` (to ${this.#referenceTo(payload.replyTo)})`;
-        const head = `${replyLabel}${payload.hasInvalidSignature ? ' (not signed)' : ''}:`;
+        const head = `${replyLabel}${payload.mayBeForged ? ' (not signed)' : ''}:`;
         if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
         const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;

@@ -23,7 +23,7 @@ import {
   type IncomingMessagesDeps,
   type MessageSummary,
 } from './incoming-messages.ts';
-import { PendingList } from './pending-list.ts';
+import { UnprojectedMessages } from './unprojected-messages.ts';
 import { UnreadCounter, type UnreadCounterDeps } from './unread-counter.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
@@ -68,7 +68,7 @@ export class Conversation {
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #viewHandle: ViewHandle;
-  readonly #pending: PendingList;
+  readonly #pending: UnprojectedMessages;
   #allTopics = NO_CONVERSATION_ROWS;
   /**
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
@@ -88,7 +88,7 @@ export class Conversation {
   constructor(deps: ConversationDeps) {
     const { folder, origin, wasTruncated, onFailed, selfPerson, views } = deps;
     this.#deps = deps;
-    this.#pending = new PendingList(deps.order);
+    this.#pending = new UnprojectedMessages(deps.order);
     this.unread = new UnreadCounter(deps, {
       pending: this.#pending,
       topic: () => this.#topicRows?.topic,

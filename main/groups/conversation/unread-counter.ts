@@ -8,7 +8,7 @@ import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
-import type { PendingList } from './pending-list.ts';
+import type { UnprojectedMessages } from './unprojected-messages.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -55,7 +55,7 @@ export interface UnreadCounterDeps {
 
 /** The conversation's messages. */
 interface MessageSource {
-  readonly pending: Pick<PendingList, 'folded' | 'has' | 'ids' | 'isFinal'>;
+  readonly pending: Pick<UnprojectedMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
   readonly viewHandle: () => Pick<ViewHandle, 'query'>;

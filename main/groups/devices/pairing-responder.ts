@@ -84,7 +84,7 @@ export class PairingResponder {
       );
       return;
     }
-    this.#show({ kind: 'waiting', number: null, isSilent: false });
+    this.#show({ kind: 'waiting', number: null, seemsUnreachable: false });
     this.#numberTimeout.within((link.relays === undefined ? 1 : 3) * CONFIRMATION_TIMEOUT_MS);
     this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
@@ -121,15 +121,15 @@ export class PairingResponder {
     else if (event.kind === 'error' && event.error.fatal) this.#onError(event.error);
     else if (event.kind === 'status' && view.number !== null) {
       const { mailbox, peers } = event.status;
-      const isSilent = mailbox === undefined && !peers.some(({ connected }) => connected);
-      if (isSilent !== view.isSilent) this.#show({ ...view, isSilent });
+      const seemsUnreachable = mailbox === undefined && !peers.some(({ connected }) => connected);
+      if (seemsUnreachable !== view.seemsUnreachable) this.#show({ ...view, seemsUnreachable });
     }
   }
 
   async #onNote(note: DeviceNote, onGranted: OnGranted): Promise<void> {
     if (this.#view?.kind !== 'waiting') return;
     if (note.kind === 'number')
-      this.#show({ kind: 'waiting', number: note.number, isSilent: false });
+      this.#show({ kind: 'waiting', number: note.number, seemsUnreachable: false });
     else if (note.kind === 'refusal') this.#fail(t.devices.request.refused);
     else if (note.kind === 'groups') this.#offers.push(...note.groups);
     else if (note.kind === 'grant') this.#grant = note;
@@ -147,7 +147,7 @@ export class PairingResponder {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
     if (wallNow() > this.#deps.links[0].bearerInvite.invite.until)
       this.#fail(t.devices.request.expired);
-    else this.#show({ ...this.#view, isSilent: true });
+    else this.#show({ ...this.#view, seemsUnreachable: true });
   }
 
   #onError(error: PeerError): void {

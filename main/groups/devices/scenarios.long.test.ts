@@ -221,7 +221,7 @@ describe('linking', () => {
     const desktop = await TestApp.open('Desktop', { dial });
     await desktop.askWith(await laptop.offerLink());
     await laptop.kill();
-    await until(() => expect(desktop.view.responder).toMatchObject({ isSilent: true }));
+    await until(() => expect(desktop.view.responder).toMatchObject({ seemsUnreachable: true }));
     await desktop.devices.requests.endLinking();
     expect(desktop.manager.list()).toEqual([]);
 

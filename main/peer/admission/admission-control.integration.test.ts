@@ -37,7 +37,7 @@ function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster
     isCatchingUp: () => now.isCatchingUp,
     wouldBeRefused: () => false,
     writeRecord: () => Promise.resolve(false),
-    onRefused: () => undefined,
+    onTurnedAway: () => undefined,
   });
   return Object.assign(control, { roster });
 }

@@ -69,7 +69,7 @@ export interface AdmissionDeps {
   /** Writes a record; resolves once it is durable, with false if it was rejected. */
   readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
   /** A joining peer was refused on its connection; `name` is from its HELLO. */
-  readonly onRefused: (admission: Admission, name: string) => void;
+  readonly onTurnedAway: (admission: Admission, name: string) => void;
 }
 
 export class AdmissionControl {
@@ -320,7 +320,7 @@ export class AdmissionControl {
   async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
     const joinerKey = remote.peer.key;
     const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
-      this.#deps.onRefused(refused, remote.peer.name);
+      this.#deps.onTurnedAway(refused, remote.peer.name);
       return this.#refusalWithEvidence(problem, refused);
     };
     // Another member may just have admitted it.

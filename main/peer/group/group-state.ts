@@ -223,8 +223,8 @@ export class GroupState {
       hasQuorum: () => runner.replica?.status().established === true,
       isCatchingUp: () => !runner.isCaughtUp,
       wouldBeRefused: this.#deps.wouldBeRefused,
-      writeRecord: (type, content) => outbox.trySendSilently(type, content),
-      onRefused: (admission, name) => this.turnedAway.track(admission, name),
+      writeRecord: (type, content) => outbox.sendInBackground(type, content),
+      onTurnedAway: (admission, name) => this.turnedAway.track(admission, name),
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);
     const verifier = new RecordVerifier(group.origin);

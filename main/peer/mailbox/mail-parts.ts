@@ -214,7 +214,7 @@ function assembleAdmission(
       if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
     },
     onBrowserBanned: () => bans.post(),
-    onRefused: (request) => {
+    onTurnedAway: (request) => {
       refusals.add(request.admission);
       group.turnedAway.track(request.admission, request.keys.member.name);
     },

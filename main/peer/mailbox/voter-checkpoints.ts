@@ -29,6 +29,6 @@ export class VoterCheckpoints {
     );
     for (const { key } of newVoters) this.#voters.add(key);
     if (newVoters.length > 0 && entry.author === group.self && isMailboxOn)
-      void outbox.trySendSilently(CHECKPOINT, encodeCheckpointRecord(entry));
+      void outbox.sendInBackground(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 }

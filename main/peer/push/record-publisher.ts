@@ -75,7 +75,7 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isDurable = await this.#deps.outbox.trySendSilently(
+    const isDurable = await this.#deps.outbox.sendInBackground(
       PUSH,
       encodeSealedSubscription(sealed),
     );

@@ -22,7 +22,7 @@ test('a record forged in an author’s name is marked as unsigned, and deletes n
   );
   expect(said).toEqual([
     { kind: 'text', text: 'genuine' },
-    { kind: 'text', text: 'forged', hasInvalidSignature: true },
+    { kind: 'text', text: 'forged', mayBeForged: true },
     { kind: 'opaque' },
   ]);
 });

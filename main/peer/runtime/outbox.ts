@@ -22,7 +22,7 @@ export interface SendCompletion {
   /** Receives the outcome, before the `durable` event. */
   readonly settle: (outcome: SendOutcome) => void;
   /** The record is no chat message, so no `durable` event is emitted. */
-  readonly isSilent?: true;
+  readonly isBackground?: true;
 }
 
 export interface OutboxOwner {
@@ -82,12 +82,12 @@ export class Outbox {
 
   /**
    * Like {@link send}, for a record that is no chat message, such as an invite: no `durable` event, and wall-clock time. Resolves
-   * with false if it was rejected.
+   * with whether it became durable.
    */
-  trySendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  sendInBackground(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { settle, isSilent: true });
+      this.enqueue({ type, content, sentAt }, { settle, isBackground: true });
     });
   }
 
@@ -126,7 +126,7 @@ export class Outbox {
     this.#submitted.delete(id);
     const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     completion.settle(ok(id));
-    if (completion.isSilent !== true) this.#owner.onDurable(pending);
+    if (completion.isBackground !== true) this.#owner.onDurable(pending);
     this.#notifyIfDrained();
   }
 

@@ -26,6 +26,6 @@ export class FeatureAnnouncer {
     const own = recordFeaturesIn(features);
     if (this.#hasAnnounced || directories.profile.featuresOf(group.self) === own) return;
     this.#hasAnnounced = true;
-    void outbox.trySendSilently(FEATURES, encodeFeatures(own));
+    void outbox.sendInBackground(FEATURES, encodeFeatures(own));
   }
 }

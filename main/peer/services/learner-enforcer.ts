@@ -54,6 +54,6 @@ export class LearnerEnforcer {
     const { member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
-    void outbox.trySendSilently(LEARNER, encodeLearner({ member, isLearner }));
+    void outbox.sendInBackground(LEARNER, encodeLearner({ member, isLearner }));
   }
 }

@@ -83,7 +83,7 @@ function Step({ onEnd, request }: StepProps) {
         <>
           <ProgressLine words={request.number === null ? texts.connecting : texts.confirm} />
           {request.number !== null && <PairingNumber number={request.number} />}
-          {request.isSilent && (
+          {request.seemsUnreachable && (
             <p className="dialog-note" role="alert">
               {texts.silent}
             </p>

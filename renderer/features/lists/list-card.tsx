@@ -157,7 +157,7 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
   const isOwn =
-    useChat(({ status }) => isSelfPerson(status, author)) && content.hasInvalidSignature !== true;
+    useChat(({ status }) => isSelfPerson(status, author)) && content.mayBeForged !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.

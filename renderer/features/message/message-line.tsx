@@ -277,17 +277,8 @@ function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message:
 
 function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boolean }) {
   const { id, isActive, name, content } = props;
-  const {
-    file,
-    isEdited,
-    hasInvalidSignature,
-    linkPreview,
-    list,
-    mentions,
-    replyTo,
-    reactions,
-    text,
-  } = content;
+  const { file, isEdited, mayBeForged, linkPreview, list, mentions, replyTo, reactions, text } =
+    content;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
   // In touch mode, `AlbumCaption` shows an album's text below its last picture instead.
@@ -331,7 +322,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
       )}
       <BookmarkSign message={id} />
       <PinMark message={id} />
-      {hasInvalidSignature && (
+      {mayBeForged && (
         <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
           <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />

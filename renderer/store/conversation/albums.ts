@@ -99,7 +99,7 @@ export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
 }
 
 function isPicture(row: ShownRow): row is ShownText {
-  if (!isText(row) || row.content.hasInvalidSignature === true) return false;
+  if (!isText(row) || row.content.mayBeForged === true) return false;
   const { file } = row.content;
   return file?.media === 'picture' && file.width > 0 && file.height > 0;
 }

@@ -108,9 +108,7 @@ export function isEditable(status: PeerStatus | null, message: ShownText): boole
 
 /** Whether the user may edit and delete a message. */
 export function isChangeable(status: PeerStatus | null, { author, content }: ShownText): boolean {
-  return (
-    canSendToGroup(status) && isSelfPerson(status, author) && content.hasInvalidSignature !== true
-  );
+  return canSendToGroup(status) && isSelfPerson(status, author) && content.mayBeForged !== true;
 }
 
 /** Whether the user may hide a message: an admin may, unless they can delete it instead. */
@@ -160,7 +158,7 @@ export function lastMessage(
   const last = totalRowCount(conversation);
   for (let rowIndex = last; rowIndex > Math.max(0, last - SCAN_ROWS_MAX); rowIndex -= 1) {
     const row = rowAt(conversation, rowIndex);
-    if (isText(row) && row.content.hasInvalidSignature !== true && isWanted(row)) return row;
+    if (isText(row) && row.content.mayBeForged !== true && isWanted(row)) return row;
   }
   return null;
 }

@@ -85,7 +85,7 @@ function isLowPriorityPeer(s: ReplicaState, { id }: PeerState): boolean {
 function describeSelf(s: ReplicaState): CommonFields {
   const { role, log } = s;
   const hears: PeerId[] = [];
-  // A stopped peer reports no connected peers, so that no other peer relies on it.
+  // A peer that has diverged reports no connected peers, so that no other peer relies on it.
   if (!s.hasDiverged) for (const peer of s.peers.values()) if (!peer.suspected) hears.push(peer.id);
   hears.sort((a, b) => a - b);
   const { epoch, seq } = log.last;

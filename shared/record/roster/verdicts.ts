@@ -22,7 +22,7 @@ export interface Verdicts {
   readonly removals: readonly MessageId[];
   /** The seqs of admin-only records whose author was an admin. */
   readonly adminRecordSeqs: ReadonlySet<Seq>;
-  /** Every member ever admitted: the seq of the admission, and that of the removal or Infinity. */
+  /** Every person ever admitted: the seq of the admission, and that of the removal or Infinity. */
   readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
   /** The devices that were linked or retired. Every other key is a person of its own. */
   readonly devices: ReadonlyMap<PeerKey, DeviceSpan>;

@@ -77,7 +77,7 @@ function checkMessage(row: Row, model: Model): void {
   check((row.kind === 'text' ? row.text : null) === expected.text, 'edits: another text');
   if (row.kind !== 'text') return;
   check(
-    (row.hasInvalidSignature === true) === expected.isFlagged,
+    (row.mayBeForged === true) === expected.isFlagged,
     'retirement: a later text is not flagged',
   );
   const options = row.list?.options.map(({ by }) => by) ?? [];

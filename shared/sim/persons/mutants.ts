@@ -99,7 +99,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'retired-device-edits': {
     file: '../view/fold.ts',
-    find: 'isRetired ? NEVER_SIGNED : hasValidSignature',
+    find: 'isRetired ? TRUST_NONE : hasValidSignature',
     replace: 'hasValidSignature',
   },
   'person-depends-on-later-entries': {

@@ -166,7 +166,7 @@ export class HistoryUploader {
 
   /**
    * The absent devices for which this peer should seal a history now. A peer without a vote can't sign a checkpoint, so the history that
-   * it can pointer ends at the newest checkpoint that it holds.
+   * it can offer ends at the newest checkpoint that it holds.
    */
   get #dueDevices(): readonly PeerKey[] {
     const { mailStore, runner, self, topology } = this.#deps;

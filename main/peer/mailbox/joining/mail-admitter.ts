@@ -40,7 +40,7 @@ export interface MailAdmitterDeps extends Pick<
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBrowserBanned: () => void;
   /** A request was refused, because its invite is no longer valid. */
-  readonly onRefused: (request: JoinRequest) => void;
+  readonly onTurnedAway: (request: JoinRequest) => void;
   /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
@@ -145,7 +145,7 @@ export class MailAdmitter {
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(skipsDelays: boolean): Promise<number | null> {
-    const { group, onAdmitted, onBrowserBanned, onRefused, outbox, runner } = this.#deps;
+    const { group, onAdmitted, onBrowserBanned, onTurnedAway, outbox, runner } = this.#deps;
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
@@ -170,14 +170,14 @@ export class MailAdmitter {
       // An earlier request of this peer, or a connection, may have admitted it.
       const isAdmitted = group.roster.admittedDevices.has(admission.joiner);
       if (verdict === 'refused' && !isAdmitted) {
-        onRefused(request);
+        onTurnedAway(request);
         continue;
       }
       onAdmitted(request, !isAdmitted);
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
-        void outbox.trySendSilently(
+        void outbox.sendInBackground(
           admissionTypeOf(admission),
           encodeAdmission(admission),
           verdict.sentAt,
@@ -204,8 +204,8 @@ export class MailAdmitter {
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
     const { outbox } = this.#deps;
     if (isLearner)
-      void outbox.trySendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-    return outbox.trySendSilently(MAILBOX_KEY, encodeMailKeys(keys));
+      void outbox.sendInBackground(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+    return outbox.sendInBackground(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
   /**

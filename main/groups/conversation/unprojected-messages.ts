@@ -10,7 +10,7 @@ interface OrderedPending extends FoldedPending {
   readonly messages: readonly PendingMessage[];
 }
 
-export class PendingList {
+export class UnprojectedMessages {
   readonly #order: () => PendingOrder;
   readonly #messages = new Map<MessageId, PendingMessage>();
   /** The seqs of those messages that are final. */
