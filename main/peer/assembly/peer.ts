@@ -141,8 +141,25 @@ interface PublicParts extends Pick<
 }
 
 function publicApiOf(parts: AssembledPeer) {
+  // Listed one by one: the other parts hold the private key and the secrets of invites.
+  const publicParts: PublicParts = {
+    messages: parts.messages,
+    greetings: parts.greetings,
+    lists: parts.lists,
+    topics: parts.topics,
+    info: parts.info,
+    membership: parts.membership,
+    devices: parts.devices,
+    history: parts.history,
+    mailbox: parts.mailbox,
+    pushSender: parts.pushSender,
+    ownSubscription: parts.ownSubscription,
+    notes: parts.notes,
+    direct: parts.direct,
+    files: parts.files,
+  };
   return {
-    ...(parts as PublicParts),
+    ...publicParts,
 
     /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
     sendEphemeral(frame: Exclude<EphemeralFrame, ReadReceipt>, to?: PeerId): void {
