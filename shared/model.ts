@@ -310,7 +310,7 @@ export interface InviteView extends InviteTerms {
   /** How many people have joined with the invite. */
   readonly used: number;
   readonly isRevoked: boolean;
-  /** Null for other members' invites: only the creator's peer knows the invite link. */
+  /** Null for other members' invites: only the maker's peer knows the invite link. */
   readonly link: string | null;
 }
 

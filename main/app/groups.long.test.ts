@@ -819,7 +819,7 @@ describe('an open group', () => {
     });
     const told = sent.flatMap((event) => {
       if (event.kind === 'message-durable') return ['durable'];
-      return event.kind === 'rows-changed' ? event.payload.finalized : [];
+      return event.kind === 'rows-changed' ? event.payload.projected : [];
     });
     expect(told).toEqual(['durable', id]);
   });

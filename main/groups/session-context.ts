@@ -17,7 +17,7 @@ export interface SessionContextDeps {
 }
 
 /** What a session's parts can read of its `GroupOpener`, which alone changes it. */
-export interface GroupLifecycle {
+export interface OpenerState {
   readonly phase: GroupPhase;
   /** The current attempt to open the group. Null before the first, and after the group was left or has ended. */
   readonly attempt: {
@@ -30,37 +30,37 @@ export interface GroupLifecycle {
   readonly selfPerson: PersonKey | null;
 }
 
-export class SessionContext implements GroupLifecycle {
+export class SessionContext implements OpenerState {
   readonly ref: GroupRef;
   readonly settingsStore: SettingsStore;
   readonly emit: SessionContextDeps['emit'];
   readonly onCardChanged: SessionContextDeps['onCardChanged'];
-  readonly #lifecycle: () => GroupLifecycle;
+  readonly #opener: () => OpenerState;
   #lastStatus: PeerStatus | null = null;
   #mayBeBehind = true;
 
   constructor(
     ref: GroupRef,
     { emit, onCardChanged, settingsStore }: SessionContextDeps,
-    lifecycle: () => GroupLifecycle,
+    opener: () => OpenerState,
   ) {
     this.ref = ref;
-    this.#lifecycle = lifecycle;
+    this.#opener = opener;
     this.settingsStore = settingsStore;
     this.emit = emit;
     this.onCardChanged = onCardChanged;
   }
 
   get phase(): GroupPhase {
-    return this.#lifecycle().phase;
+    return this.#opener().phase;
   }
 
-  get attempt(): GroupLifecycle['attempt'] {
-    return this.#lifecycle().attempt;
+  get attempt(): OpenerState['attempt'] {
+    return this.#opener().attempt;
   }
 
   get selfPerson(): PersonKey | null {
-    return this.#lifecycle().selfPerson;
+    return this.#opener().selfPerson;
   }
 
   /** Null until the group has been open once. */

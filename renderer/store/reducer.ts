@@ -26,7 +26,7 @@ import type { AttentionState, ChatState, LocalPhase, MessageSelection } from './
 import {
   conversationFromSnapshot,
   EMPTY_CONVERSATION,
-  withChange,
+  withRowsUpdate,
   withOrder,
   withPendingMessages,
   withRows,
@@ -519,7 +519,7 @@ function attentionAfterPending(
 }
 
 function applyRows(state: ChatState, update: RowsUpdate): ChatState {
-  const conversation = withChange(state.conversation, update);
+  const conversation = withRowsUpdate(state.conversation, update);
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));

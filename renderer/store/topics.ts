@@ -79,7 +79,7 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
   );
 }
 
-/** Whether the user may change something that `maker` created: its creator and admins may. */
-export function mayManage(status: PeerStatus | null, maker: string): boolean {
-  return canSendToGroup(status) && (isSelfPerson(status, maker) || isAdmin(status));
+/** Whether the user may change something of `creator`: that person and admins may. */
+export function mayManage(status: PeerStatus | null, creator: string): boolean {
+  return canSendToGroup(status) && (isSelfPerson(status, creator) || isAdmin(status));
 }

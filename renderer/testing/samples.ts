@@ -147,8 +147,8 @@ export function conversationOf(
 
 /** A live change that appends these rows and settles the pending messages with their ids. */
 export function changeTo(...rows: readonly Row[]): RowsUpdate {
-  const finalized = rows.map(({ id }) => id);
-  return { ...conversationOf(rows), finalized, skipped: null, caughtUpAt: 0 };
+  const projected = rows.map(({ id }) => id);
+  return { ...conversationOf(rows), projected, skipped: null, caughtUpAt: 0 };
 }
 
 let made = 0;

@@ -14,7 +14,7 @@ export function isMailLink(link: string): boolean {
   return (parseLink(link)?.relays.length ?? 0) > 0;
 }
 
-/** Whether the link works only on its creator's network. */
+/** Whether the link works only on its maker's network. */
 export function isLanOnlyLink(link: string): boolean {
   return !isMailLink(link) && addressScopeOf(seedsIn(link)) === 'network';
 }

@@ -26,7 +26,7 @@ export interface InviteLinkFields {
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
   readonly encodedInvite: string;
-  /** The group's name when the link was made, and its creator's. Neither is authenticated. */
+  /** The group's name when the link was made, and its maker's. Neither is authenticated. */
   readonly name: string;
   readonly by: string;
   readonly people: InvitePeople | null;

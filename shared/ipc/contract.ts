@@ -505,8 +505,8 @@ export const DEFAULT_SETTINGS: Settings = {
  * The conversation's current state with its new and changed rows. Of a large batch only the newest rows are included.
  */
 export interface RowsUpdate extends ConversationRows {
-  /** Messages that were pending and are now final. */
-  readonly finalized: readonly MessageId[];
+  /** Messages that were shown as pending, and now have their final rows. */
+  readonly projected: readonly MessageId[];
   /** New messages from other members that are omitted from `rows`; null if there are none. */
   readonly skipped: SkippedRows | null;
   /** Entries up to this sequence number became final before this peer had caught up. */

@@ -20,7 +20,7 @@ export interface RecoveryView {
    * Null if there is none, or if it no longer opens any.
    */
   readonly file: { readonly madeAt: number; readonly opens: readonly string[] } | null;
-  /** The names of the groups that a new file would open. */
+  /** The names of the groups that a new recovery file would restore. */
   readonly coverable: readonly string[];
   readonly uncovered: readonly UncoveredGroup[];
   /** Some group has a valid recovery invite from another file, made on another of the user's devices, possibly by a thief. */

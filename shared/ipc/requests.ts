@@ -356,7 +356,7 @@ export const GROUP_INFO_REQUESTS = {
 
 /** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
-  /** Revokes an invite. Its creator or an admin only. */
+  /** Revokes an invite. Its maker or an admin only. */
   revokeInvite: groupRequest({ inviteKey: key }, orError<MessageId>),
   /** Creates a single-use join code, which is used together with this computer's address. */
   makeJoinCode: groupRequest({}, orError<JoinCode>),

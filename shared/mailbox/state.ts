@@ -101,7 +101,7 @@ const DEPOSIT = v.object({
   /** The id and the time (`createdAt`) of its oldest event, which expires first. */
   event: v.string(),
   createdAt: count,
-  /** The letter time of its oldest letter. */
+  /** The `sentAt` of its oldest letter. */
   sentAt: count,
   /** The sender, by `shortKeyOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
   from: v.nullable(count),

@@ -185,25 +185,27 @@ const OPAQUE = { kind: 'opaque' } as const;
 export type SignatureCheck = (message: Message) => boolean;
 
 /**
- * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `opaque`. A forged text is
- * kept, and flagged.
+ * Decodes a message. If it is not trusted, as when its signature is invalid, a text is kept and flagged `mayBeForged`, and
+ * any other record becomes `opaque`.
  */
-export function verifiedPayloadOf(message: Message, hasValidSignature: SignatureCheck): Payload {
+export function verifiedPayloadOf(
+  message: Message,
+  isTrusted: (message: Message) => boolean,
+): Payload {
   const payload = payloadOf(message.body);
-  if (payload.kind === 'erased' || payload.kind === 'unknown' || hasValidSignature(message))
-    return payload;
+  if (payload.kind === 'erased' || payload.kind === 'unknown' || isTrusted(message)) return payload;
   return payload.kind === 'text' ? { ...payload, mayBeForged: true } : OPAQUE;
 }
 
-/** A message in the form in which the peer reports it. One that fails `hasEffect` is treated like a forged one. */
+/** A message in the form in which the peer reports it. For `isTrusted`, see {@link verifiedPayloadOf}. */
 export function decodedMessageOf(
   message: Message,
   provisionalSeq: number | null,
-  hasEffect: (message: Message) => boolean,
+  isTrusted: (message: Message) => boolean,
   personOf: (device: PeerKey) => PersonKey = personKeyFrom,
 ): DecodedMessage {
   const { after, author, id, sentAt } = message;
-  const payload = verifiedPayloadOf(message, hasEffect);
+  const payload = verifiedPayloadOf(message, isTrusted);
   const person = personOf(author);
   return {
     id,

@@ -100,7 +100,7 @@ export interface MailboxStatus {
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
-  /** The mail that was waiting at this peer's start has not been applied yet, and a relay may still bring it. */
+  /** Set while the initial sync with the relays is running. */
   readonly isFetching?: true;
   /** This device was away for longer than the relays keep mail, and nothing shows yet that it has caught up. */
   readonly mayLackExpiredMail?: true;

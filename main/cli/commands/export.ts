@@ -125,10 +125,10 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     group: groupOf(roots),
     commit,
     pending: (admins) => {
-      const hasEffect = (message: Message): boolean =>
+      const isTrusted = (message: Message): boolean =>
         signatures.isSignedByAuthor(message) &&
         (!needsAdmin(message.body) || admins.has(message.author));
-      return messages.map((message) => decodedMessageOf(message, null, hasEffect));
+      return messages.map((message) => decodedMessageOf(message, null, isTrusted));
     },
     ...(metadata?.stale && { stale: metadata.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),

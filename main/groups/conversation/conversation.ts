@@ -68,7 +68,7 @@ export class Conversation {
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #viewHandle: ViewHandle;
-  readonly #pending: UnprojectedMessages;
+  readonly #unprojected: UnprojectedMessages;
   #allTopics = NO_CONVERSATION_ROWS;
   /**
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
@@ -88,16 +88,16 @@ export class Conversation {
   constructor(deps: ConversationDeps) {
     const { folder, origin, wasTruncated, onFailed, selfPerson, views } = deps;
     this.#deps = deps;
-    this.#pending = new UnprojectedMessages(deps.order);
+    this.#unprojected = new UnprojectedMessages(deps.order);
     this.unread = new UnreadCounter(deps, {
-      pending: this.#pending,
+      unprojected: this.#unprojected,
       topic: () => this.#topicRows?.topic,
       viewHandle: () => this.#viewHandle,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
       authorOf: (id) => this.#authorOf(id),
-      isPending: (id) => this.#pending.has(id),
+      isPending: (id) => this.#unprojected.has(id),
       showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
       isClosed: () => this.#closing !== null,
     });
@@ -125,7 +125,7 @@ export class Conversation {
   async load(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
-    for (const message of pending) this.#pending.set(this.#registerArrival(message));
+    for (const message of pending) this.#unprojected.set(this.#registerArrival(message));
     this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
@@ -142,7 +142,7 @@ export class Conversation {
     for (const entry of entries) {
       // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
       if (entry.kind !== 'message') continue;
-      if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
+      if (this.#unprojected.has(entry.id)) this.#unprojected.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
           this.#registerArrival(decodedMessageOf(entry, null, isPermitted, personOf)),
@@ -158,7 +158,7 @@ export class Conversation {
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
   addPending(incoming: DecodedMessage): PendingMessage | null {
-    const existing = this.#pending.get(incoming.id);
+    const existing = this.#unprojected.get(incoming.id);
     if (
       existing !== undefined &&
       existing.provisionalSeq === incoming.provisionalSeq &&
@@ -167,7 +167,7 @@ export class Conversation {
       return null;
     const { isDetached: _, ...base } = existing ?? this.#registerLiveArrival(incoming);
     const message = { ...base, ...this.#withWrittenAt(incoming) };
-    this.#pending.set(message);
+    this.#unprojected.set(message);
     if (existing === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.markMessageRead(message);
@@ -213,8 +213,8 @@ export class Conversation {
   }
 
   get #arrivalContext(): ArrivalInfo {
-    const shownWhilePending = this.#pending.finalIds.map(
-      (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
+    const shownWhilePending = this.#unprojected.finalIds.map(
+      (id) => [id, this.#unprojected.get(id)?.arrivedAt] as const,
     );
     return {
       admissionSeq: this.unread.admissionSeq,
@@ -245,12 +245,12 @@ export class Conversation {
 
   /** The pending and detached messages, in the order in which they are shown. */
   get pending(): readonly PendingMessage[] {
-    return this.#pending.folded.messages;
+    return this.#unprojected.folded.messages;
   }
 
   /** The newest text message with its edits applied; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = this.#pending.folded;
+    const { changes, rows } = this.#unprojected.folded;
     const last = rows.findLast(({ kind }) => kind === 'text');
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
@@ -259,7 +259,7 @@ export class Conversation {
 
   /** The user's pending messages and cached rows that were written at `time` or later. */
   ownMessagesSince(time: number): readonly TextRow[] {
-    return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
+    return [...this.#allTopics.rows, ...this.#unprojected.folded.rows].flatMap((row) =>
       row.kind === 'text' && row.author === this.#deps.selfPerson && row.writtenAt >= time
         ? row
         : [],
@@ -281,14 +281,14 @@ export class Conversation {
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
     const known =
-      this.#pending.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
+      this.#unprojected.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 
   #onUpdate(update: ViewUpdate): void {
     const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, trailingSummary } = update;
-    const finalized = this.#pending.removeUpTo(seq);
-    for (const id of finalized) this.unread.trackFinalized(id);
+    const projected = this.#unprojected.removeUpTo(seq);
+    for (const id of projected) this.unread.trackProjected(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNewGeneration = isRenumbered || (topicUpdate === null && this.#topicRows !== null);
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
@@ -307,14 +307,14 @@ export class Conversation {
         ? { ...this.#allTopics, rows, skipped: update.skipped }
         : this.#onTopicUpdate(topicUpdate, seq);
     const marks = { caughtUpAt: this.#caughtUpAt, readTo: this.unread.unreadAfterSeq };
-    this.#deps.listener.onRowsChanged({ ...shown, finalized, ...marks });
+    this.#deps.listener.onRowsChanged({ ...shown, projected, ...marks });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }
 
   /** Applies an update to the selected topic, and returns the update for the renderer. */
-  #onTopicUpdate(update: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'finalized'> {
+  #onTopicUpdate(update: TopicUpdate, seq: Seq): Omit<RowsUpdate, 'caughtUpAt' | 'projected'> {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = update;
     const before = isRenumbered ? null : this.#topicRows;
     const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];

@@ -55,7 +55,7 @@ export interface UnreadCounterDeps {
 
 /** The conversation's messages. */
 interface MessageSource {
-  readonly pending: Pick<UnprojectedMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
+  readonly unprojected: Pick<UnprojectedMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
   readonly viewHandle: () => Pick<ViewHandle, 'query'>;
@@ -113,7 +113,7 @@ export class UnreadCounter {
   }
 
   /** Call when a message has its final row, and is no longer pending. */
-  trackFinalized(id: MessageId): void {
+  trackProjected(id: MessageId): void {
     this.#mentions.delete(id);
     this.#oldDetachedIds.delete(id);
   }
@@ -196,7 +196,7 @@ export class UnreadCounter {
     const { selfPerson } = this.#deps;
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
-    return this.#source.pending.folded.rows.filter(
+    return this.#source.unprojected.folded.rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
@@ -209,7 +209,8 @@ export class UnreadCounter {
   /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
     const { isSentElsewhere } = this.#deps.readState;
-    const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
+    const text =
+      isSentElsewhere && this.#source.unprojected.folded.messages.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.writtenAt };
   }
 
@@ -217,7 +218,7 @@ export class UnreadCounter {
   markRead(seq: Seq): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readIds = new Set(this.#source.pending.ids);
+    this.#readIds = new Set(this.#source.unprojected.ids);
     this.recountSoon();
   }
 
@@ -225,25 +226,25 @@ export class UnreadCounter {
   raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.applyPendingMarks(this.#source.pending.folded.messages, readPending);
+    this.applyPendingMarks(this.#source.unprojected.folded.messages, readPending);
     this.recountSoon();
   }
 
   /** Marks a topic's pending messages as read. `ReadState` persists the read mark for its final ones. */
   markReadIn(topic: TopicId): void {
-    const { pending } = this.#source;
-    const inTopic = pending.folded.messages.filter((message) => message.topic === topic);
+    const { unprojected } = this.#source;
+    const inTopic = unprojected.folded.messages.filter((message) => message.topic === topic);
     // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
     const earlier = [...this.#readIds];
-    const final = earlier.filter((id) => !pending.has(id)).slice(-UNREAD_MAX);
-    const stillPending = earlier.filter((id) => pending.has(id));
+    const final = earlier.filter((id) => !unprojected.has(id)).slice(-UNREAD_MAX);
+    const stillPending = earlier.filter((id) => unprojected.has(id));
     this.#readIds = new Set([...final, ...stillPending, ...inTopic.map(({ id }) => id)]);
     this.recountSoon();
   }
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { pending, viewHandle } = this.#source;
+    const { unprojected, viewHandle } = this.#source;
     const { query } = viewHandle();
     const { topics, ...readState } = this.#deps.readState.topics();
     const criteria = {
@@ -252,7 +253,7 @@ export class UnreadCounter {
       sentAfter: this.#deps.readState.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),
+      except: [...this.#readIds].filter((id) => !unprojected.has(id) || unprojected.isFinal(id)),
       ...readState,
     };
     const topic = this.#source.topic();

@@ -90,7 +90,7 @@ export class LazyDeviceService {
     return this.loaded?.isUntrusted(ref) ?? false;
   }
 
-  /** Keeps this device's present groups from the user's other devices. False if it is linked already. */
+  /** Excludes this device's current groups from device sync. Returns false if the device is linked already. */
   async withholdGroups(): Promise<boolean> {
     return (await this.#load()).linking.withholdGroups();
   }

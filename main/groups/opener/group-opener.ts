@@ -24,7 +24,7 @@ import { warningText } from '../error-text.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts';
-import type { GroupLifecycle, SessionContext } from '../session-context.ts';
+import type { OpenerState, SessionContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
 
@@ -75,7 +75,7 @@ const DATA_IS_GONE: PeerError = {
   fatal: true,
 };
 
-export class GroupOpener implements GroupLifecycle {
+export class GroupOpener implements OpenerState {
   readonly #context: SessionContext;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;

@@ -97,7 +97,7 @@ export class Restorer {
     return offers.length === 0 || ((await devices.joinGroups(offers)) && recoveryStore.save());
   }
 
-  /** `restoreInvite` is the key of the file's invite to this group. Resolves with whether nothing is left to do in the group. */
+  /** `restoreInvite` is the key of the file's invite to this group. Resolves with true once this group is restored. */
   async #tryFinishIn(
     group: ActiveMembership,
     restoreInvite: string,

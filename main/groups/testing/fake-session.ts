@@ -15,7 +15,7 @@ export function fakeSession({
     updateGroupNow: (_, change) => void Object.assign(stored, change),
   };
   const attempt = peer === undefined ? null : { peerHandle: peer, openGroup: { peerHandle: peer } };
-  const lifecycle = { phase: { kind: attempt ? 'open' : 'opening' }, attempt, selfPerson: null };
+  const opener = { phase: { kind: attempt ? 'open' : 'opening' }, attempt, selfPerson: null };
   const deps = { settingsStore, emit: () => {}, onCardChanged: () => {} };
-  return new SessionContext('group', deps, () => lifecycle);
+  return new SessionContext('group', deps, () => opener);
 }

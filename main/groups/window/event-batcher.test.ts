@@ -20,8 +20,8 @@ afterEach(() => {
 
 function describeEvent(event: RendererEvent): string {
   if (event.kind === 'rows-changed') {
-    const { rowCount, rows, finalized } = event.payload;
-    expect(finalized).toEqual(rows.map(({ id }) => id));
+    const { rowCount, rows, projected } = event.payload;
+    expect(projected).toEqual(rows.map(({ id }) => id));
     expect(rowCount).toBe(rows.at(-1)?.rowIndex);
     return rows.map(({ rowIndex }) => rowIndex).join('+');
   }
@@ -36,11 +36,11 @@ function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
   const rows = rowIndexes.map((rowIndex) => ({ rowIndex, id: `m${rowIndex}` }) as Row);
   const last = rowIndexes.at(-1) ?? 0;
   const view = { rowGeneration: 1, seq: last, rowCount: last, trailingSummary: null, rows };
-  const finalized = rows.map(({ id }) => id);
+  const projected = rows.map(({ id }) => id);
   return {
     kind: 'rows-changed',
     group,
-    payload: { ...view, finalized, skipped: null, caughtUpAt: 0 },
+    payload: { ...view, projected, skipped: null, caughtUpAt: 0 },
   };
 }
 

@@ -76,6 +76,6 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   // The first change's rows have moved to other indexes.
   if (after.isShifted === true) return null;
   const rows = [...before.rows, ...after.rows];
-  const finalized = [...before.finalized, ...after.finalized];
-  return { ...second, payload: { ...before, ...after, rows, finalized } };
+  const projected = [...before.projected, ...after.projected];
+  return { ...second, payload: { ...before, ...after, rows, projected } };
 }

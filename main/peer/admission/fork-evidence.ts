@@ -31,7 +31,7 @@ export class ForkEvidence {
     return { code: 'GONE_ON', message, evidence: this.encode() };
   }
 
-  /** The fork's roots and its maker's credentials: a member that was offline may lack the maker's admission. */
+  /** The fork's roots and its author's credentials: a member that was offline may lack the author's admission. */
   encode(): Uint8Array {
     const { roots } = this.#group;
     const credentials = roots.fork === null ? null : this.#admissions.credentialsOf(roots.fork.by);
@@ -40,7 +40,7 @@ export class ForkEvidence {
     return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
   }
 
-  /** Whether a fork's maker is a member, or has an invite chain from one. */
+  /** Whether a fork's author is a member, or has an invite chain from one. */
   isByMember(by: PeerKey, evidence: Uint8Array): boolean {
     const r = new ByteReader(evidence);
     readRoots(r);

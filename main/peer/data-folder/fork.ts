@@ -112,12 +112,12 @@ function createFork(
   { commitIndex, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
 ): GroupIdentity {
-  const maker = identityFromPrivateKey(privateKey);
+  const identity = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === commitIndex)?.hash ?? tailPrev.hash;
   const { roots } = currentGroup;
   const former = [...(roots.fork?.former ?? []), formerIdOf(currentGroup)];
-  const fork = { from: commitIndex + 1, hash, former, by: maker.publicKey };
-  const signature = maker.sign(forkSignedBytes(fork));
+  const fork = { from: commitIndex + 1, hash, former, by: identity.publicKey };
+  const signature = identity.sign(forkSignedBytes(fork));
   return groupOf({ ...roots, fork: { ...fork, signature } });
 }
 

@@ -50,8 +50,8 @@ export class History {
   readonly hasValidSignature = (message: Message): boolean =>
     this.#deps.group.hasValidSignature(message);
 
-  /** Whether a pending message already takes effect. */
-  readonly hasEffect = (message: Message): boolean =>
+  /** Whether a pending message may take effect already. */
+  readonly isTrusted = (message: Message): boolean =>
     this.hasValidSignature(message) && this.isPermitted(message);
 
   /** Whether the roster lets the author write this record now. Some records need an admin, and a pick needs a member. */
@@ -164,7 +164,7 @@ export class History {
 
   /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
   decodePending(message: Message, provisionalSeq: number | null): DecodedMessage {
-    return decodedMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
+    return decodedMessageOf(message, provisionalSeq, this.isTrusted, this.#deps.group.personOf);
   }
 
   decodeDetached(message: Message): DecodedMessage {

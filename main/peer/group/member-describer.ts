@@ -92,8 +92,8 @@ export class MemberDescriber {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
     const removal = roster.excluded.get(key);
-    const inviter = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission
-      ?.invite.maker;
+    const maker = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission?.invite
+      .maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
     const isUninvited =
       device === undefined && this.#deps.directories.profile.nameSeqOf(key) !== null;
@@ -102,7 +102,7 @@ export class MemberDescriber {
       ...(removal !== undefined && { excluded: true, excludedBy: roster.personOf(removal.author) }),
       ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
       ...(isUninvited && { uninvited: true }),
-      ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
+      ...(maker !== undefined && { invitedBy: roster.personOf(maker) }),
       ...(device?.admission && { invitedWith: device.admission.invite.key }),
       ...(device?.admission && device.seq !== null && { admissionSeq: device.seq }),
     };

@@ -1,7 +1,7 @@
 /**
  * Proof that an invite is no longer valid, which a joining peer can verify by itself. A member does not identify itself to the holder
  * of an invalid invite, and the joining peer does not trust an unidentified peer. So the refusal carries signatures: by the founder, by
- * admins, by the invite's creator, or by the peers that have used the invite.
+ * admins, by the invite's maker, or by the peers that have used the invite.
  */
 import { type DeviceOrPersonKey, type PersonKey, personKeyFrom } from '../../../shared/model.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -26,7 +26,7 @@ export type InviteUse = Pick<Admission, 'joiner' | 'signature'>;
 export interface InvalidInviteProof {
   readonly roots: GroupRoots;
   /**
-   * Membership records. The last one revokes the invite, or removes or retires its creator. The earlier ones prove that its author may do
+   * Membership records. The last one revokes the invite, or removes or retires its maker. The earlier ones prove that its author may do
    * so: they are the device links and admin appointments that lead from the founder to that author.
    */
   readonly records: readonly Message[];

@@ -60,7 +60,7 @@ export interface ParsedInviteLink {
   readonly person?: PersonKey;
   /** The group's name when the link was made, or empty. Not authenticated. */
   readonly name: string;
-  /** The creator's name. Not authenticated. */
+  /** The maker's name. Not authenticated. */
   readonly by?: string;
   /** The group's id before any fork (`GroupIdentity.origin`), for signing the messages that accompany a join request. Not authenticated. */
   readonly origin?: Uint8Array;
@@ -158,7 +158,7 @@ export interface SeedCandidate {
 }
 
 /**
- * The seeds of a new link: its creator first, then online members, then those with high ids, which always-on peers
+ * The seeds of a new link: its maker first, then online members, then those with high ids, which always-on peers
  * have. Every member gets one address before any gets a second. Loopback addresses come last.
  */
 export function seedsFor(

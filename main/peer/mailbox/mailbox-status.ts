@@ -51,7 +51,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   };
 }
 
-/** True if some member's browser can't send pushes itself. Read from its HELLO if it is connected, otherwise from its newest letter. */
+/** True if some member's browser can't send pushes itself. The source is the member's HELLO, or its newest letter if it is offline. */
 function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): boolean {
   const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {

@@ -9,7 +9,7 @@ const [ADMIN, BEN, CLEO] = [1, 2, 3];
 function tracker(hasValidSignature = true) {
   return new PushRecordTracker({
     group: { roster: { isAuthorised: () => true }, personOf: (key) => key },
-    history: { find: async () => ({ author: 'mia' }), hasEffect: () => hasValidSignature },
+    history: { find: async () => ({ author: 'mia' }), isTrusted: () => hasValidSignature },
   });
 }
 

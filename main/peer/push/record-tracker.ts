@@ -15,7 +15,7 @@ const RECORDS_MAX = 2_000;
 
 export interface PushRecordTrackerDeps {
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
-  readonly history: Pick<History, 'find' | 'hasEffect'>;
+  readonly history: Pick<History, 'find' | 'isTrusted'>;
 }
 
 type Source = 'letter' | 'replica';
@@ -100,7 +100,7 @@ export class PushRecordTracker {
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
     if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
-    if (!history.hasEffect(record)) return;
+    if (!history.isTrusted(record)) return;
     const target = this.#trackedOf(payload.message);
     if (payload.kind === 'hiding') target.isHidden = payload.isHidden;
     else if (payload.kind === 'deletion') target.deleters = [...(target.deleters ?? []), person];
@@ -129,7 +129,7 @@ export class PushRecordTracker {
         tracked.isHidden !== true &&
         tracked.deleters?.includes(group.personOf(author)) !== true &&
         group.roster.isAuthorised(author) &&
-        (hasValidSignature ??= history.hasEffect(record)),
+        (hasValidSignature ??= history.isTrusted(record)),
     };
     if (replyTo !== undefined)
       this.#replies = [...this.#replies, [alert, replyTo] as const].slice(-RECORDS_MAX);

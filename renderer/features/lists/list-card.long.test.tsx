@@ -59,7 +59,7 @@ test('a pending pick is labelled “so far”, and its result is announced to sc
   act(() => fake.emit('message-durable', pick));
   const heard = within(screen.getByRole('group', { name: 'List' })).getByRole('status');
   expect(heard.textContent).toBe('It’s yours so far');
-  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo, ann])), finalized: [pick.id] }));
+  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo, ann])), projected: [pick.id] }));
   expect(heard.textContent).toBe('You are first in line');
   await userEvent.click(await car());
   expect(asked('pick').at(-1)).toMatchObject({ isOn: false });
@@ -115,7 +115,7 @@ test('another member’s pending pick is not shown as settled', async () => {
   });
   show({ conversation: conversationOf([carRow([])]), pending: [pick] });
   await screen.findByText('Result so far');
-  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), finalized: [pick.id] }));
+  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), projected: [pick.id] }));
   expect(screen.queryByText('Result so far')).toBeNull();
 });
 

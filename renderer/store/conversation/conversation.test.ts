@@ -15,7 +15,7 @@ import {
   PAGE_SIZE,
   pageOf,
   PAGES_MAX,
-  withChange,
+  withRowsUpdate,
   withPendingMessages,
   withRows,
   withViewport,
@@ -75,7 +75,7 @@ describe('pending messages', () => {
 
   test('are removed once final, and do not return', () => {
     const waiting = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
-    const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
+    const final = withRowsUpdate(waiting, changeTo(textRow(1, { id: 'a' })));
     expect(final.pending).toEqual([b]);
     expect(withPendingMessages(final, [{ ...a, provisionalSeq: 1 }])).toBe(final);
   });

@@ -92,11 +92,11 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 }
 
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
-export function withChange(
+export function withRowsUpdate(
   conversation: ConversationState,
-  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsUpdate,
+  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, projected }: RowsUpdate,
 ): ConversationState {
-  const final = new Set(finalized);
+  const final = new Set(projected);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
   const { latestTimeByPage, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;

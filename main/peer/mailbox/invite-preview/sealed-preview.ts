@@ -1,6 +1,6 @@
 /**
  * A preview on a relay. Tag and keys derive from the invite's private key, so only holders of the link can find and open it, and
- * no member fetches it. The inviter's signature keeps one holder from forging it for the others.
+ * no member fetches it. The maker's signature keeps one holder from forging it for the others.
  *
  *     secretbox of (signature 64 · preview)
  */
@@ -32,10 +32,10 @@ export function invitePreviewTagOf(bearerInvite: BearerInvite): string {
 export function sealInvitePreview(
   dated: DatedInvitePreview,
   bearerInvite: BearerInvite,
-  inviter: Identity,
+  maker: Identity,
 ): OutgoingEvent {
   const encoded = encodeInvitePreview(dated);
-  const signed = concatBytes(inviter.sign(signedBytes(bearerInvite, encoded)), encoded);
+  const signed = concatBytes(maker.sign(signedBytes(bearerInvite, encoded)), encoded);
   return {
     signer: derive(bearerInvite, 'signer'),
     tag: invitePreviewTagOf(bearerInvite),

@@ -143,7 +143,7 @@ export class RecordIndex {
     const records = this.#recordsOf(message);
     if (records.length === 0) return [];
     const isEffective = (record: Message): boolean =>
-      group.roster.isAuthorised(record.author) && history.hasEffect(record);
+      group.roster.isAuthorised(record.author) && history.isTrusted(record);
     if (!records.every((record) => recordTypeOf(record.body) === LIST_PICK || isEffective(record)))
       return [];
     const before = message.after === null ? undefined : await this.find(message.after);

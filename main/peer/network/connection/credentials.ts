@@ -33,7 +33,7 @@ export type Credentials =
   /** A joining peer with an invite link. `person` comes from a device link; the peer keeps it until its own log confirms it. */
   | { readonly kind: 'invited'; readonly admission: Admission; readonly person?: PersonKey }
   /**
-   * A joining peer with a join code. Only the code's creator has the invite, so this is just the signature by the
+   * A joining peer with a join code. Only the code's maker has the invite, so this is just the signature by the
    * invite's private key.
    */
   | { readonly kind: 'join-code'; readonly signature: Uint8Array };

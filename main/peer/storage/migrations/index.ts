@@ -30,7 +30,7 @@ const migrations: readonly string[] = [
 /** Schema versions up to this one were never released, and are not migrated. */
 export const UNRELEASED = 5;
 
-/** The layout that this program writes. */
+/** The current schema version, which the docs call the data layout. */
 export const SCHEMA_VERSION = UNRELEASED + migrations.length;
 
 /** 0 for an empty database. */
