@@ -41,7 +41,7 @@ interface Partner {
 
 export class RecentMessagesExchange {
   readonly #deps: RecentMessagesExchangeDeps;
-  /** The connected peers that have the feature. */
+  /** The connected peers that announce `FEATURE.recent`. */
   readonly #partners = new Map<PeerId, Partner>();
   /** The rate limit on answers to each member. Indexed by key, so that reconnecting does not refill a bucket. */
   readonly #answerBuckets = new Map<PeerKey, TokenBucket>();

@@ -13,7 +13,7 @@ export class SimReplica {
   readonly removed = new Set<PeerKey>();
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();
-  /** For each mail key record and each removal, the device that it is about. */
+  /** By record id: the device whose mail key it sets, or that it removes. */
   readonly #subjects: ReadonlyMap<MessageId, Member>;
 
   constructor(subjects: ReadonlyMap<MessageId, Member>) {

@@ -99,7 +99,7 @@ export class PushSubscriptions implements GroupListener {
       ({ departed, excluded }) => (excluded ?? departed) === true,
     );
     const subscriptionState = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
-    // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.
+    // The join request revealed our VAPID key. Rotate it once the invite has closed; until then join pushes need it.
     const joined = subscriptionState?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
     this.#reportRemovals([
       ...formerMembers.map(({ key }) => key),

@@ -31,9 +31,8 @@ export class OfferBackoff {
     return waitedMs >= Math.min(LONGEST_MS, FIRST_MS * 3 ** (this.#failures - 1));
   }
 
-  /** Call when an attempt is over. `begun`: the conditions at its start. `livedMs`: how long its connection lasted, if it made one. */
-  ended(begun: BackoffConditions, livedMs = 0): void {
-    this.#failures = livedMs >= STABLE_MS ? 0 : this.#failures + 1;
-    this.#last = begun;
+  ended(conditionsAtStart: BackoffConditions, connectedMs = 0): void {
+    this.#failures = connectedMs >= STABLE_MS ? 0 : this.#failures + 1;
+    this.#last = conditionsAtStart;
   }
 }
