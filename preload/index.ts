@@ -38,7 +38,9 @@ const inspectorBridge: InspectorBridge = {
     );
   },
   onMessage: (listener) => {
-    ipcRenderer.on(INSPECTOR_CHANNELS.message, (_event, message: MessageId) => listener(message));
+    ipcRenderer.on(INSPECTOR_CHANNELS.message, (_event, messageId: MessageId) =>
+      listener(messageId),
+    );
   },
 };
 

@@ -79,8 +79,8 @@ async function showFirstScreen(
 
 /** The invite link on the clipboard, without the surrounding text. */
 async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Prefill> {
-  const found = parseInvite(await readClipboard().catch(() => ''));
-  return found.ok ? { inviteLink: formatInvite(found.value), isFromClipboard: true } : {};
+  const parsed = parseInvite(await readClipboard().catch(() => ''));
+  return parsed.ok ? { inviteLink: formatInvite(parsed.value), isFromClipboard: true } : {};
 }
 
 /** Starts or joins a group as the command line says, without the form. */

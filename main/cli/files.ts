@@ -123,16 +123,16 @@ async function withFileSource<T>(
 /** Writes a message's file to a new path. Returns an error message, or null on success. */
 export async function saveFileTo(
   peer: Peer,
-  message: MessageId,
+  messageId: MessageId,
   path: string,
 ): Promise<string | null> {
-  const state = peer.files.stateOf(message);
+  const state = peer.files.stateOf(messageId);
   if (state === null) return 'that message has no file';
   if (state.localBytes < state.size) return 'not all of that file is here yet';
   const file = await open(path, 'wx').catch((error: unknown) => String(error));
   if (typeof file === 'string') return file;
   try {
-    const read: CompleteFile['read'] = (from, length) => peer.files.read(message, from, length);
+    const read: CompleteFile['read'] = (from, length) => peer.files.read(messageId, from, length);
     for await (const chunk of streamChunks({ size: state.size, read }))
       await file.appendFile(chunk);
     await quarantine(path);

@@ -85,8 +85,8 @@ export async function beginJoin(
 }
 
 /**
- * Stores a background join, and returns the function that starts its peer. Its invite is delivered only once, so the join is stored
- * before the peer starts: the app's next start then resumes it after a crash or a failure.
+ * Stores a background join, and returns the function that starts its peer. The join is stored first, because its invite arrives
+ * only once, and a crash must not lose it.
  */
 export function storeJoin(
   { manager, settingsStore }: JoinsDeps,

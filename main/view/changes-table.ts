@@ -113,9 +113,9 @@ export class ChangesTable {
   }
 }
 
-function changeOf(message: MessageId, [by, emoji, body]: ChangeColumns): MessageChange | null {
+function changeOf(messageId: MessageId, [by, emoji, body]: ChangeColumns): MessageChange | null {
   const author = readKey(by, 0);
-  if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
+  if (emoji !== null) return { kind: 'reaction', author, message: messageId, emoji, isOn: true };
   const payload = body === null ? null : payloadIn(body);
   const isStored =
     payload?.kind === 'edit' ||

@@ -35,6 +35,6 @@ export class PendingDeletions {
 }
 
 /** The key includes the author, so that another member's deletion can't displace the valid one. */
-function keyOf(message: MessageId, author: PersonKey): string {
-  return `${message} ${author}`;
+function keyOf(messageId: MessageId, author: PersonKey): string {
+  return `${messageId} ${author}`;
 }

@@ -13,7 +13,7 @@ import type { AttachmentActions } from './files/attachment-actions.ts';
 export interface ChatActions
   extends IpcRequests, SelectionActions, DraftAttachmentActions, AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
-  readonly ensureFileState: (message: MessageId) => void;
+  readonly ensureFileState: (messageId: MessageId) => void;
   /** Sets the composer's reply or edit target; null for a plain message. */
   readonly setDraftTarget: (draftTarget: DraftTarget | null) => void;
   /** Starts editing the user's last message, if there is one near the end. */
@@ -25,11 +25,11 @@ export interface ChatActions
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: ShownText) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
-  readonly ensureMessageLoaded: (message: MessageId) => void;
+  readonly ensureMessageLoaded: (messageId: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
-  readonly goToMessage: (message: MessageId, keepsReturnPosition?: boolean) => void;
+  readonly goToMessage: (messageId: MessageId, keepsReturnPosition?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
-  readonly openMessage: (group: GroupRef, message: MessageId) => void;
+  readonly openMessage: (group: GroupRef, messageId: MessageId) => void;
   readonly setGroupListSearch: (change: Partial<GroupListSearchState>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**

@@ -48,16 +48,16 @@ export type DialogState =
   | { readonly kind: 'pins' | 'group-info' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
-  | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
+  | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
   /** If `file` is given, the import dialog reads it as soon as it opens. */
   | { readonly kind: 'import'; readonly file?: File }
   /** Text and files from another app's share sheet, until the user picks a group. */
   | { readonly kind: 'share'; readonly text: string; readonly files: readonly File[] }
   /** The reader for the archive that is attached to this message. */
-  | { readonly kind: 'archive'; readonly message: MessageId }
+  | { readonly kind: 'archive'; readonly messageId: MessageId }
   /** The lightbox for this message's picture. */
-  | { readonly kind: 'picture'; readonly message: MessageId }
+  | { readonly kind: 'picture'; readonly messageId: MessageId }
   /** Confirmation before attaching many files. */
   | {
       readonly kind: 'many-files';

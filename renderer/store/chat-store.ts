@@ -181,7 +181,7 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
   }
 
   /** Selects the group, and leaves its topic if necessary. */
-  async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
+  async function openMessage(group: GroupRef, messageId: MessageId): Promise<void> {
     latestJump += 1;
     const generation = latestJump;
     const isSuperseded = (): boolean => generation !== latestJump;
@@ -191,11 +191,13 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
         app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
     );
     if (isSuperseded() || selected() !== group) return;
-    const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, message);
+    const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, messageId);
     if (loaded() === null && store.getState().conversation.topic !== undefined)
       await clearTopicFilter(group);
     const rowIndex =
-      loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null;
+      loaded() ??
+      (await bridge.findMessages({ group, messages: [messageId] }))[0]?.rowIndex ??
+      null;
     if (rowIndex !== null && !isSuperseded() && group === selected()) scrollToRow(rowIndex, false);
   }
 

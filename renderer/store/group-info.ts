@@ -13,8 +13,8 @@ export function mayEditInfo(status: PeerStatus | null): boolean {
   );
 }
 
-export function pinOf(status: PeerStatus | null, message: MessageId): PinView | undefined {
-  return status?.pins?.find((pin) => pin.message === message);
+export function pinOf(status: PeerStatus | null, messageId: MessageId): PinView | undefined {
+  return status?.pins?.find((pin) => pin.message === messageId);
 }
 
 export function memberPictureOf(

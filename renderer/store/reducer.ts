@@ -211,8 +211,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
 }
 
 /** Jumps to a message if it is loaded. Otherwise the group opens at the first unread message, as usual. */
-function applyJumpToMessage(state: ChatState, message: MessageId): ChatState {
-  const rowIndex = rowIndexOf(state.conversation, message);
+function applyJumpToMessage(state: ChatState, messageId: MessageId): ChatState {
+  const rowIndex = rowIndexOf(state.conversation, messageId);
   if (rowIndex === null) return state;
   return { ...state, scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition: false } };
 }

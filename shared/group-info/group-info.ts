@@ -119,23 +119,25 @@ class InfoState {
     }
   }
 
-  #hide(message: MessageId, isHidden: boolean): void {
+  #hide(messageId: MessageId, isHidden: boolean): void {
     if (isHidden) {
-      this.#hidden.add(message);
-      this.pins.delete(message);
-    } else this.#hidden.delete(message);
+      this.#hidden.add(messageId);
+      this.pins.delete(messageId);
+    } else this.#hidden.delete(messageId);
   }
 
-  #delete(message: MessageId, by: PersonKey, hasValidSignature: Step['hasValidSignature']): void {
-    if (this.pins.get(message)?.author === by && hasValidSignature()) this.pins.delete(message);
-    const key = `${message} ${by}`;
+  #delete(messageId: MessageId, by: PersonKey, hasValidSignature: Step['hasValidSignature']): void {
+    if (this.pins.get(messageId)?.author === by && hasValidSignature()) this.pins.delete(messageId);
+    const key = `${messageId} ${by}`;
     if (!this.#deletions.has(key)) this.#deletions.set(key, hasValidSignature);
     const [oldest] = this.#deletions.size > DELETIONS_KEPT ? this.#deletions.keys() : [];
     if (oldest !== undefined) this.#deletions.delete(oldest);
   }
 
-  isGone(message: MessageId, author: PersonKey): boolean {
-    return this.#hidden.has(message) || this.#deletions.get(`${message} ${author}`)?.() === true;
+  isGone(messageId: MessageId, author: PersonKey): boolean {
+    return (
+      this.#hidden.has(messageId) || this.#deletions.get(`${messageId} ${author}`)?.() === true
+    );
   }
 }
 
@@ -231,8 +233,8 @@ export class GroupInfo {
   }
 
   /** Whether a message by this author is hidden, or among the latest deletions. */
-  isGone(message: MessageId, author: PersonKey): boolean {
-    return this.#current.isGone(message, author);
+  isGone(messageId: MessageId, author: PersonKey): boolean {
+    return this.#current.isGone(messageId, author);
   }
 
   pictureOf(who: PersonKey): PictureRecord | null {

@@ -54,7 +54,7 @@ export interface InspectorBridge {
   readonly open: () => Promise<void>;
   readonly onTraceEvents: (listener: (facts: readonly TraceEvent[]) => void) => void;
   /** Subscribes to the user's requests to follow a message. */
-  readonly onMessage: (listener: (message: MessageId) => void) => void;
+  readonly onMessage: (listener: (messageId: MessageId) => void) => void;
 }
 
 export const INSPECTOR_CHANNELS = {

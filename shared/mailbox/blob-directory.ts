@@ -65,8 +65,8 @@ export class BlobDirectory {
   }
 
   /** The validly signed pointers to try for a message: the one written by the member `first`, then the others, newest first. */
-  pointersTo(message: MessageId, first: PeerKey): readonly Signed<BlobPointer>[] {
-    return [...(this.#pointers.get(message)?.values() ?? [])]
+  pointersTo(messageId: MessageId, first: PeerKey): readonly Signed<BlobPointer>[] {
+    return [...(this.#pointers.get(messageId)?.values() ?? [])]
       .reverse()
       .sort((a, b) => Number(b.record.author === first) - Number(a.record.author === first))
       .filter((candidate) => (candidate.isValid ??= this.#hasValidSignature(candidate.record)))

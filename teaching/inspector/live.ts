@@ -101,8 +101,8 @@ export class InspectorSession {
     this.go(timeline.stopBefore(at) ?? since);
   };
 
-  readonly choose = (message: MessageId): void => {
-    this.store.setState({ message });
+  readonly choose = (messageId: MessageId): void => {
+    this.store.setState({ message: messageId });
   };
 
   readonly pick = (picked: number): void => {

@@ -36,8 +36,8 @@ export interface TapTarget {
 }
 
 /** The fragment of the page's address that selects a group, and a message in it. service-worker.ts parses the same format. */
-export function groupFragment(group: GroupRef, message: MessageId | null = null): string {
-  return message === null ? `#group=${group}` : `#group=${group}&message=${message}`;
+export function groupFragment(group: GroupRef, messageId: MessageId | null = null): string {
+  return messageId === null ? `#group=${group}` : `#group=${group}&message=${messageId}`;
 }
 
 export function tapTargetIn(fragment: string): TapTarget | null {

@@ -86,6 +86,6 @@ async function createTemporaryCopy(
 }
 
 /** The file name that the sender gave. */
-async function fileNameOf(open: OpenGroup, message: MessageId): Promise<string> {
-  return (await open.queries.fileOf(message))?.name ?? t.files.media.file;
+async function fileNameOf(open: OpenGroup, messageId: MessageId): Promise<string> {
+  return (await open.queries.fileOf(messageId))?.name ?? t.files.media.file;
 }

@@ -52,7 +52,7 @@ export class InspectorWindows {
   }
 
   /** Opens the inspector on this peer's view of a group, optionally following one message. */
-  inspect(group: GroupRef, message: MessageId | null = null): void {
+  inspect(group: GroupRef, messageId: MessageId | null = null): void {
     const open = this.#options.manager.get(group);
     if (open?.phase.kind !== 'open') return;
     const { id } = open.phase.self;
@@ -67,7 +67,7 @@ export class InspectorWindows {
         act: () => undefined,
         end: async () => open.traceSharing.setTraceListener(null),
       }),
-      message,
+      messageId,
     );
   }
 
@@ -119,20 +119,20 @@ export class InspectorWindows {
   #show(
     key: GroupRef | null,
     content: () => InspectorContent,
-    message: MessageId | null = null,
+    messageId: MessageId | null = null,
   ): void {
     const open = this.#windows.get(key);
     if (open !== undefined) {
       focusWindow(open);
-      if (message !== null) open.webContents.send(INSPECTOR_CHANNELS.message, message);
+      if (messageId !== null) open.webContents.send(INSPECTOR_CHANNELS.message, messageId);
       return;
     }
-    const window = this.#open(content(), message);
+    const window = this.#open(content(), messageId);
     this.#windows.set(key, window);
     window.once('closed', () => this.#windows.delete(key));
   }
 
-  #open(content: InspectorContent, message: MessageId | null): BrowserWindow {
+  #open(content: InspectorContent, messageId: MessageId | null): BrowserWindow {
     const { icon, logger, preload } = this.#options;
     const window = new BrowserWindow({
       width: 1280,
@@ -152,7 +152,7 @@ export class InspectorWindows {
     ipc.handle(INSPECTOR_CHANNELS.getView, (): InspectorView => {
       // Windows has no way to pause a process.
       const canPause = process.platform !== 'win32';
-      return { ...content.view, canPause, language, facts: facts.all, message };
+      return { ...content.view, canPause, language, facts: facts.all, message: messageId };
     });
     ipc.handle(INSPECTOR_CHANNELS.act, (_event, request: unknown) => content.act(request));
     ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));

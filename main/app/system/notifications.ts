@@ -6,7 +6,7 @@ import type { DesktopNotification } from '../../groups/notifier.ts';
 import type { Logger } from '../../util/logger.ts';
 
 /** Click handler: opens the group, and the message if the notification is about a single one. */
-type OnClick = (group: GroupRef, message: MessageId | null) => void;
+type OnClick = (group: GroupRef, messageId: MessageId | null) => void;
 
 /** Shows at most one native notification per group, and one summary. */
 export class Notifications {

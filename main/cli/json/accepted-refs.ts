@@ -23,8 +23,8 @@ export class AcceptedRefs implements Output {
   }
 
   /** Call once a command's record is durable, with no I/O in between: the `accepted` event is delayed only until the next tick. */
-  set(message: MessageId, correlationId: CorrelationId): void {
-    if (correlationId !== undefined) this.#refs.set(message, correlationId);
+  set(messageId: MessageId, correlationId: CorrelationId): void {
+    if (correlationId !== undefined) this.#refs.set(messageId, correlationId);
   }
 
   /** Awaits a running command whose handlers may call {@link set}. */
@@ -34,16 +34,16 @@ export class AcceptedRefs implements Output {
     this.#unsettledCount -= 1;
   }
 
-  writeAccepted(message: MessageId): void {
+  writeAccepted(messageId: MessageId): void {
     if (this.#deferredWrites === null && this.#unsettledCount > 0) {
       this.#deferredWrites = [];
       // A tick that is queued by a microtask runs after all microtasks, and before any further input.
       queueMicrotask(() => process.nextTick(() => this.#release()));
     }
     this.#write(() => {
-      const ref = refField(this.#refs.get(message));
-      this.#refs.delete(message);
-      this.#output.line(`{"event":"accepted","message":"${message}"${ref}}`);
+      const ref = refField(this.#refs.get(messageId));
+      this.#refs.delete(messageId);
+      this.#output.line(`{"event":"accepted","message":"${messageId}"${ref}}`);
     });
   }
 

@@ -75,14 +75,14 @@ export class EntryFormatter {
     });
   }
 
-  #trackSeq(message: MessageId, seq: Seq): void {
-    this.#seqs.set(message, seq);
+  #trackSeq(messageId: MessageId, seq: Seq): void {
+    this.#seqs.set(messageId, seq);
     const [oldest] = this.#seqs.size > SEQ_CACHE_SIZE ? this.#seqs.keys() : [];
     if (oldest !== undefined) this.#seqs.delete(oldest);
   }
 
-  #referenceTo(message: MessageId): string {
-    const seq = this.#seqs.get(message);
+  #referenceTo(messageId: MessageId): string {
+    const seq = this.#seqs.get(messageId);
     return seq === undefined ? 'an earlier message' : `#${seq}`;
   }
 

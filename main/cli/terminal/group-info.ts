@@ -57,12 +57,12 @@ async function listPins(peer: Peer): Promise<Lines> {
 }
 
 /** The text of a message's last edit, final or pending; null if it has none. */
-async function lastEditOf(peer: Peer, message: MessageId): Promise<string | null> {
+async function lastEditOf(peer: Peer, messageId: MessageId): Promise<string | null> {
   const { history } = peer;
-  const author = (await history.find(message))?.author;
+  const author = (await history.find(messageId))?.author;
   if (author === undefined) return null;
   const editIn = (payload: Payload): string | null =>
-    payload.kind === 'edit' && payload.message === message ? payload.text : null;
+    payload.kind === 'edit' && payload.message === messageId ? payload.text : null;
   let text: string | null = null;
   for await (const entries of history.all({ additionsBy: author }, Infinity)) {
     for (const entry of entries) {
@@ -79,7 +79,7 @@ async function lastEditOf(peer: Peer, message: MessageId): Promise<string | null
 /** Describes a record. The terminal prints this after the author's name. */
 export function describeInfoRecord(
   change: InfoChange,
-  numberOf: (message: MessageId) => string,
+  numberOf: (messageId: MessageId) => string,
 ): string {
   switch (change.verb) {
     case 'pin':

@@ -50,8 +50,8 @@ export class MailboxNotices {
     this.#headline = headline;
   }
 
-  onOwnText(message: MessageId): void {
-    this.#lastOwnMessage = message;
+  onOwnText(messageId: MessageId): void {
+    this.#lastOwnMessage = messageId;
     this.#deliveryLine = null;
   }
 

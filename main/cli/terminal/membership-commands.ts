@@ -71,9 +71,9 @@ async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
 
 /** A warning if the invite link has only local addresses; null if other computers can use it. */
 export function localLinkWarning(link: string): string | null {
-  const invitation = parseInvite(link);
+  const parsed = parseInvite(link);
   const isLoopbackOnly =
-    invitation.ok && invitation.value.seeds.flatMap(parseAddressList).every(isLoopbackHost);
+    parsed.ok && parsed.value.seeds.flatMap(parseAddressList).every(isLoopbackHost);
   return isLoopbackOnly
     ? 'This link works on this computer only. For others, start this peer with --host 0.0.0.0.'
     : null;

@@ -44,8 +44,8 @@ export interface IncomingMessagesDeps extends Pick<UnreadCounterDeps, 'readState
 
 interface ConversationAccess {
   readonly unread: UnreadCounter;
-  readonly authorOf: (message: MessageId) => Promise<PersonKey | null>;
-  readonly isPending: (message: MessageId) => boolean;
+  readonly authorOf: (messageId: MessageId) => Promise<PersonKey | null>;
+  readonly isPending: (messageId: MessageId) => boolean;
   readonly showsTopic: (topic: TopicId | undefined) => boolean;
   readonly isClosed: () => boolean;
 }

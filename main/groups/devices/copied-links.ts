@@ -41,18 +41,18 @@ export function copiedLinksIn(pasted: string): readonly string[] {
 /** The offers in pasted links. `name` is the fallback for a link without the user's name. */
 export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
   return copiedLinksIn(pasted).flatMap((text) => {
-    const link = parseDeviceLink(text);
-    if (!link.ok) return [];
-    const { by = name, groupId } = link.value;
+    const parsed = parseDeviceLink(text);
+    if (!parsed.ok) return [];
+    const { by = name, groupId } = parsed.value;
     const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
       -OFFERED_BY_MAX,
     );
-    return { group: hexOf(groupId), invite: formatInvite(link.value), name: by, offeredBy };
+    return { group: hexOf(groupId), invite: formatInvite(parsed.value), name: by, offeredBy };
   });
 }
 
 /** Only copied links expire; those in notes and recovery files don't. */
 export function isCopiedLink(text: string): boolean {
-  const link = parseDeviceLink(text);
-  return link.ok && link.value.bearerInvite.invite.until > 0;
+  const parsed = parseDeviceLink(text);
+  return parsed.ok && parsed.value.bearerInvite.invite.until > 0;
 }

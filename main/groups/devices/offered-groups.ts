@@ -25,10 +25,10 @@ export async function advanceOffers(
 ): Promise<void> {
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
-    const link = parseDeviceLink(offer.invite);
+    const parsed = parseDeviceLink(offer.invite);
     const memberships = all.filter(({ settings }) => settings.origin === offer.group);
-    if (link.ok && !(await advanceOffer(deps, offer, link.value, memberships))) continue;
-    if (link.ok) deviceStore.spendInvite(link.value.bearerInvite.invite.key);
+    if (parsed.ok && !(await advanceOffer(deps, offer, parsed.value, memberships))) continue;
+    if (parsed.ok) deviceStore.spendInvite(parsed.value.bearerInvite.invite.key);
     deviceStore.dropOffer(offer);
     deviceStore.save();
   }

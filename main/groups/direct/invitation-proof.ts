@@ -28,12 +28,13 @@ export function provenChatOf(
   carrier: string,
   author: PeerKey,
 ): string | null {
-  const link = parseInvite(note.link);
-  if (!link.ok) return null;
-  const founder = link.value.bearerInvite.invite.maker;
+  const parsed = parseInvite(note.link);
+  if (!parsed.ok) return null;
+  const founder = parsed.value.bearerInvite.invite.maker;
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
-  if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
-  const chat = hexOf(link.value.groupId);
+  if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, parsed.value.groupId))
+    return null;
+  const chat = hexOf(parsed.value.groupId);
   const statement = { origin: chat, device: founder, chat: carrier, person: author };
   return provesAlias([bytesOfBase64Url(note.sender)], statement) ? chat : null;
 }

@@ -32,8 +32,8 @@ export async function dropDeletedEdits(
   }
 }
 
-async function isDeleted(session: GroupSession, message: MessageId): Promise<boolean> {
+async function isDeleted(session: GroupSession, messageId: MessageId): Promise<boolean> {
   const pending = foldPending(session.snapshot().pending).rows;
-  const final = (await session.openGroup?.queries.findMessages({ messages: [message] })) ?? [];
-  return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
+  const final = (await session.openGroup?.queries.findMessages({ messages: [messageId] })) ?? [];
+  return [...pending, ...final].some(({ id, kind }) => id === messageId && kind === 'erased');
 }

@@ -42,9 +42,9 @@ export class ConversationQueries {
   }
 
   /** A message's attachment; null if it has none. */
-  async fileOf(message: MessageId): Promise<Attachment | null> {
-    const pending = this.#deps.conversation.pending.find(({ id }) => id === message)?.payload;
-    const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
+  async fileOf(messageId: MessageId): Promise<Attachment | null> {
+    const pending = this.#deps.conversation.pending.find(({ id }) => id === messageId)?.payload;
+    const content = pending ?? (await this.findMessages({ messages: [messageId] }))[0];
     return (content?.kind === 'text' ? content.file : undefined) ?? null;
   }
 

@@ -120,8 +120,8 @@ export class GroupFiles {
   }
 
   /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */
-  async findHolders(message: MessageId): Promise<void> {
-    (await this.#whenFilesLoaded()).findHolders(message);
+  async findHolders(messageId: MessageId): Promise<void> {
+    (await this.#whenFilesLoaded()).findHolders(messageId);
   }
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
@@ -154,22 +154,22 @@ export class GroupFiles {
   }
 
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
-  createTemporaryCopy(message: MessageId, name: string): Promise<Result<string, PeerError>> {
+  createTemporaryCopy(messageId: MessageId, name: string): Promise<Result<string, PeerError>> {
     return catchingDiskErrors(async () => {
       const files = await this.#whenFilesLoaded();
-      const { size } = files.stateOf(message) ?? { size: 0 };
+      const { size } = files.stateOf(messageId) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
-      const path = await files.createTemporaryCopy(message, name);
+      const path = await files.createTemporaryCopy(messageId, name);
       return path === null ? notReady(t.files.notHere) : ok(path);
     });
   }
 
   /** A message's file; null until it is complete. */
-  completeFile(message: MessageId): CompleteFile | null {
-    const state = this.#peerHandle.memory.files.stateOf(message);
+  completeFile(messageId: MessageId): CompleteFile | null {
+    const state = this.#peerHandle.memory.files.stateOf(messageId);
     if (state === null || state.localBytes < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
-      (await this.#peerHandle.whenRunning()).files.read(message, from, length);
+      (await this.#peerHandle.whenRunning()).files.read(messageId, from, length);
     return { size: state.size, read };
   }
 }

@@ -128,12 +128,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
     if (isDeviceOrPairingLink(link)) return err(deviceLinkError());
-    const invite = parseInvite(link);
-    if (!invite.ok) {
+    const parsed = parseInvite(link);
+    if (!parsed.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { by = '', groupId, name, people, relays, seeds } = invite.value;
+    const { by = '', groupId, name, people, relays, seeds } = parsed.value;
     const existingGroup = this.#deps.manager.findByInvite(link)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),

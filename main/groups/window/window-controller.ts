@@ -240,11 +240,11 @@ export class WindowController
   }
 
   /** Selects a group and jumps to a message in it. */
-  async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
+  async showMessage(ref: GroupRef, messageId: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
     await this.#deps.manager.get(ref)?.selectTopic({ topic: null });
-    this.onGroupEvent(ref, { kind: 'notification-clicked', payload: message });
+    this.onGroupEvent(ref, { kind: 'notification-clicked', payload: messageId });
   }
 
   /** The status is polled only while the window is visible. */

@@ -32,8 +32,8 @@ export type CascadingDeletionDeps = Pick<ServiceParts, 'group' | 'history' | 'ou
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
 
-function ownDeletionOf(message: MessageId): DeletionRecord {
-  return { type: DELETION, content: encodeDeletion(message) };
+function ownDeletionOf(messageId: MessageId): DeletionRecord {
+  return { type: DELETION, content: encodeDeletion(messageId) };
 }
 
 export class CascadingDeletion implements MessageListener {
@@ -49,33 +49,33 @@ export class CascadingDeletion implements MessageListener {
   }
 
   /** Whether the user has deleted the message, even if its record is not erased yet. */
-  hasDeleted(message: MessageId): boolean {
-    return this.#deleted.has(message);
+  hasDeleted(messageId: MessageId): boolean {
+    return this.#deleted.has(messageId);
   }
 
-  deleteWithAdditions(message: MessageId): Promise<SendOutcome> {
+  deleteWithAdditions(messageId: MessageId): Promise<SendOutcome> {
     const { group } = this.#deps;
     const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
     return otherDevices.length === 0
-      ? this.#delete(message, ownDeletionOf(message))
-      : this.#deleteAcrossDevices(otherDevices, message);
+      ? this.#delete(messageId, ownDeletionOf(messageId))
+      : this.#deleteAcrossDevices(otherDevices, messageId);
   }
 
   /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
   async #deleteAcrossDevices(
     otherDevices: readonly PeerKey[],
-    message: MessageId,
+    messageId: MessageId,
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
-    const author = (await history.find(message))?.author ?? '';
+    const author = (await history.find(messageId))?.author ?? '';
     const deletion = otherDevices.includes(author)
-      ? this.#deletionFor(author, message)
-      : ok(ownDeletionOf(message));
+      ? this.#deletionFor(author, messageId)
+      : ok(ownDeletionOf(messageId));
     if (!deletion.ok) return deletion;
     const pending = history
       .pending(isAddition)
       .flatMap((addition) =>
-        'message' in addition.payload && addition.payload.message === message
+        'message' in addition.payload && addition.payload.message === messageId
           ? [[addition.id, signerOf(addition)] as const]
           : [],
       );
@@ -84,11 +84,11 @@ export class CascadingDeletion implements MessageListener {
       for await (const entries of history.all({ additionsBy }, status.current().commit)) {
         for (const { body, id } of entries) {
           const payload = payloadOf(body);
-          if ('message' in payload && payload.message === message) additions.set(id, additionsBy);
+          if ('message' in payload && payload.message === messageId) additions.set(id, additionsBy);
         }
       }
     }
-    const deletionSent = this.#delete(message, deletion.value);
+    const deletionSent = this.#delete(messageId, deletion.value);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
       if (record.ok) void outbox.sendInBackground(record.value.type, record.value.content);
@@ -97,7 +97,7 @@ export class CascadingDeletion implements MessageListener {
   }
 
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
-  #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, PeerError> {
+  #deletionFor(author: PeerKey, messageId: MessageId): Result<DeletionRecord, PeerError> {
     const { group, status } = this.#deps;
     const unsupported = errorForOlderApps(status.current().members);
     if (unsupported !== null) return err(unsupported);
@@ -111,24 +111,24 @@ export class CascadingDeletion implements MessageListener {
     }
     return ok({
       type: DEVICE_DELETION,
-      content: encodeDeviceDeletion({ message, by: group.self, path }),
+      content: encodeDeviceDeletion({ message: messageId, by: group.self, path }),
     });
   }
 
-  #delete(message: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
+  #delete(messageId: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // Flush first, because a queued edit has no id yet and could not be deleted.
     outbox.flush();
-    this.#deleted.add(message);
+    this.#deleted.add(messageId);
     const deleted = outbox.send(type, content);
-    for (const addition of this.#takeUndeletedAdditions(message))
+    for (const addition of this.#takeUndeletedAdditions(messageId))
       void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;
   }
 
   /** Deletes the link previews whose URLs are missing from the message's new text. */
-  deleteOutdatedLinkPreviews(message: MessageId, text: string): void {
-    for (const [id, address] of this.#additions.get(message) ?? []) {
+  deleteOutdatedLinkPreviews(messageId: MessageId, text: string): void {
+    for (const [id, address] of this.#additions.get(messageId) ?? []) {
       if (address === null || this.#deleted.has(id) || containsUrl(text, address)) continue;
       void this.#deps.outbox.send(DELETION, encodeDeletion(id));
     }
@@ -172,19 +172,19 @@ export class CascadingDeletion implements MessageListener {
    * Deletes the remaining additions of a message if the log has erased it. The log is the authority, because it erases a message
    * only for a deletion that the author has signed.
    */
-  async #deleteOrphanedAdditions(message: MessageId): Promise<void> {
+  async #deleteOrphanedAdditions(messageId: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;
-    if (!(await history.isErased(message))) return;
-    for (const id of this.#takeUndeletedAdditions(message))
+    if (!(await history.isErased(messageId))) return;
+    for (const id of this.#takeUndeletedAdditions(messageId))
       void outbox.sendInBackground(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */
-  #takeUndeletedAdditions(message: MessageId): readonly MessageId[] {
-    const ids = [...(this.#additions.get(message)?.keys() ?? [])];
+  #takeUndeletedAdditions(messageId: MessageId): readonly MessageId[] {
+    const ids = [...(this.#additions.get(messageId)?.keys() ?? [])];
     const undeleted = ids.filter((id) => !this.#deleted.has(id));
     for (const id of undeleted) this.#deleted.add(id);
-    this.#additions.delete(message);
+    this.#additions.delete(messageId);
     return undeleted;
   }
 }

@@ -84,7 +84,7 @@ export class ListCommands {
     return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, encodeClosing({ message }));
   }
 
-  resultOf(message: MessageId): Promise<ListResult | null> {
-    return this.#deps.listIndex.resultOf(message);
+  resultOf(messageId: MessageId): Promise<ListResult | null> {
+    return this.#deps.listIndex.resultOf(messageId);
   }
 }

@@ -84,8 +84,8 @@ export class ListIndex implements MessageListener {
   }
 
   /** The committed result of a list. Null for an unknown, deleted or hidden list. */
-  async resultOf(message: MessageId): Promise<ListResult | null> {
-    const list = await this.#find(message);
+  async resultOf(messageId: MessageId): Promise<ListResult | null> {
+    const list = await this.#find(messageId);
     if (list === null) return null;
     const { commit } = this.#deps.status.current();
     const changes = isFinal(list)
@@ -95,31 +95,32 @@ export class ListIndex implements MessageListener {
   }
 
   /** A list's options and closed state, pending records included, without picks and edits. Null for an unknown, deleted or hidden list. */
-  async listStateOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
+  async listStateOf(messageId: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
-    const list = await this.#find(message);
+    const list = await this.#find(messageId);
     if (list === null) return null;
-    if (isFinal(list) && !this.#listsWithLoadedOptions.has(message)) {
+    if (isFinal(list) && !this.#listsWithLoadedOptions.has(messageId)) {
       const additions = await this.#additionsTo(list, status.current().commit);
-      for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, { entry });
-      this.#listsWithLoadedOptions.add(message);
+      for (const entry of additions)
+        if (targetOf(entry) === messageId) this.apply(entry, { entry });
+      this.#listsWithLoadedOptions.add(messageId);
     }
-    const records = [...(this.#records.get(message)?.values() ?? [])];
+    const records = [...(this.#records.get(messageId)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(records.filter(isFinal), list) : [];
     const uncommitted = records.flatMap((record) =>
       isFinal(record) ? [] : history.decodePending(record, null),
     );
-    const pending = changesIn(uncommitted).get(message) ?? [];
+    const pending = changesIn(uncommitted).get(messageId) ?? [];
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
   }
 
   /** The list's record, as an `Entry` if it is committed. Null for an unknown, deleted or hidden list. */
-  async #find(message: MessageId): Promise<Entry | Message | null> {
+  async #find(messageId: MessageId): Promise<Entry | Message | null> {
     const { history, status } = this.#deps;
-    const found = await history.find(message);
-    if (found === null || recordTypeOf(found.body) !== LIST || history.hiderOf(message) !== null)
+    const found = await history.find(messageId);
+    if (found === null || recordTypeOf(found.body) !== LIST || history.hiderOf(messageId) !== null)
       return null;
-    const [entry] = await history.read({ only: { message }, from: 1, to: Infinity });
+    const [entry] = await history.read({ only: { message: messageId }, from: 1, to: Infinity });
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 

@@ -26,7 +26,7 @@ export interface ReducedPicturesDeps extends Pick<
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   /** Resolves with whether every device can get a message's file from the file servers. */
-  readonly reachesAllDevices: (message: MessageId) => Promise<boolean>;
+  readonly reachesAllDevices: (messageId: MessageId) => Promise<boolean>;
 }
 
 export class ReducedPictures {

@@ -69,8 +69,8 @@ export class FileIndex {
     return (this.#files.get(digest)?.messages ?? []).flatMap((id) => this.#sent.get(id) ?? []);
   }
 
-  digestOf(message: MessageId): string | undefined {
-    return this.#digests.get(message);
+  digestOf(messageId: MessageId): string | undefined {
+    return this.#digests.get(messageId);
   }
 
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */

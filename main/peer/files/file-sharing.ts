@@ -278,8 +278,8 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Handles an authorised deletion of a message by one of these devices. */
-  onMessageDeleted(message: MessageId, authors: readonly PeerKey[]): void {
-    this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(message, author)));
+  onMessageDeleted(messageId: MessageId, authors: readonly PeerKey[]): void {
+    this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(messageId, author)));
   }
 
   /** Returns null unless the message is a file record that is not indexed yet. */
@@ -361,8 +361,8 @@ export class FileSharing implements QuotaTenant {
    * Removes the local copy of a message's file until the user requests it again. Unless `evenIfLastCopy` is set, it refuses
    * and returns false if no credible, connected holder has the file.
    */
-  async evict(message: MessageId, evenIfLastCopy: boolean): Promise<boolean> {
-    const digest = this.#index.digestOf(message);
+  async evict(messageId: MessageId, evenIfLastCopy: boolean): Promise<boolean> {
+    const digest = this.#index.digestOf(messageId);
     if (digest === undefined) return true;
     const others = this.#credibleHolders.map(([id]) => id);
     if (!evenIfLastCopy && (await this.#components?.exchange.hasCopies(others, 1, digest)) !== true)
@@ -402,8 +402,8 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** The state of a message's file; null if it has none. */
-  stateOf(message: MessageId): FileState | null {
-    const digest = this.#index.digestOf(message);
+  stateOf(messageId: MessageId): FileState | null {
+    const digest = this.#index.digestOf(messageId);
     return digest === undefined ? null : this.#stateOf(digest);
   }
 
@@ -444,14 +444,14 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Asks all connected peers whether they have a message's file. Changes are reported as events. */
-  findHolders(message: MessageId): void {
-    const digest = this.#index.digestOf(message);
+  findHolders(messageId: MessageId): void {
+    const digest = this.#index.digestOf(messageId);
     if (digest !== undefined) void this.#components?.exchange.survey(digest);
   }
 
   /** Starts or cancels the download of a message's file. */
-  setDownloadRequested(message: MessageId, isWanted: boolean): void {
-    const digest = this.#index.digestOf(message);
+  setDownloadRequested(messageId: MessageId, isWanted: boolean): void {
+    const digest = this.#index.digestOf(messageId);
     if (digest === undefined) return;
     if (isWanted) {
       this.#trackUse(digest);
@@ -471,8 +471,8 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Marks a message's audio file as played. */
-  markPlayed(message: MessageId): void {
-    const digest = this.#index.digestOf(message);
+  markPlayed(messageId: MessageId): void {
+    const digest = this.#index.digestOf(messageId);
     if (digest === undefined || this.#stateOf(digest).isPlayedOrOwn) return;
     this.#components?.markers.change([], digest + PLAYED);
     this.#onFileChanged(digest);
@@ -489,9 +489,9 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Reads a verified range of a message's file; short where chunks are missing. Throws if the file is damaged. */
-  async read(message: MessageId, from: number, length: number): Promise<Uint8Array> {
+  async read(messageId: MessageId, from: number, length: number): Promise<Uint8Array> {
     await this.loaded;
-    const digest = this.#index.digestOf(message) ?? '';
+    const digest = this.#index.digestOf(messageId) ?? '';
     this.#trackUse(digest);
     const bytes = (await this.#components?.blobs.read(digest, from, length)) ?? new Uint8Array(0);
     if (bytes.length === 0) this.#throwIfDamaged(digest);
@@ -502,8 +502,8 @@ export class FileSharing implements QuotaTenant {
    * Creates a temporary copy of a message's file, see {@link BlobStore.createTemporaryCopy}. Null if it is incomplete; throws if it is
    * damaged.
    */
-  async createTemporaryCopy(message: MessageId, name: string): Promise<string | null> {
-    const digest = this.#index.digestOf(message) ?? '';
+  async createTemporaryCopy(messageId: MessageId, name: string): Promise<string | null> {
+    const digest = this.#index.digestOf(messageId) ?? '';
     if (this.#components === null || !this.#isDownloaded(digest)) return null;
     this.#trackUse(digest);
     const path = await this.#components.blobs.createTemporaryCopy(digest, name);

@@ -64,35 +64,35 @@ export class History {
   };
 
   /** The admin who has hidden a committed message; null if it is visible. */
-  hiderOf(message: MessageId): PersonKey | null {
-    return this.#deps.group.roster.hiderOf(message);
+  hiderOf(messageId: MessageId): PersonKey | null {
+    return this.#deps.group.roster.hiderOf(messageId);
   }
 
   /** The message with this id, final or not; null if this peer does not have it. */
-  async find(message: MessageId): Promise<Message | null> {
-    const pending = this.#deps.runner.pendingMessage(message);
+  async find(messageId: MessageId): Promise<Message | null> {
+    const pending = this.#deps.runner.pendingMessage(messageId);
     if (pending !== undefined) return pending;
-    for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
-    return this.#deps.detachedMessages.get(message) ?? null;
+    for await (const [entry] of this.all({ message: messageId }, Infinity)) return entry ?? null;
+    return this.#deps.detachedMessages.get(messageId) ?? null;
   }
 
   /**
    * Whether an unknown message may still arrive: this peer is catching up, or the id (a UUIDv7, ordered by time) is
    * newer than the end of the log.
    */
-  mayStillArrive(message: MessageId): boolean {
+  mayStillArrive(messageId: MessageId): boolean {
     const { replica } = this.#deps.runner;
     if (replica === null || replica.status().progress !== null) return true;
     const { entryAt, last } = replica.inspect();
-    return message > (entryAt(last.seq)?.id ?? '');
+    return messageId > (entryAt(last.seq)?.id ?? '');
   }
 
   /** Whether the log has a tombstone for the message. */
-  async isErased(message: MessageId): Promise<boolean> {
-    for await (const entries of this.all({ message }, Infinity)) {
+  async isErased(messageId: MessageId): Promise<boolean> {
+    for await (const entries of this.all({ message: messageId }, Infinity)) {
       for (const { body } of entries) if (isErased(body)) return true;
     }
-    const detached = this.#deps.detachedMessages.get(message);
+    const detached = this.#deps.detachedMessages.get(messageId);
     return detached !== undefined && isErased(detached.body);
   }
 

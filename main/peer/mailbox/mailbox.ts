@@ -54,8 +54,8 @@ export class Mailbox implements StatusExtension {
   }
 
   /** Whether every device can get this file of the user from the file servers. False while the mailbox is off. */
-  async reachesAllDevices(message: MessageId): Promise<boolean> {
-    return (await this.#running?.transfers.reachesAllDevices(message)) === true;
+  async reachesAllDevices(messageId: MessageId): Promise<boolean> {
+    return (await this.#running?.transfers.reachesAllDevices(messageId)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */

@@ -11,7 +11,7 @@ import {
 } from '../files/transfer.tsx';
 
 export function ArchiveCard(props: AttachmentStateProps & { readonly title: string }) {
-  const { file, isTabbable, message, state, title } = props;
+  const { file, isTabbable, messageId, state, title } = props;
   const { openDialog } = useActions();
   return (
     <div className="file" role="group" aria-label={t.archive.named(title)}>
@@ -31,7 +31,7 @@ export function ArchiveCard(props: AttachmentStateProps & { readonly title: stri
       {isDownloaded(state) && (
         <Button
           tabIndex={isTabbable ? 0 : -1}
-          onClick={() => openDialog({ kind: 'archive', message })}
+          onClick={() => openDialog({ kind: 'archive', messageId })}
         >
           {t.archive.read}
         </Button>

@@ -19,11 +19,11 @@ import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
 import { useTask } from './use-task.ts';
 
 export function ArchiveDialog(props: {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly onClose: () => void;
 }) {
-  const { message, onClose } = props;
-  const row = useTextMessage(message, ({ file }) => file !== undefined, onClose);
+  const { messageId, onClose } = props;
+  const row = useTextMessage(messageId, ({ file }) => file !== undefined, onClose);
   const file = row?.content.file;
   const importer = useChat(({ status }) => authorName(status, row?.author ?? ''));
   if (file === undefined) return null;
@@ -33,26 +33,26 @@ export function ArchiveDialog(props: {
       isLarge
       onClose={onClose}
     >
-      <Contents message={message} size={file.size} importer={importer} />
+      <Contents messageId={messageId} size={file.size} importer={importer} />
     </Dialog>
   );
 }
 
 function Contents(props: {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly size: number;
   readonly importer: string;
 }) {
-  const { importer, message, size } = props;
+  const { importer, messageId, size } = props;
   const { readFilePart, saveFileOf } = useActions();
   const task = useTask(
     useCallback(
       (host: ReaderDeps) => {
         const read = async (at: number, length: number): Promise<Uint8Array> =>
-          (await readFilePart({ message, at, length })) ?? new Uint8Array(0);
+          (await readFilePart({ message: messageId, at, length })) ?? new Uint8Array(0);
         return readArchiveFile({ size, read }, host);
       },
-      [message, readFilePart, size],
+      [messageId, readFilePart, size],
     ),
   );
   if (task.kind === 'running') return <ProgressLine words={t.archive.opening} />;
@@ -62,7 +62,7 @@ function Contents(props: {
       <>
         <FieldError message={refusal === null ? t.archive.unreadable : describeRefusal(refusal)} />
         <div className="dialog-actions">
-          <Button onClick={() => void saveFileOf(message)}>{t.files.save}</Button>
+          <Button onClick={() => void saveFileOf(messageId)}>{t.files.save}</Button>
         </div>
       </>
     );

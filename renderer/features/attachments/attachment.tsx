@@ -30,8 +30,8 @@ import { ArchiveCard } from '../archive/archive-card.tsx';
 import './attachment.css';
 
 export function AttachedFile(props: AttachmentProps) {
-  const { file, message } = props;
-  const state = useFileState(message, file);
+  const { file, messageId } = props;
+  const state = useFileState(messageId, file);
   const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
   if (title !== null) return <ArchiveCard {...props} state={state} title={title} />;
   const View = VIEWS[file.media];
@@ -41,7 +41,7 @@ export function AttachedFile(props: AttachmentProps) {
 const VIEWS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };
 
 function Picture(props: AttachmentStateProps) {
-  const { file, isTabbable, message, state } = props;
+  const { file, isTabbable, messageId, state } = props;
   const { openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const label = t.files.named(t.files.media.picture, file.name);
@@ -51,7 +51,7 @@ function Picture(props: AttachmentStateProps) {
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
   // Older headless peers send neither dimensions nor a thumbnail.
   const isUnsized = file.width === 0 || file.height === 0;
-  const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
+  const address = attachmentUrl(group, messageId, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   // The browser may discard the decoded pixels at any time, so the placeholder stays behind an opaque picture, which hides it.
   const keepsPlaceholder = isOpaqueWebp(file.thumbnail);
@@ -76,7 +76,7 @@ function Picture(props: AttachmentStateProps) {
           className="picture-open"
           tabIndex={isTabbable ? 0 : -1}
           title={t.files.open}
-          onClick={() => openDialog({ kind: 'picture', message })}
+          onClick={() => openDialog({ kind: 'picture', messageId })}
           {...handlers}
         >
           {url === undefined ? (

@@ -113,7 +113,7 @@ function FilesTab(props: FilesTabProps & { readonly onClose: () => void }) {
                   />
                 ) : (
                   <div key={sent.id} className="gallery-file">
-                    <AttachedFile message={sent.id} file={sent.file} isTabbable />
+                    <AttachedFile messageId={sent.id} file={sent.file} isTabbable />
                     <SourceButton row={sent} onClose={onClose} />
                   </div>
                 ),
@@ -123,7 +123,7 @@ function FilesTab(props: FilesTabProps & { readonly onClose: () => void }) {
       </div>
       {shown !== null && (
         <Lightbox
-          message={shown}
+          messageId={shown}
           // The files are sorted newest first.
           before={files[at + 1]?.id ?? null}
           after={files[at - 1]?.id ?? null}
@@ -206,7 +206,7 @@ const GalleryTile = memo(function Tile(props: {
   readonly columns: number;
   /** The grid's only tab stop; arrow keys reach the other tiles. */
   readonly isFirst: boolean;
-  readonly onChoose: (message: MessageId) => void;
+  readonly onChoose: (messageId: MessageId) => void;
 }) {
   const { columns, isFirst, onChoose, sent, size } = props;
   const { file, id } = sent;

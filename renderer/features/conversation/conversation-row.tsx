@@ -270,7 +270,7 @@ function SystemLine(props: {
       />
       <span className="row-system-text">
         {words}
-        {pinned !== null && <ShowPinned message={pinned} />}
+        {pinned !== null && <ShowPinned messageId={pinned} />}
       </span>
     </div>
   );

@@ -18,7 +18,7 @@ const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
 /** `note` says why the file is not shown inline. */
 export function FileLine(props: AttachmentStateProps & { readonly note?: string }) {
-  const { file, isTabbable, message, note, state } = props;
+  const { file, isTabbable, messageId, note, state } = props;
   const { openFileOf } = useActions();
   const { opensFiles } = useCapabilities();
   const dragOut = useDragOut(props);
@@ -37,7 +37,7 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
           tabIndex={isTabbable ? 0 : -1}
           aria-label={t.files.openNamed(file.name)}
           title={t.files.openIt}
-          onClick={() => void openFileOf(message)}
+          onClick={() => void openFileOf(messageId)}
         />
       )}
       <Icon className="file-icon" size={20} aria-hidden />

@@ -12,16 +12,16 @@ import { MenuItem } from '../../ui/menu/menu-item.tsx';
 
 /** Menu item, shown while any part of the file is stored locally. */
 export function RemoveLocalCopyItem(props: {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly digest: string;
   readonly onLastCopy: () => void;
 }) {
-  const { digest, message, onLastCopy } = props;
+  const { digest, messageId, onLastCopy } = props;
   const { evictFile } = useActions();
   const hasLocalBytes = useChat(({ files }) => (files.get(digest)?.localBytes ?? 0) > 0);
   if (!hasLocalBytes) return null;
   const free = async (): Promise<void> => {
-    if (!(await evictFile({ message, evenIfLastCopy: false }))) onLastCopy();
+    if (!(await evictFile({ message: messageId, evenIfLastCopy: false }))) onLastCopy();
   };
   return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }

@@ -14,7 +14,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FileState } from '../../../shared/status/peer.ts';
 
 export interface AttachmentProps {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly file: Attachment;
   /** The picture's screen-sized copy from the log. */
   readonly reduced?: Uint8Array | undefined;
@@ -25,14 +25,14 @@ export interface AttachmentProps {
 }
 
 /** The attachment's download state; undefined while loading. */
-export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
+export function useFileState(messageId: MessageId, file: Attachment): FileState | undefined {
   const { setDownloadRequested, ensureFileState } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
   const hasRequestedDownload = useRef(false);
   // A snapshot clears all file states while the row may stay mounted. Each snapshot has a new phase object, which
   // triggers a reload.
   const phase = useChat((chat) => chat.phase);
-  useEffect(() => ensureFileState(message), [message, ensureFileState, phase]);
+  useEffect(() => ensureFileState(messageId), [messageId, ensureFileState, phase]);
   const isMissing =
     state !== undefined && state.localBytes < state.size && !state.isWanted && !state.isHeldBack;
   const isAutoFetched =
@@ -40,8 +40,8 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   useEffect(() => {
     if (!isMissing || !isAutoFetched || hasRequestedDownload.current) return;
     hasRequestedDownload.current = true;
-    void setDownloadRequested({ message, isOn: true });
-  }, [isAutoFetched, setDownloadRequested, isMissing, message]);
+    void setDownloadRequested({ message: messageId, isOn: true });
+  }, [isAutoFetched, setDownloadRequested, isMissing, messageId]);
   // A file that waits for an unmetered connection gets the same button as one that the user has not asked for.
   return state?.mail?.kind === 'metered' ? { ...state, isWanted: false } : state;
 }
@@ -67,7 +67,7 @@ function useWaitNote({ mail }: FileState): string {
   return isCutOff ? needsConnection : later;
 }
 
-export function SaveButton({ isTabbable, message }: AttachmentProps) {
+export function SaveButton({ isTabbable, messageId }: AttachmentProps) {
   const { saveFileOf } = useActions();
   // In touch mode the button is only an icon, to leave room for the file name in the message bubble.
   const isIcon = useIsTouch();
@@ -77,7 +77,7 @@ export function SaveButton({ isTabbable, message }: AttachmentProps) {
       className={isIcon ? 'icon-button' : 'button'}
       aria-label={isIcon ? t.files.save : undefined}
       tabIndex={isTabbable ? 0 : -1}
-      onClick={() => void saveFileOf(message)}
+      onClick={() => void saveFileOf(messageId)}
     >
       {isIcon ? <ArrowDownToLine size={18} aria-hidden /> : t.files.save}
     </button>
@@ -97,7 +97,11 @@ export function DownloadProgress(props: TransferProps) {
 }
 
 /** A progress ring around the cancel button, in the middle of a picture or video. */
-export function DownloadRing({ isTabbable, message, state: { localBytes, size } }: TransferProps) {
+export function DownloadRing({
+  isTabbable,
+  messageId,
+  state: { localBytes, size },
+}: TransferProps) {
   const { setDownloadRequested } = useActions();
   const progress = t.files.coming(localBytes, size);
   return (
@@ -125,7 +129,7 @@ export function DownloadRing({ isTabbable, message, state: { localBytes, size } 
         tabIndex={isTabbable ? 0 : -1}
         aria-label={t.files.stop}
         title={`${t.files.stop} (${progress})`}
-        onClick={() => void setDownloadRequested({ message, isOn: false })}
+        onClick={() => void setDownloadRequested({ message: messageId, isOn: false })}
       >
         <X size={18} aria-hidden />
       </button>
@@ -175,10 +179,14 @@ export function TileUpload({ isTile, state }: AttachmentStateProps) {
   return <CloudUpload className="picture-later" aria-label={note} />;
 }
 
-export function DownloadButton({ isTabbable, message, state: { isWanted, size } }: TransferProps) {
+export function DownloadButton({
+  isTabbable,
+  messageId,
+  state: { isWanted, size },
+}: TransferProps) {
   const { setDownloadRequested } = useActions();
   const common = { type: 'button', tabIndex: isTabbable ? 0 : -1 } as const;
-  const change = (): void => void setDownloadRequested({ message, isOn: !isWanted });
+  const change = (): void => void setDownloadRequested({ message: messageId, isOn: !isWanted });
   if (!isWanted) {
     return (
       <Button {...common} onClick={change}>

@@ -5,7 +5,10 @@ import { useActions } from '../../store/store-context.tsx';
 import { type AttachmentStateProps, isDownloaded } from './transfer.tsx';
 
 /** Returns props for the element that shows the file. */
-export function useDragOut({ message, state }: Pick<AttachmentStateProps, 'message' | 'state'>) {
+export function useDragOut({
+  messageId,
+  state,
+}: Pick<AttachmentStateProps, 'messageId' | 'state'>) {
   const { dragFileOf } = useActions();
   const isDraggable = useCapabilities().opensFiles && isDownloaded(state);
   return {
@@ -13,7 +16,7 @@ export function useDragOut({ message, state }: Pick<AttachmentStateProps, 'messa
     onDragStart: (event: DragEvent): void => {
       // The renderer cannot put a file into a drag, so the main process starts a native drag instead.
       event.preventDefault();
-      if (isDraggable) void dragFileOf(message);
+      if (isDraggable) void dragFileOf(messageId);
     },
   };
 }

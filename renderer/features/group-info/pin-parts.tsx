@@ -9,9 +9,9 @@ import { Button } from '../../ui/button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { useMessage } from '../message-text/quote.tsx';
 
-export function PinItem({ message }: { readonly message: MessageId }) {
+export function PinItem({ messageId }: { readonly messageId: MessageId }) {
   const { pinMessage } = useActions();
-  const isPinned = useChat(({ status }) => pinOf(status, message) !== undefined);
+  const isPinned = useChat(({ status }) => pinOf(status, messageId) !== undefined);
   const mayPin = useChat(({ status }) => mayEditInfo(status));
   if (!mayPin) return null;
   const Icon = isPinned ? PinOff : Pin;
@@ -19,14 +19,14 @@ export function PinItem({ message }: { readonly message: MessageId }) {
     <MenuItem
       Icon={Icon}
       label={isPinned ? t.pins.unpin : t.pins.pin}
-      onClick={() => void pinMessage({ message, isOn: !isPinned })}
+      onClick={() => void pinMessage({ message: messageId, isOn: !isPinned })}
     />
   );
 }
 
-export function PinMark({ message }: { readonly message: MessageId }) {
+export function PinMark({ messageId }: { readonly messageId: MessageId }) {
   const by = useChat(({ status }) => {
-    const pin = pinOf(status, message);
+    const pin = pinOf(status, messageId);
     return pin && authorName(status, pin.by);
   });
   return by !== undefined && <PinCaption text={t.pins.by(by)} />;
@@ -42,11 +42,11 @@ export function PinCaption({ text }: { readonly text: string }) {
 }
 
 /** Leads from “Ann pinned a message” to that message. */
-export function ShowPinned({ message }: { readonly message: MessageId }) {
+export function ShowPinned({ messageId }: { readonly messageId: MessageId }) {
   const { goToMessage } = useActions();
-  if (useMessage(message)?.content.kind !== 'text') return null;
+  if (useMessage(messageId)?.content.kind !== 'text') return null;
   return (
-    <Button look="link" className="row-show-pinned" onClick={() => goToMessage(message)}>
+    <Button look="link" className="row-show-pinned" onClick={() => goToMessage(messageId)}>
       {t.pins.show}
     </Button>
   );

@@ -166,7 +166,7 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
     ({
       type: 'button',
       tabIndex: isTabbable ? 0 : -1,
-      onClick: () => openDialog({ kind, message: id }),
+      onClick: () => openDialog({ kind, messageId: id }),
     }) as const;
   return (
     <p className="seats-foot">

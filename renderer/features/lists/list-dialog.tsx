@@ -14,19 +14,19 @@ import { OptionForm } from './list-form.tsx';
 
 export function ListDialog(props: {
   readonly kind: 'add-option' | 'close-list' | 'list-result';
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly onClose: () => void;
 }) {
-  const { kind, message, onClose } = props;
+  const { kind, messageId, onClose } = props;
   const { closeList, showWarning } = useActions();
   const list = useTextMessage(
-    message,
+    messageId,
     (content) => content.list !== undefined && (kind === 'list-result' || !content.list.isClosed),
     onClose,
   )?.content.list;
 
   async function close(): Promise<void> {
-    const closed = await closeList({ message });
+    const closed = await closeList({ message: messageId });
     if (!closed.ok) showWarning(closed.error.message);
   }
 

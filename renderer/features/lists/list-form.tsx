@@ -95,14 +95,14 @@ export function ListForm(props: {
 }
 
 export function OptionForm(props: {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly list: List;
   readonly onClose: () => void;
 }) {
   const { addOption } = useActions();
   const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
   const draft = useListDraft(
-    props.message,
+    props.messageId,
     (savedDraft) => savedDraft ?? { question: '', options: [blank], isSingle: false },
   );
   const typed = draft.typed.options;
@@ -111,7 +111,7 @@ export function OptionForm(props: {
     const options = validateOptions(typed, true);
     if (!options.ok) return options.error;
     const [option = { label: '', seats: 0 }] = options.value;
-    return addOption({ message: props.message, ...option });
+    return addOption({ message: props.messageId, ...option });
   }
 
   return (

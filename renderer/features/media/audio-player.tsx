@@ -31,10 +31,10 @@ const SEEK_STEP_SECONDS = 5;
 
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function AudioAttachment(props: AttachmentStateProps) {
-  const { file, isTabbable, message, state } = props;
+  const { file, isTabbable, messageId, state } = props;
   const { setDownloadRequested, markPlayed } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
+  const address = isDownloaded(state) ? attachmentUrl(group, messageId) : null;
   const duration = useDuration(address);
   const title = titleOf(file);
   const [isPlayQueued, setPlayQueued] = useState(false);
@@ -47,9 +47,9 @@ export function AudioAttachment(props: AttachmentStateProps) {
   const isNew = isVoice(file) && state?.isPlayedOrOwn === false;
   const isPlaying = usePlayer((player) => player.isOn && player.address === address);
   useEffect(() => {
-    if (isNew && isPlaying) void markPlayed({ message });
-  }, [markPlayed, isNew, isPlaying, message]);
-  const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, message) : null));
+    if (isNew && isPlaying) void markPlayed({ message: messageId });
+  }, [markPlayed, isNew, isPlaying, messageId]);
+  const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, messageId) : null));
   useEffect(() => {
     if (address === null || above === null) return undefined;
     return onPlaybackEnded((ended) => {
@@ -60,7 +60,7 @@ export function AudioAttachment(props: AttachmentStateProps) {
   if (duration === 'never') return <FileLine {...props} />;
   const downloadAndPlay = (): void => {
     setPlayQueued(true);
-    void setDownloadRequested({ message, isOn: true });
+    void setDownloadRequested({ message: messageId, isOn: true });
   };
   return (
     <SoundPlayer

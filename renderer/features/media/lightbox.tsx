@@ -32,20 +32,20 @@ import { useFocused } from '../../hooks/use-focused.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
 /** The lightbox for the conversation, which navigates to the neighbouring pictures. */
-export function ConversationLightbox({ message }: { readonly message: MessageId }) {
+export function ConversationLightbox({ messageId }: { readonly messageId: MessageId }) {
   const { goToMessage, openDialog } = useActions();
-  const before = useChat((state) => adjacentPicture(state, message, -1));
-  const after = useChat((state) => adjacentPicture(state, message, 1));
+  const before = useChat((state) => adjacentPicture(state, messageId, -1));
+  const after = useChat((state) => adjacentPicture(state, messageId, 1));
   const close = (): void => openDialog(null);
   return (
     <Lightbox
-      message={message}
+      messageId={messageId}
       before={before}
       after={after}
-      onShow={(other) => openDialog({ kind: 'picture', message: other })}
+      onShow={(other) => openDialog({ kind: 'picture', messageId: other })}
       onGo={() => {
         close();
-        goToMessage(message);
+        goToMessage(messageId);
       }}
       onClose={close}
     />
@@ -53,20 +53,20 @@ export function ConversationLightbox({ message }: { readonly message: MessageId 
 }
 
 interface LightboxProps {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly before: MessageId | null;
   readonly after: MessageId | null;
-  readonly onShow: (message: MessageId) => void;
+  readonly onShow: (messageId: MessageId) => void;
   /** Shows the message in the conversation. */
   readonly onGo: () => void;
   readonly onClose: () => void;
 }
 
 export function Lightbox(props: LightboxProps) {
-  const { after, before, message, onClose, onShow } = props;
+  const { after, before, messageId, onClose, onShow } = props;
   const dialog = useModalDialog(onClose);
   const title = useId();
-  const row = useTextMessage(message, ({ file }) => file !== undefined, onClose);
+  const row = useTextMessage(messageId, ({ file }) => file !== undefined, onClose);
   const { copyPictureOf } = useActions();
   const file = row?.content.file;
 
@@ -90,7 +90,7 @@ export function Lightbox(props: LightboxProps) {
     else if (key === 'ArrowRight') show(after);
     else if (key === 'c' && (ctrlKey || metaKey) && file?.media === 'picture') {
       // Leave copying of selected text to the browser.
-      if (document.getSelection()?.isCollapsed !== false) void copyPictureOf(message);
+      if (document.getSelection()?.isCollapsed !== false) void copyPictureOf(messageId);
     }
   };
   return (
@@ -107,8 +107,8 @@ export function Lightbox(props: LightboxProps) {
           <LightboxHeader title={title} row={row} onGo={props.onGo} onClose={onClose} />
           <div className="viewer-picture">
             <LightboxContent
-              key={message}
-              message={message}
+              key={messageId}
+              messageId={messageId}
               file={file}
               reduced={row.content.reducedPicture}
               isTabbable
@@ -129,17 +129,17 @@ export function Lightbox(props: LightboxProps) {
 
 /** The picture or video, or its reduced picture or thumbnail until the download completes. */
 function LightboxContent(props: AttachmentProps) {
-  const { file, message } = props;
+  const { file, messageId } = props;
   const group = useChat(({ app }) => app.selected);
-  const state = useFileState(message, file);
+  const state = useFileState(messageId, file);
   const [hasFailed, setFailed] = useState(false);
   const alt = t.files.named(t.files.media[file.media], file.name);
-  const isAnimated = useAnimated({ file, message, state });
+  const isAnimated = useAnimated({ file, messageId, state });
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
   const thumbnail = file.thumbnail.length > 0 ? thumbnailDataUrl(file.thumbnail) : null;
   const Progress = file.media === 'picture' ? MissingPictureHint : DownloadProgress;
-  const picture = { file, message, state, alt };
+  const picture = { file, messageId, state, alt };
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
@@ -153,7 +153,7 @@ function LightboxContent(props: AttachmentProps) {
   if (isDownloaded(state) && !hasFailed && file.media === 'video') {
     return (
       <VideoPlayer
-        address={attachmentUrl(group, message)}
+        address={attachmentUrl(group, messageId)}
         isOn
         isTabbable
         onDuration={(duration) => setFailed(duration === 'never')}
@@ -165,7 +165,7 @@ function LightboxContent(props: AttachmentProps) {
       <ZoomedPicture
         {...picture}
         placeholder={reducedUrl ?? thumbnail}
-        address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
+        address={attachmentUrl(group, messageId, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setFailed(true)}
       />
     );

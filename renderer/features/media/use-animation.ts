@@ -4,17 +4,18 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDownloaded, type AttachmentStateProps } from '../files/transfer.tsx';
 import { useFocused } from '../../hooks/use-focused.ts';
 
-type Shown = Pick<AttachmentStateProps, 'file' | 'message' | 'state'>;
+type Shown = Pick<AttachmentStateProps, 'file' | 'messageId' | 'state'>;
 
 /** Whether a picture is animated. This is read from the file once it is fully downloaded. */
-export function useAnimated({ file, message, state }: Shown): boolean {
+export function useAnimated({ file, messageId, state }: Shown): boolean {
   const { isAnimated } = useActions();
   const [animated, setAnimated] = useState<string | null>(null);
   const canBeChecked = file.media === 'picture' && isDownloaded(state);
   useEffect(() => {
-    if (canBeChecked) void isAnimated({ message }).then((answer) => answer && setAnimated(message));
-  }, [isAnimated, canBeChecked, message]);
-  return animated === message;
+    if (canBeChecked)
+      void isAnimated({ message: messageId }).then((answer) => answer && setAnimated(messageId));
+  }, [isAnimated, canBeChecked, messageId]);
+  return animated === messageId;
 }
 
 export function useHoverPlayback(shown: Shown) {

@@ -26,7 +26,7 @@ const POSTER_SECONDS = 1;
 
 /** Player for a video attachment. Falls back to a file line if it cannot be played. */
 export function Video(props: AttachmentStateProps) {
-  const { file, isTabbable, message, state } = props;
+  const { file, isTabbable, messageId, state } = props;
   const { setDownloadRequested, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [duration, setDuration] = useState<Duration>(null);
@@ -37,7 +37,7 @@ export function Video(props: AttachmentStateProps) {
   const hasFile = isDownloaded(state);
   const start = (): void => {
     setOn(true);
-    if (!hasFile) void setDownloadRequested({ message, isOn: true });
+    if (!hasFile) void setDownloadRequested({ message: messageId, isOn: true });
   };
   return (
     <figure
@@ -52,7 +52,7 @@ export function Video(props: AttachmentStateProps) {
       )}
       {hasFile && (
         <VideoPlayer
-          address={attachmentUrl(group, message)}
+          address={attachmentUrl(group, messageId)}
           isOn={isOn}
           isTabbable={isTabbable}
           onDuration={setDuration}
@@ -93,7 +93,7 @@ export function Video(props: AttachmentStateProps) {
           size={16}
           label={t.files.open}
           tabIndex={isTabbable ? 0 : -1}
-          onClick={() => openDialog({ kind: 'picture', message })}
+          onClick={() => openDialog({ kind: 'picture', messageId })}
         />
       )}
     </figure>

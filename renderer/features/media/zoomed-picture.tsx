@@ -13,7 +13,7 @@ import { useZoom } from './use-zoom.ts';
 import './zoomed-picture.css';
 
 export function ZoomedPicture(
-  props: Pick<AttachmentStateProps, 'file' | 'message' | 'state'> & {
+  props: Pick<AttachmentStateProps, 'file' | 'messageId' | 'state'> & {
     readonly address: string;
     /** The smaller copy that shows until the picture is decoded; null if there is none. */
     readonly placeholder: string | null;

@@ -249,7 +249,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
     <div className="row-body">
       <p className="row-problem">
         {content.kind === 'hidden' ? (
-          <HiddenNote message={props.id} by={content.by} />
+          <HiddenNote messageId={props.id} by={content.by} />
         ) : (
           t.rows[content.kind]
         )}
@@ -259,7 +259,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
 }
 
 /** A hidden message shows only who hid it. Admins can unhide it. */
-function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
+function HiddenNote({ by, messageId }: { readonly by: PersonKey; readonly messageId: MessageId }) {
   const { hideMessage } = useActions();
   const name = useChat(({ status }) => authorName(status, by));
   const mayShow = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
@@ -267,7 +267,10 @@ function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message:
     <>
       {t.rows.hidden(name)}
       {mayShow && (
-        <Button look="link" onClick={() => void hideMessage({ message, isHidden: false })}>
+        <Button
+          look="link"
+          onClick={() => void hideMessage({ message: messageId, isHidden: false })}
+        >
           {t.hiding.showAgain}
         </Button>
       )}
@@ -290,7 +293,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
         // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile
           key={props.repairs}
-          message={id}
+          messageId={id}
           file={file}
           reduced={content.reducedPicture}
           isTabbable={isActive}
@@ -320,8 +323,8 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           {t.message.edited}
         </button>
       )}
-      <BookmarkSign message={id} />
-      <PinMark message={id} />
+      <BookmarkSign messageId={id} />
+      <PinMark messageId={id} />
       {mayBeForged && (
         <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
@@ -330,7 +333,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
       )}
       {reactions !== undefined && (
         <Reactions
-          message={id}
+          messageId={id}
           reactions={reactions}
           selfPerson={props.selfPerson}
           isTabbable={isActive}

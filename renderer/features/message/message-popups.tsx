@@ -96,7 +96,7 @@ type Popup =
 interface Popups {
   readonly open: (wanted: Popup) => void;
   /** Closes a popup that is anchored to one of this message's buttons. */
-  readonly closeAnchoredTo: (message: MessageId) => void;
+  readonly closeAnchoredTo: (messageId: MessageId) => void;
   /** The message whose popup is open. */
   readonly openFor: MessageId | null;
 }
@@ -118,9 +118,9 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
   const opened = isOffered ? wanted : null;
   const container = useRef<HTMLDivElement>(null);
   const openFor = opened?.message.id ?? null;
-  const closeAnchoredTo = useCallback((message: MessageId) => {
+  const closeAnchoredTo = useCallback((messageId: MessageId) => {
     open((current) =>
-      current?.message.id === message && isAnchoredToButton(current) ? null : current,
+      current?.message.id === messageId && isAnchoredToButton(current) ? null : current,
     );
   }, []);
   const popups = useMemo(() => ({ open, closeAnchoredTo, openFor }), [closeAnchoredTo, openFor]);
@@ -257,8 +257,8 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   const isTouch = useIsTouch();
   const organiseItems = (
     <>
-      <BookmarkItem message={message.id} />
-      <PinItem message={message.id} />
+      <BookmarkItem messageId={message.id} />
+      <PinItem messageId={message.id} />
       <MoveToTopicMenu message={message} />
     </>
   );
@@ -291,7 +291,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             }
           />
         )}
-        {content.file !== undefined && <FileItems message={message.id} file={content.file} />}
+        {content.file !== undefined && <FileItems messageId={message.id} file={content.file} />}
         {content.file === undefined && !isTouch ? (
           <RareItems message={message} onOpen={onOpen} />
         ) : (
@@ -299,9 +299,9 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             {isTouch && <Menu.Group className="menu-group">{organiseItems}</Menu.Group>}
             {content.file !== undefined && (
               <Menu.Group className="menu-group">
-                <OpenFileItem message={message.id} file={content.file} />
+                <OpenFileItem messageId={message.id} file={content.file} />
                 <RemoveLocalCopyItem
-                  message={message.id}
+                  messageId={message.id}
                   digest={content.file.digest}
                   onLastCopy={() => onOpen({ kind: 'last-copy', message })}
                 />
@@ -364,7 +364,7 @@ function RareItems({ message, onOpen }: MenuItemsProps) {
 }
 
 /** Items that pass the file to other programs. */
-function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
+function FileItems({ file, messageId }: Pick<AttachmentProps, 'file' | 'messageId'>) {
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
   const hasFile = useChat(({ files }) => isDownloaded(files.get(file.digest)));
@@ -374,24 +374,28 @@ function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>)
         <MenuItem
           Icon={Images}
           label={t.files.copyPicture}
-          onClick={() => void copyPictureOf(message)}
+          onClick={() => void copyPictureOf(messageId)}
         />
       )}
       <MenuItem
         Icon={ArrowDownToLine}
         label={t.files.saveIt}
-        onClick={() => void saveFileOf(message)}
+        onClick={() => void saveFileOf(messageId)}
       />
     </>
   );
 }
 
-function OpenFileItem({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
+function OpenFileItem({ file, messageId }: Pick<AttachmentProps, 'file' | 'messageId'>) {
   const { openFileOf } = useActions();
   const { opensFiles } = useCapabilities();
   const hasFile = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   if (!hasFile || !opensFiles || !canBeOpened(file.name)) return null;
   return (
-    <MenuItem Icon={ExternalLink} label={t.files.openIt} onClick={() => void openFileOf(message)} />
+    <MenuItem
+      Icon={ExternalLink}
+      label={t.files.openIt}
+      onClick={() => void openFileOf(messageId)}
+    />
   );
 }

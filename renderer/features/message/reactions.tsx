@@ -11,13 +11,13 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 const NAMED_MAX = 12;
 
 export function Reactions(props: {
-  readonly message: MessageId;
+  readonly messageId: MessageId;
   readonly reactions: readonly EmojiReaction[];
   readonly selfPerson: PersonKey;
   /** Whether the buttons are in the tab order. */
   readonly isTabbable: boolean;
 }) {
-  const { isTabbable, message, reactions, selfPerson } = props;
+  const { isTabbable, messageId, reactions, selfPerson } = props;
   const { react } = useActions();
   const status = useChat((state) => state.status);
   const isDisabled = !canSendToGroup(status);
@@ -35,7 +35,7 @@ export function Reactions(props: {
               aria-pressed={isOwn}
               title={names}
               disabled={isDisabled}
-              onClick={() => void react({ message, emoji, isOn: !isOwn })}
+              onClick={() => void react({ message: messageId, emoji, isOn: !isOwn })}
             >
               <span className="reaction-emoji">{emoji}</span> {by.length}
               <span className="sr-only"> {t.message.reactedAloud(names)}</span>

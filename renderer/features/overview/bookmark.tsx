@@ -7,12 +7,12 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import './bookmark.css';
 
-export function BookmarkItem({ message }: { readonly message: MessageId }) {
+export function BookmarkItem({ messageId }: { readonly messageId: MessageId }) {
   const { bookmarkMessage, showWarning } = useActions();
-  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
+  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(messageId));
   const Icon = isBookmarked ? BookmarkX : Bookmark;
   async function toggle(): Promise<void> {
-    if (!(await bookmarkMessage({ message, isOn: !isBookmarked })))
+    if (!(await bookmarkMessage({ message: messageId, isOn: !isBookmarked })))
       showWarning(t.bookmarks.full(BOOKMARKS_MAX));
   }
   return (
@@ -24,8 +24,8 @@ export function BookmarkItem({ message }: { readonly message: MessageId }) {
   );
 }
 
-export function BookmarkSign({ message }: { readonly message: MessageId }) {
-  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
+export function BookmarkSign({ messageId }: { readonly messageId: MessageId }) {
+  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(messageId));
   if (!isBookmarked) return null;
   return (
     <p className="row-bookmarked" title={t.bookmarks.hint}>

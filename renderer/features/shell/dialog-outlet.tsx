@@ -92,7 +92,7 @@ function OpenDialog() {
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
     case 'picture':
-      return <ConversationLightbox message={dialog.message} />;
+      return <ConversationLightbox messageId={dialog.messageId} />;
     case 'update':
       return update === null ? null : <UpdateDialog update={update} onClose={close} />;
     case 'name-group':

@@ -6,8 +6,8 @@ import { type PeerKey, signerOf } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
 /**
- * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/joining/welcome.ts) omits
- * the records with reduced pictures first, so one break after each picture in a device's chain is expected, and ignored.
+ * True if messages may be missing: a detached record lacks its predecessor. One gap after each picture does not count, because a
+ * welcome (main/peer/mailbox/joining/welcome.ts) may omit the picture's reduced copy.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const pendingIds = new Set(pending.map(({ id }) => id));

@@ -14,9 +14,9 @@ export const SELECTION_MAX = 100;
 
 export interface SelectionActions {
   /** Enters selection mode, with this message selected unless it is null. */
-  readonly beginSelection: (message: MessageId | null) => void;
+  readonly beginSelection: (messageId: MessageId | null) => void;
   /** Toggles a message. With `isRange`, selects all messages from the last toggled one to this one. */
-  readonly toggleSelected: (message: MessageId, isRange: boolean) => void;
+  readonly toggleSelected: (messageId: MessageId, isRange: boolean) => void;
   readonly endSelection: () => void;
 }
 

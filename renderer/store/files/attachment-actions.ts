@@ -10,13 +10,13 @@ import type { StateStore } from '../state-store.ts';
 
 export interface AttachmentActions {
   /** Saves a message's file to a location that the user picks. */
-  readonly saveFileOf: (message: MessageId) => Promise<void>;
+  readonly saveFileOf: (messageId: MessageId) => Promise<void>;
   /** Opens a temporary copy in another program. */
-  readonly openFileOf: (message: MessageId) => Promise<void>;
+  readonly openFileOf: (messageId: MessageId) => Promise<void>;
   /** Starts a native drag of a temporary copy. */
-  readonly dragFileOf: (message: MessageId) => Promise<void>;
+  readonly dragFileOf: (messageId: MessageId) => Promise<void>;
   /** Puts the picture of a message on the clipboard. */
-  readonly copyPictureOf: (message: MessageId) => Promise<void>;
+  readonly copyPictureOf: (messageId: MessageId) => Promise<void>;
 }
 
 export function createAttachmentActions(

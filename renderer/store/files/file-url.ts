@@ -11,10 +11,10 @@ type UrlFlag = 'large' | 'moving' | 'avatar';
 /** The URL of a message's file. */
 export function attachmentUrl(
   group: GroupRef | null,
-  message: MessageId,
+  messageId: MessageId,
   flags: readonly UrlFlag[] = [],
 ): string {
-  const address = `lockstep-app://files/${group}/${message}`;
+  const address = `lockstep-app://files/${group}/${messageId}`;
   return flags.length === 0 ? address : `${address}?${flags.join('&')}`;
 }
 

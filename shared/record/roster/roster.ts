@@ -163,8 +163,8 @@ export class Roster {
   }
 
   /** The admin who has hidden a message; null if it is visible. */
-  hiderOf(message: MessageId): PersonKey | null {
-    return this.#hidden.get(message) ?? null;
+  hiderOf(messageId: MessageId): PersonKey | null {
+    return this.#hidden.get(messageId) ?? null;
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */

@@ -32,7 +32,7 @@ export function createTapHandler(chat: ChatStore): (target: TapTarget) => void {
 function followMessage(
   { actions, store }: ChatStore,
   group: GroupRef,
-  message: MessageId,
+  messageId: MessageId,
 ): () => void {
   // A direct chat's push carries the group id, not the local `GroupRef`, so both are matched.
   const isInGroup = ({ app }: ChatState): boolean =>
@@ -47,14 +47,14 @@ function followMessage(
   function advance(state: ChatState): void {
     if (!isInGroup(state) || state.phase.kind !== 'open') return;
     const { conversation } = state;
-    const pending = conversation.pending.find(({ id }) => id === message);
-    const found = pending ?? messageById(state, message) ?? null;
+    const pending = conversation.pending.find(({ id }) => id === messageId);
+    const found = pending ?? messageById(state, messageId) ?? null;
     const topic = topicById(state, found?.topic)?.id;
     if (found === null) {
-      once(`find ${conversation.seq}`, () => actions.ensureMessageLoaded(message));
+      once(`find ${conversation.seq}`, () => actions.ensureMessageLoaded(messageId));
     } else if (topic === conversation.topic) {
       if (pending === undefined) stop();
-      once(`jump ${rowIndexOf(conversation, message)}`, () => actions.goToMessage(message));
+      once(`jump ${rowIndexOf(conversation, messageId)}`, () => actions.goToMessage(messageId));
     } else {
       once(`topic ${topic}`, () => void actions.selectTopic({ topic: topic ?? null }));
     }

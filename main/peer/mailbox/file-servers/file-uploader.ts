@@ -136,15 +136,15 @@ export class FileUploader {
     }
   }
 
-  #discard(message: MessageId): void {
+  #discard(messageId: MessageId): void {
     const { directory, topology, self, mailStore, uploader } = this.#deps;
-    if (this.#discarded.has(message) || this.jobs.isRunning(message)) return;
-    this.#discarded.add(message);
-    const upload = mailStore.data.blobs.files[message];
+    if (this.#discarded.has(messageId) || this.jobs.isRunning(messageId)) return;
+    this.#discarded.add(messageId);
+    const upload = mailStore.data.blobs.files[messageId];
     const ownPointer = directory
-      .pointersTo(message, self)
+      .pointersTo(messageId, self)
       .find(({ record }) => record.author === self);
-    delete mailStore.data.blobs.files[message];
+    delete mailStore.data.blobs.files[messageId];
     if (upload !== undefined && upload.sentTo.length > 0) uploader.discard(upload);
     else if (ownPointer !== undefined)
       uploader.discard({ parts: [...ownPointer.parts], sentTo: [...topology.fileServers] });

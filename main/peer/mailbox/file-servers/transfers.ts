@@ -215,12 +215,12 @@ export class FileServerTransfers implements FileServerPort {
   }
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
-  async reachesAllDevices(message: MessageId): Promise<boolean> {
+  async reachesAllDevices(messageId: MessageId): Promise<boolean> {
     const { deviceState, topology } = this.#context;
     if (topology.otherDevices.some(({ member }) => deviceState(member.key).isAble !== true))
       return false;
     await waitAtMost(this.flush(), FIRST_COPY_MS);
-    const mail = this.transferStateOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
+    const mail = this.transferStateOf(this.#files?.local.index.sent.get(messageId)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
   }
 

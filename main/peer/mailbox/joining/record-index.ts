@@ -96,10 +96,14 @@ export class RecordIndex {
     }
   }
 
-  async find(message: MessageId): Promise<Message | undefined> {
+  async find(messageId: MessageId): Promise<Message | undefined> {
     const { commit, uncommitted } = this.#scope;
-    const [entry] = await this.#deps.history.read({ only: { message }, from: 1, to: commit });
-    return entry ?? uncommitted.find(({ id }) => id === message);
+    const [entry] = await this.#deps.history.read({
+      only: { message: messageId },
+      from: 1,
+      to: commit,
+    });
+    return entry ?? uncommitted.find(({ id }) => id === messageId);
   }
 
   /**

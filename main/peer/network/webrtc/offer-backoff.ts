@@ -31,7 +31,7 @@ export class OfferBackoff {
     return waitedMs >= Math.min(LONGEST_MS, FIRST_MS * 3 ** (this.#failures - 1));
   }
 
-  ended(conditionsAtStart: BackoffConditions, connectedMs = 0): void {
+  onAttemptEnded(conditionsAtStart: BackoffConditions, connectedMs = 0): void {
     this.#failures = connectedMs >= STABLE_MS ? 0 : this.#failures + 1;
     this.#last = conditionsAtStart;
   }

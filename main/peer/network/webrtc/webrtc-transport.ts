@@ -69,7 +69,7 @@ export class WebRtcTransport implements Transport {
     const openedAt = monotonicNow();
     const end = (): void => {
       this.#isBusy = false;
-      this.#backoff.ended(begun, monotonicNow() - openedAt);
+      this.#backoff.onAttemptEnded(begun, monotonicNow() - openedAt);
     };
     if (channel.ok) channel.value.stream.once('close', end);
     else end();

@@ -10,7 +10,7 @@ function offersIn(seconds: number, countersAt: (second: number) => object = () =
     const now = { now: second * 1_000, demand: 0, returns: 0, ...countersAt(second) };
     if (!backoff.isDue(now)) continue;
     sent.push(second);
-    backoff.ended(now);
+    backoff.onAttemptEnded(now);
   }
   return sent;
 }
@@ -26,9 +26,9 @@ test('steady demand leads to one offer in five minutes, and a return to one at o
 
 test('only a connection that has lasted resets the backoff', () => {
   const [backoff, now] = [new OfferBackoff(), { now: 0, demand: 0, returns: 0 }];
-  backoff.ended(now, 1_000);
+  backoff.onAttemptEnded(now, 1_000);
   expect(backoff.isDue(now)).toBe(false);
-  backoff.ended(now, 60_000);
+  backoff.onAttemptEnded(now, 60_000);
   expect(backoff.isDue(now)).toBe(true);
 });
 
