@@ -17,7 +17,11 @@ const packageFolder = join(nodeModules, 'better-sqlite3');
 const addonFile = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
 /** The Node-API version that the prebuilt binary needs. */
 const nodeApi = 10;
-/** These flags resolve Node-API symbols at run time, so that one binary works in every host. */
+/**
+ * These flags resolve Node-API symbols at run time, so that one binary works in every host. The price: Node finalises an
+ * experimental addon's objects during garbage collection, and aborts ("Invoke in DisallowJavascriptExecutionScope") if that
+ * coincides with the throw of an SQLite error. The prebuilt binary is not affected.
+ */
 const compilerFlags =
   '-UNAPI_VERSION -DNAPI_VERSION=2147483647 -DNAPI_EXPERIMENTAL ' +
   '-DNODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT';

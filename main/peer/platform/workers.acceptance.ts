@@ -61,7 +61,7 @@ export function describeWorkersContract(workers: Workers, newFolder: () => strin
     port.post({ kind: 'commit-to', view: 1, upTo: 2 });
     port.post({ kind: 'close', view: 1, token: 2 });
     expect(await repliesUntil(port, 'answered')).toMatchObject([
-      { kind: 'changed', change: { isRenumbered: true, rowCount: 0 } },
+      { kind: 'changed', update: { isRenumbered: true, rowCount: 0 } },
       { kind: 'wants', from: 1 },
       { token: 2 },
     ]);
