@@ -5,7 +5,7 @@ import './set-up.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
 import { withPending } from '../main/view/export-source.ts';
 import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
-import { foldPending } from '../shared/view/changes.ts';
+import { foldPending } from '../shared/view/fold-pending.ts';
 import { orderPending } from '../shared/view/pending-order.ts';
 import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
 import { timeEach } from './measure.ts';

@@ -16,7 +16,7 @@ import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.t
 import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
-import { GroupProfile } from '../shared/record/group-profile.ts';
+import { ProfileDirectory } from '../shared/record/profile-directory.ts';
 import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record-types.ts';
 import { encodeDeletion } from '../shared/record/record.ts';
 import { Roster } from '../shared/record/roster/roster.ts';
@@ -41,11 +41,11 @@ const departures: Case = (size) => {
   const body = unsigned(DEPARTURE, new Uint8Array(0));
   const entries = times(size, (n) => ({ ...messageOf(n, n), seq: n, body }));
   const roster = new Roster(keyOf(1), { hasValidSignature: () => true, verify: () => true });
-  const profile = new GroupProfile(
+  const profiles = new ProfileDirectory(
     () => true,
     () => roster,
   );
-  return () => entries.map((entry) => profile.applyFinal(entry));
+  return () => entries.map((entry) => profiles.applyFinal(entry));
 };
 
 const reactions: Case = (size) => {

@@ -553,9 +553,9 @@ describe('the conversation', () => {
       textRow(3, { seq: 303, writtenAt: now, protocolEventsBefore: protocolRun(3, 302) }),
       textRow(4, { seq: 304, writtenAt: now }),
     ];
-    const trailingSummary = protocolRun(305, 305, { droppedVoters: [keyOf(2)] });
+    const protocolEventsAfter = protocolRun(305, 305, { droppedVoters: [keyOf(2)] });
     const fake = show({
-      snapshot: snapshot({ conversation: conversationOf(rows, { trailingSummary }) }),
+      snapshot: snapshot({ conversation: conversationOf(rows, { protocolEventsAfter }) }),
     });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
     const notes = () => screen.getAllByRole('note').map((note) => note.getAttribute('aria-label'));
@@ -579,8 +579,8 @@ describe('the conversation', () => {
   test('a pending message below an election names its author again', async () => {
     const waiting = waitingMessage('alone');
     const rows = [textRow(1, { author: waiting.author, writtenAt: waiting.writtenAt })];
-    const trailingSummary = protocolRun(2, 2);
-    const shown = conversationOf(rows, { trailingSummary });
+    const protocolEventsAfter = protocolRun(2, 2);
+    const shown = conversationOf(rows, { protocolEventsAfter });
     show({ snapshot: snapshot({ conversation: shown, pending: [waiting] }) });
     const row = (await screen.findByText('alone')).closest('article');
     expect(row.querySelector('.row-author')).not.toBeNull();

@@ -303,7 +303,7 @@ async function showQuiet(unread: number): Promise<void> {
           ...real.conversation,
           seq: 300 * rowCount,
           rowCount,
-          trailingSummary: null,
+          protocolEventsAfter: null,
           rows: rows(rowCount - 199, 200),
         },
         unread: { count: missed, first: missed === 0 ? null : rowCount - missed + 1 },

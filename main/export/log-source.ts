@@ -17,7 +17,7 @@ import {
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
-import { GroupProfile } from '../../shared/record/group-profile.ts';
+import { ProfileDirectory } from '../../shared/record/profile-directory.ts';
 import type { DecodedMessage } from '../../shared/record/payload.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
@@ -91,7 +91,7 @@ export async function sourceOfLog(
 
 /** The group's members, names, topics, pins and pictures, derived from the final entries. */
 class DirectoryFromLog {
-  readonly #profile: GroupProfile;
+  readonly #profiles: ProfileDirectory;
   readonly #roster: Roster;
   readonly #topics: TopicDirectory;
   readonly #info: GroupInfo;
@@ -101,7 +101,7 @@ class DirectoryFromLog {
   constructor({ origin, roots }: GroupIdentity) {
     const signatures = new RecordVerifier(origin);
     const hasValidSignature = (message: Message): boolean => signatures.isSignedByAuthor(message);
-    this.#profile = new GroupProfile(hasValidSignature, () => this.#roster);
+    this.#profiles = new ProfileDirectory(hasValidSignature, () => this.#roster);
     this.#topics = new TopicDirectory(hasValidSignature);
     this.#info = new GroupInfo(hasValidSignature);
     const checks = { hasValidSignature, verify: verifySignature };
@@ -114,9 +114,9 @@ class DirectoryFromLog {
       for (const voter of voters) this.#members.set(voter.key, voter);
       const keys = voters.map(({ key }) => key);
       this.#roster.applyVoters(entry.seq, keys);
-      this.#profile.trackVoters(entry.seq, voters);
+      this.#profiles.trackVoters(entry.seq, voters);
     } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
-      this.#profile.applyFinal(entry);
+      this.#profiles.applyFinal(entry);
       this.#roster.applyFinal(entry);
       this.#topics.applyFinal(entry, this.#roster);
       this.#info.applyFinal(entry, this.#roster);
@@ -177,20 +177,20 @@ class DirectoryFromLog {
   }
 
   get groupName(): string {
-    return this.#profile.groupName;
+    return this.#profiles.groupName;
   }
 
   get names(): ExportSource['names'] {
     const members = [...this.#members.values()].map((member): MemberDevice => {
       const person = this.#roster.personOf(member.key);
       const first = this.#members.get(person) ?? member;
-      const name = this.#pendingNames.get(person) ?? this.#profile.nameOf(person) ?? first.name;
+      const name = this.#pendingNames.get(person) ?? this.#profiles.nameOf(person) ?? first.name;
       return {
         ...member,
         ...(firstDeviceOf(person) !== member.key && { person }),
         name,
         voter: false,
-        ...this.#profile.seniorityOf(person),
+        ...this.#profiles.seniorityOf(person),
       };
     });
     return displayNamesOf(members);

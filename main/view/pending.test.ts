@@ -5,7 +5,7 @@ import { decodedMessageOf } from '../../shared/record/payload.ts';
 import { EDIT, TEXT } from '../../shared/record/record-types.ts';
 import { ERASED } from '../../shared/record/record.ts';
 import { unsigned } from '../../shared/record/testing/unsigned.ts';
-import { foldPending } from '../../shared/view/changes.ts';
+import { foldPending } from '../../shared/view/fold-pending.ts';
 import { EMPTY_FOLD_STATE, foldEntries } from '../../shared/view/fold.ts';
 import { story } from '../../shared/view/testing/log-builder.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';

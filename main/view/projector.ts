@@ -79,8 +79,8 @@ export class Projector {
   #emittedUpTo: RowIndex = 0;
   /** Messages up to this row index were emitted or counted as skipped. */
   #countedUpTo: RowIndex = 0;
-  /** See {@link LogChunk.readTo}. */
-  #readTo: Seq = 0;
+  /** See {@link LogChunk.unreadAfterSeq}. */
+  #unreadAfterSeq: Seq = 0;
   /** Null while no topic is shown. */
   #topicFilter: TopicFilter | null = null;
   readonly #deletions = new PendingDeletions();
@@ -119,8 +119,8 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  applyChunk({ arrivals, clocks, verdicts, packed, readTo = 0 }: LogChunk): void {
-    this.#readTo = readTo;
+  applyChunk({ arrivals, clocks, verdicts, packed, unreadAfterSeq = 0 }: LogChunk): void {
+    this.#unreadAfterSeq = unreadAfterSeq;
     this.#runOrRebuild(() => {
       const view = this.#viewAwaitingChunk;
       this.#viewAwaitingChunk = null;
@@ -248,7 +248,7 @@ export class Projector {
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
-    const { trailingSummary, rowCount, seq } = view;
+    const { protocolEventsAfter, rowCount, seq } = view;
     const isRenumbered = view !== this.#shown;
     this.#shown = view;
     const emitted = isRenumbered ? 0 : this.#emittedUpTo;
@@ -265,7 +265,7 @@ export class Projector {
       isRenumbered,
       seq,
       rowCount,
-      trailingSummary,
+      protocolEventsAfter,
       rows,
       skipped,
       newest: view.newest(),
@@ -276,7 +276,7 @@ export class Projector {
 
   #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewUpdate['skipped'] {
     if (rowIndex <= this.#countedUpTo + 1) return null;
-    const after = Math.max(this.#countedUpTo, view.rowIndexOf(this.#readTo + 1) - 1);
+    const after = Math.max(this.#countedUpTo, view.rowIndexOf(this.#unreadAfterSeq + 1) - 1);
     return view.messagesBetween(after, rowIndex, this.#source.selfPerson);
   }
 

@@ -148,7 +148,9 @@ export class RowWriter {
   /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): RowIndex | null {
     const stored = this.#find(idBytes(move.message));
-    if (stored === undefined || stored[3] > ERASED_ROW) return null;
+    if (stored === undefined) return null;
+    const [, , , kind] = stored;
+    if (kind > ERASED_ROW) return null;
     const row = rowOf(stored);
     this.#tables.topics.move(row, move, entry);
     return row.rowIndex;

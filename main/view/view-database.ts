@@ -8,7 +8,8 @@ import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
-import { type Deletion, rowAfter, rowHiddenBy } from '../../shared/view/changes.ts';
+import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
+import { rowHiddenBy } from '../../shared/view/fold-pending.ts';
 import {
   EMPTY_FOLD_STATE,
   foldEntries,
@@ -125,8 +126,8 @@ export class ViewDatabase {
   }
 
   /** Elections and voter-set changes since the last row. */
-  get trailingSummary(): ProtocolSummary | null {
-    return this.#state.view.trailingSummary;
+  get protocolEventsAfter(): ProtocolSummary | null {
+    return this.#state.view.protocolEventsAfter;
   }
 
   /**

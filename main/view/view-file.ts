@@ -142,20 +142,22 @@ function storedState(db: SqlDatabase): StoredFoldState | null {
   const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
   const view = fromFormat(state.view, FOLD_STATE_NAMES);
   const people = mapValues(view.people, (person) => fromFormat(person, PERSON_NAMES));
-  const trailingSummary = view.trailingSummary && fromFormat(view.trailingSummary, SUMMARY_NAMES);
-  return { ...state, view: { ...view, people, trailingSummary } };
+  const protocolEventsAfter =
+    view.protocolEventsAfter && fromFormat(view.protocolEventsAfter, SUMMARY_NAMES);
+  return { ...state, view: { ...view, people, protocolEventsAfter } };
 }
 
 const FOLD_STATE_NAMES = {
   rowCount: 'places',
   topicAssignments: 'filings',
-  trailingSummary: 'end',
+  protocolEventsAfter: 'end',
 } as const;
 const PERSON_NAMES = { hasOwnName: 'hasSaid', wasVoter: 'hasJoined' } as const;
 
 /** The state with the keys of the released file format. */
 export function stateAsStored({ view, ...state }: StoredFoldState) {
   const people = mapValues(view.people, (person) => toFormat(person, PERSON_NAMES));
-  const trailingSummary = view.trailingSummary && toFormat(view.trailingSummary, SUMMARY_NAMES);
-  return { ...state, view: toFormat({ ...view, people, trailingSummary }, FOLD_STATE_NAMES) };
+  const protocolEventsAfter =
+    view.protocolEventsAfter && toFormat(view.protocolEventsAfter, SUMMARY_NAMES);
+  return { ...state, view: toFormat({ ...view, people, protocolEventsAfter }, FOLD_STATE_NAMES) };
 }

@@ -9,7 +9,8 @@ import type {
 } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Verdicts } from '../../shared/record/roster/roster.ts';
-import type { Deletion, PendingHidings } from '../../shared/view/changes.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
+import type { PendingHidings } from '../../shared/view/fold-pending.ts';
 import type { ArrivalInfo } from '../../shared/view/late-arrival.ts';
 import type {
   SearchResult,
@@ -42,7 +43,7 @@ export interface LogChunk {
   /** If omitted, no message counts as late. */
   readonly arrivals?: ArrivalInfo;
   /** Messages up to this seq are not new to the user, so `ViewUpdate.skipped` does not count them. */
-  readonly readTo?: Seq;
+  readonly unreadAfterSeq?: Seq;
 }
 
 /** Identifies an open view; never reused. */
@@ -78,7 +79,7 @@ export interface ViewUpdate {
   /** The index of the last row. */
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
-  readonly trailingSummary: ProtocolSummary | null;
+  readonly protocolEventsAfter: ProtocolSummary | null;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */

@@ -3,7 +3,7 @@ import type { GroupPhase, GroupSnapshot, RowsUpdate } from '../../shared/ipc/con
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import { isLive, type MessageId, type PersonKey, type Seq } from '../../shared/model.ts';
 import { selfMemberOf, personKeyOf } from '../../shared/persons.ts';
-import type { PendingMessageRow } from '../../shared/view/changes.ts';
+import type { PendingMessageRow } from '../../shared/view/fold-pending.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { AttentionState, ChatState, LocalPhase } from './chat-state.ts';
@@ -165,7 +165,7 @@ interface Incoming {
 
 /** The unread messages that a change appended. */
 function incomingIn(
-  { isShifted, readTo = 0, rows, skipped, topic }: RowsUpdate,
+  { isShifted, unreadAfterSeq = 0, rows, skipped, topic }: RowsUpdate,
   selfPerson: PersonKey | null,
   { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
@@ -179,13 +179,14 @@ function incomingIn(
       count: 1,
     }));
   // The first seq of the skipped batch is unknown, so use a lower bound: the one after the previous last seq. Outside a topic view
-  // the batch contains no read messages, so it also starts after `readTo`.
-  const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
+  // the batch contains no read messages, so it also starts after `unreadAfterSeq`.
+  const start = Math.max(last, topic === undefined ? unreadAfterSeq : 0) + 1;
   if (skipped !== null)
     incoming.unshift({ ...skipped, id: null, rowIndex: skipped.first, seq: start });
   // Moving a message shifts old rows past the previous end, so compare sequence numbers instead.
   return incoming.filter(
-    ({ rowIndex, seq }) => seq > readTo && (isShifted === true ? seq > last : rowIndex > rowCount),
+    ({ rowIndex, seq }) =>
+      seq > unreadAfterSeq && (isShifted === true ? seq > last : rowIndex > rowCount),
   );
 }
 

@@ -67,7 +67,11 @@ test('a person stays in the list when their first device is retired, or all are,
 test('typing and reading count once for a person, and not for the user’s other device', () => {
   const state = {
     status: now,
-    presence: { ...presence, typing: [ann, ben, bensPhone], readTo: { [ann]: 9, [bensPhone]: 7 } },
+    presence: {
+      ...presence,
+      typing: [ann, ben, bensPhone],
+      readReceipts: { [ann]: 9, [bensPhone]: 7 },
+    },
   };
   expect(describeTyping(state)).toBe(t.composer.writing(['Ben']));
   expect(readersOf(state, { author: ann, seq: 7 })).toEqual([ben]);

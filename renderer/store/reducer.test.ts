@@ -336,8 +336,8 @@ describe('the unread divider', () => {
   test.each([
     ['all were read', 12, { dividerIndex: null, unreadCount: 0, hasMissedMessages: false }],
     ['two are unread', 10, { dividerIndex: 11, unreadCount: 2, hasMissedMessages: true }],
-  ])('a log that is fetched again, where %s', (_, readTo, expected) => {
-    const payload = { ...changeTo(...textRows(1, 12)), caughtUpAt: 12, readTo };
+  ])('a log that is fetched again, where %s', (_, unreadAfterSeq, expected) => {
+    const payload = { ...changeTo(...textRows(1, 12)), caughtUpAt: 12, unreadAfterSeq };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
       expected,
     );

@@ -99,7 +99,7 @@ const NO_GROUP = {
   isCached: false,
   status: null,
   conversation: EMPTY_CONVERSATION,
-  presence: { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] },
+  presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
   verifiedKeys: [],
   bookmarks: NO_MESSAGE_IDS,

@@ -112,7 +112,7 @@ export function readMarkOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
 ): Seq {
-  return Math.max(...deviceKeysOf(status, who).map((key) => presence.readTo[key] ?? 0));
+  return Math.max(...deviceKeysOf(status, who).map((key) => presence.readReceipts[key] ?? 0));
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */

@@ -142,7 +142,7 @@ export function conversationOf(
 ): ConversationRows {
   const last = rows.at(-1);
   const ends = { seq: last?.seq ?? 0, rowCount: last?.rowIndex ?? 0 };
-  return { rowGeneration: 1, ...ends, trailingSummary: null, rows, ...part };
+  return { rowGeneration: 1, ...ends, protocolEventsAfter: null, rows, ...part };
 }
 
 /** A live change that appends these rows and settles the pending messages with their ids. */
@@ -259,7 +259,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     conversation: conversationOf([]),
     pending: [],
     verifiedKeys: [],
-    presence: { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] },
+    presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
     draft: '',
     draftTarget: null,
     unread: null,

@@ -392,7 +392,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     return {
       app: appView({ settings: settings({ showsProtocol: true }) }),
       snapshot: snapshot({
-        conversation: conversationOf(rows, { seq: 39, trailingSummary: protocolRun(39, 39) }),
+        conversation: conversationOf(rows, { seq: 39, protocolEventsAfter: protocolRun(39, 39) }),
         status: status({ commit: 39 }),
       }),
     };
@@ -442,7 +442,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       presence: {
         typing: [],
         traceSubscribers: [],
-        readTo: { [keyOf(2)]: 1234, [keyOf(3)]: 1190 },
+        readReceipts: { [keyOf(2)]: 1234, [keyOf(3)]: 1190 },
         lastSeen: {
           [keyOf(2)]: { at: Date.now() - 60_000, storedTo: 1234 },
           [keyOf(3)]: { at: Date.now() - 86_400_000, storedTo: 1200 },

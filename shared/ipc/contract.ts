@@ -386,7 +386,7 @@ export interface ConversationRows {
   /** The index of the last row; 0 if there is none. */
   readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
-  readonly trailingSummary: ProtocolSummary | null;
+  readonly protocolEventsAfter: ProtocolSummary | null;
   /** Ordered by row index. */
   readonly rows: readonly Row[];
 }
@@ -395,7 +395,7 @@ export interface ConversationRows {
 export interface PresenceView {
   readonly typing: readonly PeerKey[];
   /** Read receipts: each device's read mark. */
-  readonly readTo: Readonly<Record<PeerKey, Seq>>;
+  readonly readReceipts: Readonly<Record<PeerKey, Seq>>;
   /**
    * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before
    * the message was final.
@@ -512,7 +512,7 @@ export interface RowsUpdate extends ConversationRows {
   /** Entries up to this sequence number became final before this peer had caught up. */
   readonly caughtUpAt: Seq;
   /** Entries up to here are not new even if they arrive now: the user has read them, or had not joined yet. */
-  readonly readTo?: Seq;
+  readonly unreadAfterSeq?: Seq;
   /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
 }

@@ -82,7 +82,7 @@ export class LearnerDirectory {
     return learners;
   }
 
-  /** The learner with this key, as its newest record names it; null if it is none. */
+  /** The learner's entry from its newest record; null if the key is not a learner's. */
   memberOf(key: PeerKey): Member | null {
     const rights = this.#roster();
     let newest = this.#final.get(key);

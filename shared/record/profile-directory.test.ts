@@ -3,7 +3,7 @@ import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
-import { GroupProfile } from './group-profile.ts';
+import { ProfileDirectory } from './profile-directory.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
 import { Roster } from './roster/roster.ts';
 import { unsigned } from './testing/unsigned.ts';
@@ -17,7 +17,7 @@ function saying(n: number, author: number, type: number, text: string): Message 
 }
 
 test('the newest name applies, even while it is pending', () => {
-  const state = new GroupProfile(
+  const state = new ProfileDirectory(
     () => true,
     () => roster,
   );
@@ -39,7 +39,7 @@ test('the newest name applies, even while it is pending', () => {
 });
 
 test('a name dates from the voter set or rename that introduced it; a member from the first of these', () => {
-  const state = new GroupProfile(
+  const state = new ProfileDirectory(
     () => true,
     () => roster,
   );
@@ -53,7 +53,7 @@ test('a name dates from the voter set or rename that introduced it; a member fro
 });
 
 test('a member has the same join seq whether names or voter sets are read first', () => {
-  const state = new GroupProfile(
+  const state = new ProfileDirectory(
     () => true,
     () => roster,
   );
@@ -65,7 +65,7 @@ test('a member has the same join seq whether names or voter sets are read first'
 });
 
 test('a member cannot rename another member', () => {
-  const state = new GroupProfile(
+  const state = new ProfileDirectory(
     ({ author }) => author === ben,
     () => roster,
   );
@@ -83,7 +83,7 @@ test('a departure lasts until the member announces a name again', () => {
 });
 
 test("a member's features are the ones that member last announced, even while pending", () => {
-  const state = new GroupProfile(
+  const state = new ProfileDirectory(
     ({ id }) => id !== messageOf(3, 2).id,
     () => roster,
   );

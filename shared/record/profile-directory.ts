@@ -33,7 +33,7 @@ interface Naming {
   readonly id: MessageId;
 }
 
-export class GroupProfile {
+export class ProfileDirectory {
   readonly #hasValidSignature: SignatureCheck;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest pending name of each device, and of the group, in arrival order. */

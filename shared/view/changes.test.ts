@@ -1,7 +1,8 @@
 /** How edits, reactions, link previews, hidings and deletions change a message. */
 import type { Payload } from '../record/payload.ts';
 import type { PendingMessage } from './pending-message.ts';
-import { contentAfterChanges, foldPending, type MessageChange, rowAfter } from './changes.ts';
+import { contentAfterChanges, type MessageChange, rowAfter } from './changes.ts';
+import { foldPending } from './fold-pending.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { expect, test } from 'vitest';
 

@@ -2,16 +2,9 @@
  * Applies edits, reactions, link previews, list steps, moves, hidings and deletions to messages. Pending and final
  * changes both go through here, so they look the same. Pure.
  */
-import {
-  type MessageId,
-  type PeerKey,
-  type PersonKey,
-  personKeyFrom,
-  type TopicId,
-} from '../model.ts';
+import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
 import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
-import type { PendingMessage } from './pending-message.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
@@ -144,7 +137,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
 }
 
 /** The topic of a message after changes, as a field of its row. */
-function topicAfter(
+export function topicAfter(
   { author, topic }: Pick<Row, 'author' | 'topic'>,
   changes: readonly (MessageChange | MemberLeftEvent)[],
 ): { readonly topic?: TopicId } {
@@ -185,93 +178,4 @@ function applyReaction(
     if (by !== undefined) by.add(author);
     else if (reactions.size < EMOJI_PER_MESSAGE_MAX) reactions.set(emoji, new Set([author]));
   } else if (by?.delete(author) === true && by.size === 0) reactions.delete(emoji);
-}
-
-/** The messages that pending records hide, and the admin who hid each. */
-export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
-
-/** Finds the messages that pending records hide. `messages` must be in their current order, and their hidings must be by admins. */
-export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
-  const hiders = new Map<MessageId, PersonKey>();
-  for (const { author, payload } of messages) {
-    if (payload.kind !== 'hiding') continue;
-    if (payload.isHidden) hiders.set(payload.message, hiders.get(payload.message) ?? author);
-    else hiders.delete(payload.message);
-  }
-  return hiders;
-}
-
-/** Hides a final row as soon as an admin's record arrives, before that record is final. */
-export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
-  const author = hiders.get(row.id);
-  if (author === undefined) return row;
-  return rowAfter(row, [{ kind: 'hiding', author, message: row.id, isHidden: true }]);
-}
-
-/** The row of a pending message. */
-export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowContent;
-
-/** Pending messages, folded for display. */
-export interface FoldedPending {
-  readonly rows: readonly PendingMessageRow[];
-  /** Keyed by target message, in order. */
-  readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
-  /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
-  readonly pendingJoins: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
-}
-
-/**
- * Folds pending messages, in their current order, on top of the final rows. Texts become rows below the final ones.
- * Edits, reactions and deletions apply at once, to final and pending messages alike.
- */
-export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
-  const changes = changesIn(messages);
-  const rowSources: (readonly [PendingMessage, MessageRowContent])[] = [];
-  const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
-  const admitted = new Set<PeerKey>();
-  let joinedSinceLastRow: PersonKey[] = [];
-  for (const message of messages) {
-    const { payload } = message;
-    switch (payload.kind) {
-      case 'text':
-      case 'erased':
-      case 'unknown':
-        rowSources.push([message, payload]);
-        if (joinedSinceLastRow.length > 0) pendingJoins.set(message.id, joinedSinceLastRow);
-        joinedSinceLastRow = [];
-        break;
-      case 'admission':
-        if (payload.invite.device === undefined && !admitted.has(payload.joiner))
-          joinedSinceLastRow.push(personKeyFrom(payload.joiner));
-        admitted.add(payload.joiner);
-        break;
-      // Other pending records get no row until they are final. The roster and the directories already reflect them.
-      default:
-    }
-  }
-  if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
-  const rows = rowSources.map(([message, payload]) => {
-    const ownChanges = changes.get(message.id);
-    if (ownChanges !== undefined) return pendingRowOf(message, payload, ownChanges);
-    const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);
-    unchangedRows.set(message, row);
-    return row;
-  });
-  return { rows, changes, pendingJoins };
-}
-
-/** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */
-const unchangedRows = new WeakMap<PendingMessage, PendingMessageRow>();
-
-function pendingRowOf(
-  message: PendingMessage,
-  content: MessageRowContent,
-  changes: readonly MessageChange[],
-): PendingMessageRow {
-  const { payload: _, topic: __, ...others } = message;
-  return {
-    ...others,
-    ...topicAfter(message, changes),
-    ...contentAfterChanges(content, message.author, changes),
-  };
 }

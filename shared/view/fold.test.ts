@@ -75,7 +75,7 @@ test('elections and voter-set changes are summarised on the next row', () => {
     droppedVoters: [ben],
   });
   const { state } = foldEntries(EMPTY_FOLD_STATE, log, () => true);
-  expect(state.trailingSummary).toMatchObject({ from: 8, to: 8, elections: 1 });
+  expect(state.protocolEventsAfter).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
 test('a changed name gets a row, and only a member can set their own name', () => {

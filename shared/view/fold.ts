@@ -26,7 +26,7 @@ export interface FoldState {
   /** The row count, which is also the index of the last row. */
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
-  readonly trailingSummary: ProtocolSummary | null;
+  readonly protocolEventsAfter: ProtocolSummary | null;
   readonly groupName: string;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
@@ -57,7 +57,7 @@ const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, wasVoter: fal
 export const EMPTY_FOLD_STATE: FoldState = {
   seq: 0,
   rowCount: 0,
-  trailingSummary: null,
+  protocolEventsAfter: null,
   groupName: '',
   people: {},
   voters: [],
@@ -138,7 +138,7 @@ function foldEntry(
     }
     case 'leader':
       return {
-        state: { ...state, trailingSummary: withElection(state.trailingSummary, entry) },
+        state: { ...state, protocolEventsAfter: withElection(state.protocolEventsAfter, entry) },
         update: null,
       };
   }
@@ -319,15 +319,15 @@ function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts):
   const droppedVoters = before.voters.filter((key) => !now.has(key));
   const hasOnlyJoins =
     joined.length > 0 && returnedVoters.length === 0 && droppedVoters.length === 0;
-  const trailingSummary = hasOnlyJoins
-    ? state.trailingSummary
-    : withVoters(state.trailingSummary, entry.seq, { returnedVoters, droppedVoters });
+  const protocolEventsAfter = hasOnlyJoins
+    ? state.protocolEventsAfter
+    : withVoters(state.protocolEventsAfter, entry.seq, { returnedVoters, droppedVoters });
   const needJoinRow = joined
     .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
     .filter((key) => before.people[key]?.isAdmitted !== true)
     .map(personKeyFrom);
-  if (needJoinRow.length === 0) return { state: { ...state, trailingSummary }, update: null };
-  return withRow({ ...state, trailingSummary }, entry, { kind: 'joined', people: needJoinRow });
+  if (needJoinRow.length === 0) return { state: { ...state, protocolEventsAfter }, update: null };
+  return withRow({ ...state, protocolEventsAfter }, entry, { kind: 'joined', people: needJoinRow });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
@@ -344,11 +344,11 @@ function withRow(
     id,
     author,
     writtenAt,
-    protocolEventsBefore: state.trailingSummary,
+    protocolEventsBefore: state.protocolEventsAfter,
     ...content,
   };
   return {
-    state: { ...state, rowCount: rowIndex, trailingSummary: null },
+    state: { ...state, rowCount: rowIndex, protocolEventsAfter: null },
     update: { kind: 'added', row },
   };
 }

@@ -1,6 +1,6 @@
 /** A search's filters as a predicate on rows, for the messages that the full-text index does not cover. Pure. */
 import type { PersonKey, TopicView } from '../model.ts';
-import type { PendingMessageRow } from './changes.ts';
+import type { PendingMessageRow } from './fold-pending.ts';
 import type { Row } from './row.ts';
 import {
   attachmentKindOf,

@@ -104,7 +104,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
   await conversation.unread.recount();
   const changes = changed.mock.calls.map(([change]) => change);
-  expect(changes.at(-1).readTo).toBe(102);
+  expect(changes.at(-1).unreadAfterSeq).toBe(102);
   expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(
     conversation.unread.inView?.first,
   );

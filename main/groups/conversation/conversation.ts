@@ -23,7 +23,7 @@ import {
   type IncomingMessagesDeps,
   type MessageSummary,
 } from './incoming-messages.ts';
-import { UnprojectedMessages } from './unprojected-messages.ts';
+import { PendingMessages } from './pending-messages.ts';
 import { UnreadCounter, type UnreadCounterDeps } from './unread-counter.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
@@ -34,7 +34,7 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  trailingSummary: null,
+  protocolEventsAfter: null,
   rows: [],
 };
 
@@ -68,7 +68,7 @@ export class Conversation {
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #viewHandle: ViewHandle;
-  readonly #unprojected: UnprojectedMessages;
+  readonly #pending: PendingMessages;
   #allTopics = NO_CONVERSATION_ROWS;
   /**
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
@@ -88,16 +88,16 @@ export class Conversation {
   constructor(deps: ConversationDeps) {
     const { folder, origin, wasTruncated, onFailed, selfPerson, views } = deps;
     this.#deps = deps;
-    this.#unprojected = new UnprojectedMessages(deps.order);
+    this.#pending = new PendingMessages(deps.order);
     this.unread = new UnreadCounter(deps, {
-      unprojected: this.#unprojected,
+      pending: this.#pending,
       topic: () => this.#topicRows?.topic,
       viewHandle: () => this.#viewHandle,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
       authorOf: (id) => this.#authorOf(id),
-      isPending: (id) => this.#unprojected.has(id),
+      isPending: (id) => this.#pending.has(id),
       showsTopic: (topic) => this.#topicRows === null || this.#topicRows.topic === topic,
       isClosed: () => this.#closing !== null,
     });
@@ -105,7 +105,7 @@ export class Conversation {
     const read: ViewOptions['read'] = async (from) => ({
       ...(await deps.read(from)),
       arrivals: this.#arrivalContext,
-      readTo: this.unread.unreadAfterSeq,
+      unreadAfterSeq: this.unread.unreadAfterSeq,
     });
     this.#viewHandle = views.open({
       folder,
@@ -125,7 +125,7 @@ export class Conversation {
   async load(pending: readonly DecodedMessage[]): Promise<void> {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
-    for (const message of pending) this.#unprojected.set(this.#registerArrival(message));
+    for (const message of pending) this.#pending.set(this.#registerArrival(message));
     this.#viewHandle.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
@@ -142,7 +142,7 @@ export class Conversation {
     for (const entry of entries) {
       // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
       if (entry.kind !== 'message') continue;
-      if (this.#unprojected.has(entry.id)) this.#unprojected.markFinal(entry.id, entry.seq);
+      if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
           this.#registerArrival(decodedMessageOf(entry, null, isPermitted, personOf)),
@@ -158,7 +158,7 @@ export class Conversation {
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
   addPending(incoming: DecodedMessage): PendingMessage | null {
-    const existing = this.#unprojected.get(incoming.id);
+    const existing = this.#pending.get(incoming.id);
     if (
       existing !== undefined &&
       existing.provisionalSeq === incoming.provisionalSeq &&
@@ -167,7 +167,7 @@ export class Conversation {
       return null;
     const { isDetached: _, ...base } = existing ?? this.#registerLiveArrival(incoming);
     const message = { ...base, ...this.#withWrittenAt(incoming) };
-    this.#unprojected.set(message);
+    this.#pending.set(message);
     if (existing === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.markMessageRead(message);
@@ -213,8 +213,8 @@ export class Conversation {
   }
 
   get #arrivalContext(): ArrivalInfo {
-    const shownWhilePending = this.#unprojected.finalIds.map(
-      (id) => [id, this.#unprojected.get(id)?.arrivedAt] as const,
+    const shownWhilePending = this.#pending.finalIds.map(
+      (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return {
       admissionSeq: this.unread.admissionSeq,
@@ -245,12 +245,12 @@ export class Conversation {
 
   /** The pending and detached messages, in the order in which they are shown. */
   get pending(): readonly PendingMessage[] {
-    return this.#unprojected.folded.messages;
+    return this.#pending.folded.messages;
   }
 
   /** The newest text message with its edits applied; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = this.#unprojected.folded;
+    const { changes, rows } = this.#pending.folded;
     const last = rows.findLast(({ kind }) => kind === 'text');
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
@@ -259,7 +259,7 @@ export class Conversation {
 
   /** The user's pending messages and cached rows that were written at `time` or later. */
   ownMessagesSince(time: number): readonly TextRow[] {
-    return [...this.#allTopics.rows, ...this.#unprojected.folded.rows].flatMap((row) =>
+    return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
       row.kind === 'text' && row.author === this.#deps.selfPerson && row.writtenAt >= time
         ? row
         : [],
@@ -281,20 +281,20 @@ export class Conversation {
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
     const known =
-      this.#unprojected.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
+      this.#pending.get(id) ?? (await this.#viewHandle.query({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 
   #onUpdate(update: ViewUpdate): void {
-    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, trailingSummary } = update;
-    const projected = this.#unprojected.removeUpTo(seq);
+    const { isRenumbered, newest, rowCount, rows, seq, topicUpdate, protocolEventsAfter } = update;
+    const projected = this.#pending.removeUpTo(seq);
     for (const id of projected) this.unread.trackProjected(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNewGeneration = isRenumbered || (topicUpdate === null && this.#topicRows !== null);
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const candidateRows = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(candidateRows, rowCount);
-    this.#allTopics = { rowGeneration, seq, rowCount, trailingSummary, rows: cached };
+    this.#allTopics = { rowGeneration, seq, rowCount, protocolEventsAfter, rows: cached };
     const lacksLastRow = cached.length === 0;
     this.#receivedRows = lacksLastRow
       ? candidateRows.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
@@ -306,7 +306,7 @@ export class Conversation {
       topicUpdate === null
         ? { ...this.#allTopics, rows, skipped: update.skipped }
         : this.#onTopicUpdate(topicUpdate, seq);
-    const marks = { caughtUpAt: this.#caughtUpAt, readTo: this.unread.unreadAfterSeq };
+    const marks = { caughtUpAt: this.#caughtUpAt, unreadAfterSeq: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...shown, projected, ...marks });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
@@ -320,7 +320,14 @@ export class Conversation {
     const candidateRows = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
     const cached = lastRows(candidateRows, rowCount);
-    this.#topicRows = { rowGeneration, topic, seq, rowCount, trailingSummary: null, rows: cached };
+    this.#topicRows = {
+      rowGeneration,
+      topic,
+      seq,
+      rowCount,
+      protocolEventsAfter: null,
+      rows: cached,
+    };
     return { ...this.#topicRows, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }

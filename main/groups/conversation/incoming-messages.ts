@@ -3,12 +3,8 @@ import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { MessageId, PersonKey, TopicId } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import {
-  type Correction,
-  foldPending,
-  isCorrection,
-  type PendingMessageRow,
-} from '../../../shared/view/changes.ts';
+import { type Correction, isCorrection } from '../../../shared/view/changes.ts';
+import { foldPending, type PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { UnreadCounter, UnreadCounterDeps } from './unread-counter.ts';
 

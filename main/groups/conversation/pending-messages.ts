@@ -1,7 +1,7 @@
 /** The messages of a conversation that have no row yet: the pending and detached ones, and final ones until the projection has them. */
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
+import { type FoldedPending, foldPending } from '../../../shared/view/fold-pending.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 
 /** The messages in the order in which they are shown, and their rows. */
@@ -10,7 +10,7 @@ interface OrderedPending extends FoldedPending {
   readonly messages: readonly PendingMessage[];
 }
 
-export class UnprojectedMessages {
+export class PendingMessages {
   readonly #order: () => PendingOrder;
   readonly #messages = new Map<MessageId, PendingMessage>();
   /** The seqs of those messages that are final. */

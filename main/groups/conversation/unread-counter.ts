@@ -3,12 +3,12 @@ import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
-import type { PendingMessageRow } from '../../../shared/view/changes.ts';
+import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
-import type { UnprojectedMessages } from './unprojected-messages.ts';
+import type { PendingMessages } from './pending-messages.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -55,7 +55,7 @@ export interface UnreadCounterDeps {
 
 /** The conversation's messages. */
 interface MessageSource {
-  readonly unprojected: Pick<UnprojectedMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
+  readonly pending: Pick<PendingMessages, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
   readonly viewHandle: () => Pick<ViewHandle, 'query'>;
@@ -196,7 +196,7 @@ export class UnreadCounter {
     const { selfPerson } = this.#deps;
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
-    return this.#source.unprojected.folded.rows.filter(
+    return this.#source.pending.folded.rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
@@ -209,8 +209,7 @@ export class UnreadCounter {
   /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
     const { isSentElsewhere } = this.#deps.readState;
-    const text =
-      isSentElsewhere && this.#source.unprojected.folded.messages.findLast(isSentElsewhere);
+    const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.writtenAt };
   }
 
@@ -218,7 +217,7 @@ export class UnreadCounter {
   markRead(seq: Seq): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readIds = new Set(this.#source.unprojected.ids);
+    this.#readIds = new Set(this.#source.pending.ids);
     this.recountSoon();
   }
 
@@ -226,25 +225,25 @@ export class UnreadCounter {
   raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.applyPendingMarks(this.#source.unprojected.folded.messages, readPending);
+    this.applyPendingMarks(this.#source.pending.folded.messages, readPending);
     this.recountSoon();
   }
 
   /** Marks a topic's pending messages as read. `ReadState` persists the read mark for its final ones. */
   markReadIn(topic: TopicId): void {
-    const { unprojected } = this.#source;
-    const inTopic = unprojected.folded.messages.filter((message) => message.topic === topic);
+    const { pending } = this.#source;
+    const inTopic = pending.folded.messages.filter((message) => message.topic === topic);
     // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
     const earlier = [...this.#readIds];
-    const final = earlier.filter((id) => !unprojected.has(id)).slice(-UNREAD_MAX);
-    const stillPending = earlier.filter((id) => unprojected.has(id));
+    const final = earlier.filter((id) => !pending.has(id)).slice(-UNREAD_MAX);
+    const stillPending = earlier.filter((id) => pending.has(id));
     this.#readIds = new Set([...final, ...stillPending, ...inTopic.map(({ id }) => id)]);
     this.recountSoon();
   }
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { unprojected, viewHandle } = this.#source;
+    const { pending, viewHandle } = this.#source;
     const { query } = viewHandle();
     const { topics, ...readState } = this.#deps.readState.topics();
     const criteria = {
@@ -253,7 +252,7 @@ export class UnreadCounter {
       sentAfter: this.#deps.readState.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readIds].filter((id) => !unprojected.has(id) || unprojected.isFinal(id)),
+      except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),
       ...readState,
     };
     const topic = this.#source.topic();

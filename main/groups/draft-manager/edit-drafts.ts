@@ -1,7 +1,7 @@
 /** Discards the draft of an edit when its message is deleted, because the draft contains that message's text. */
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { foldPending } from '../../../shared/view/changes.ts';
+import { foldPending } from '../../../shared/view/fold-pending.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 

@@ -5,7 +5,7 @@ import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { pendingHidingsOf } from '../../../shared/view/changes.ts';
+import { pendingHidingsOf } from '../../../shared/view/fold-pending.ts';
 import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../peer/files/picture-readers.ts';
 import { type ExportSource, withPending } from '../../view/export-source.ts';

@@ -10,7 +10,7 @@ export type JoinTarget = Pick<PeerOptions, 'code' | 'seeds'> & {
 } & (
     | { readonly kind: 'address'; readonly inviteLink: null; readonly parsedLink: null }
     | {
-        /** `device` is for a link from another of the user's devices, never for what the user has typed. */
+        /** Only a link that was received from another of the user's devices may have the kind `device`. */
         readonly kind: 'invite' | 'device';
         readonly inviteLink: string;
         /** Null if `inviteLink` is malformed; the peer reports the error. */

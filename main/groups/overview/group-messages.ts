@@ -8,12 +8,12 @@ import { plainText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type DisplayNames, windowNamesOf } from '../../../shared/names.ts';
+import { rowAfter } from '../../../shared/view/changes.ts';
 import {
   type FoldedPending,
   foldPending,
   type PendingMessageRow,
-  rowAfter,
-} from '../../../shared/view/changes.ts';
+} from '../../../shared/view/fold-pending.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { type TextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {

@@ -46,7 +46,7 @@ test('the last-seen state of offline members is persisted', () => {
   const again = start();
   // After a restart, Ben has not connected yet.
   again.updateOnline([{ ...ben, connected: false, commit: 0 }]);
-  expect(again.view.readTo).toEqual({ ben: 6 });
+  expect(again.view.readReceipts).toEqual({ ben: 6 });
   expect(again.view.lastSeen).toMatchObject({ ben: { at: left, storedTo: 7 } });
 });
 

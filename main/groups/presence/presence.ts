@@ -74,7 +74,7 @@ export class PresenceTracker {
     const { readReceipts, typingIndicators } = this.#context.settingsStore.settings();
     return {
       typing: typingIndicators ? [...this.#typing.keys()] : [],
-      readTo: readReceipts ? this.#mapLastKnown(({ readTo }) => readTo) : {},
+      readReceipts: readReceipts ? this.#mapLastKnown(({ readTo }) => readTo) : {},
       readOwnTo: readReceipts ? this.#mapLastKnown(({ readOwnTo = '' }) => readOwnTo) : {},
       lastSeen: this.#mapLastKnown(({ activeAt, aliveAt, at, holds, storedTo }) => ({
         activeAt,

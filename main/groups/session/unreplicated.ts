@@ -4,7 +4,7 @@ import { isCurrentMember } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { foldPending } from '../../../shared/view/changes.ts';
+import { foldPending } from '../../../shared/view/fold-pending.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { GroupSettings, LastKnownMember } from '../settings/settings-schema.ts';

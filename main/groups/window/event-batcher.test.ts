@@ -35,7 +35,7 @@ function final(...rowIndexes: number[]): RendererEvent {
 function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
   const rows = rowIndexes.map((rowIndex) => ({ rowIndex, id: `m${rowIndex}` }) as Row);
   const last = rowIndexes.at(-1) ?? 0;
-  const view = { rowGeneration: 1, seq: last, rowCount: last, trailingSummary: null, rows };
+  const view = { rowGeneration: 1, seq: last, rowCount: last, protocolEventsAfter: null, rows };
   const projected = rows.map(({ id }) => id);
   return {
     kind: 'rows-changed',

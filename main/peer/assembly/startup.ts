@@ -226,7 +226,7 @@ export class Startup {
     const isSelf = ({ key }: Member): boolean => key === group.self;
     const nameInVoterSet = runner.replica?.status().members.find(isSelf)?.name;
     const announcedName =
-      directories.profile.announcedBy(group.self) ??
+      directories.profiles.announcedBy(group.self) ??
       (firstDeviceOf(group.selfPerson) === group.self ? nameInVoterSet : name);
     const self = status.current().members.find(isSelf);
     if (announcedName !== name && self?.name !== name)

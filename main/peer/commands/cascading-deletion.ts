@@ -91,7 +91,7 @@ export class CascadingDeletion implements MessageListener {
     const deletionSent = this.#delete(messageId, deletion.value);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
-      if (record.ok) void outbox.sendInBackground(record.value.type, record.value.content);
+      if (record.ok) void outbox.sendWithoutEvent(record.value.type, record.value.content);
     }
     return deletionSent;
   }
@@ -176,7 +176,7 @@ export class CascadingDeletion implements MessageListener {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(messageId))) return;
     for (const id of this.#takeUndeletedAdditions(messageId))
-      void outbox.sendInBackground(DELETION, encodeDeletion(id));
+      void outbox.sendWithoutEvent(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

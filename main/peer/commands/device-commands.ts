@@ -81,7 +81,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, bearerInvite } = this.#createInvite({ device, until, uses });
-    if (!(await outbox.sendInBackground(DEVICE_INVITE, encodeInvite(made))))
+    if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [
       group.roster.invites.get(made.key),

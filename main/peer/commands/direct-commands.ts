@@ -52,7 +52,7 @@ export class DirectCommands {
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
     if (!invite.ok) return invite;
     const terms = encodeDirectTerms({ ...addressee, inviteKey: invite.value.key });
-    return (await outbox.sendInBackground(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
+    return (await outbox.sendWithoutEvent(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 
   /** The chat's invite link with the current addresses; null except on the device that has created the chat. */
@@ -77,6 +77,6 @@ export class DirectCommands {
 
   /** Writes an ALIAS record. Resolves with false if the record was not stored. */
   addAlias(alias: Uint8Array): Promise<boolean> {
-    return this.#deps.outbox.sendInBackground(ALIAS, alias);
+    return this.#deps.outbox.sendWithoutEvent(ALIAS, alias);
   }
 }

@@ -86,7 +86,7 @@ export class MembershipCommands {
     if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
-    if (!(await outbox.sendInBackground(INVITE, encodeInvite(invite))))
+    if (!(await outbox.sendWithoutEvent(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
     clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
@@ -198,7 +198,7 @@ export class MembershipCommands {
         invite.key === usedInvite ||
         (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
-      void this.#deps.outbox.sendInBackground(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
     }
   }
 

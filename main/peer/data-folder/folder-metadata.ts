@@ -70,7 +70,7 @@ export async function effectiveId(
   return wasOwnId ? metadata.selfId : requestedId;
 }
 
-/** The id may change until a committed voter set has bound it. The peer's records name its key, not its id. */
+/** The id can change until it appears in a final voter set. The peer's records stay valid, since they carry its key. */
 function mayChangeId({ metadata, durable }: StoredState): boolean {
   if (metadata === null || durable === null) return true;
   const key = identityFromPrivateKey(metadata.privateKey).publicKey;

@@ -5,7 +5,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
-import { GroupProfile } from '../../../shared/record/group-profile.ts';
+import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
@@ -21,7 +21,7 @@ interface Directory {
 
 export class Directories {
   /** The names of the group and its members, and their features. */
-  readonly profile: GroupProfile;
+  readonly profiles: ProfileDirectory;
   readonly topics: TopicDirectory;
   /** The group's relays, and its devices' mail keys. */
   readonly mail: MailDirectory;
@@ -34,13 +34,13 @@ export class Directories {
 
   constructor(group: GroupState) {
     const { hasValidSignature } = (this.#group = group);
-    this.profile = new GroupProfile(hasValidSignature, () => group.roster);
+    this.profiles = new ProfileDirectory(hasValidSignature, () => group.roster);
     this.topics = new TopicDirectory(hasValidSignature);
     this.mail = new MailDirectory({ hasValidSignature, verify: verifySignature });
     this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
-    const { aliases, blobPointers, mail, profile, push, topics } = this;
-    this.#all = [aliases, blobPointers, group.learners, mail, profile, push, topics];
+    const { aliases, blobPointers, mail, profiles, push, topics } = this;
+    this.#all = [aliases, blobPointers, group.learners, mail, profiles, push, topics];
   }
 
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
@@ -53,7 +53,7 @@ export class Directories {
   applyFinal(entry: Entry): boolean {
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
-      this.profile.trackVoters(entry.seq, votersIn(entry));
+      this.profiles.trackVoters(entry.seq, votersIn(entry));
       return true;
     }
     return (

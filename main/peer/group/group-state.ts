@@ -223,7 +223,7 @@ export class GroupState {
       hasQuorum: () => runner.replica?.status().established === true,
       isCatchingUp: () => !runner.isCaughtUp,
       wouldBeRefused: this.#deps.wouldBeRefused,
-      writeRecord: (type, content) => outbox.sendInBackground(type, content),
+      writeRecord: (type, content) => outbox.sendWithoutEvent(type, content),
       onTurnedAway: (admission, name) => this.turnedAway.track(admission, name),
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);

@@ -15,7 +15,7 @@ import type { GroupState } from './group-state.ts';
 import type { OnlinePeers } from './online-peers.ts';
 
 export interface MemberDescriberDeps {
-  readonly directories: Pick<Directories, 'mail' | 'profile'>;
+  readonly directories: Pick<Directories, 'mail' | 'profiles'>;
   readonly group: GroupState;
   readonly online: OnlinePeers;
   /** The features of this build. */
@@ -41,16 +41,16 @@ export class MemberDescriber {
   ): MemberDevice {
     const { directories, group, online } = this.#deps;
     const { id, key } = member;
-    const { profile } = directories;
+    const { profiles } = directories;
     const person = group.personOf(key);
     const first = firstDeviceOf(person);
     const firstDevice = first === key ? member : members.find((device) => device.key === first);
-    const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
+    const name = profiles.nameOf(person) ?? (firstDevice ?? member).name;
     // A learner's `joinSeq` is the seq of its admission: a learner enters no voter set, and writes no name record unless it is renamed.
     const learnerAdmissionSeq = this.isLearner(key)
       ? group.roster.admittedDevices.get(key)?.seq
       : null;
-    const joinSeq = learnerAdmissionSeq ?? profile.joinSeqOf(key);
+    const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     return {
@@ -58,7 +58,7 @@ export class MemberDescriber {
       name,
       ...this.#membershipOf(key),
       ...this.#deviceLinkOf(key),
-      ...profile.seniorityOf(person),
+      ...profiles.seniorityOf(person),
       ...(joinSeq !== null && { joinSeq }),
       ...(features !== 0 && { features }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
@@ -75,7 +75,7 @@ export class MemberDescriber {
     // A member writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
     // status imply `FEATURES_OF_MAIL_APPS`.
     const isMailCapable = directories.mail.hasKeys(key) || this.isLearner(key);
-    return directories.profile.featuresOf(key) || (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
+    return directories.profiles.featuresOf(key) || (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {
@@ -96,7 +96,7 @@ export class MemberDescriber {
       .maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
     const isUninvited =
-      device === undefined && this.#deps.directories.profile.nameSeqOf(key) !== null;
+      device === undefined && this.#deps.directories.profiles.nameSeqOf(key) !== null;
     return {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { excluded: true, excludedBy: roster.personOf(removal.author) }),

@@ -10,7 +10,7 @@ import type { MemberDescriber } from './member-describer.ts';
 import type { PeerNetwork } from './network.ts';
 
 export interface StatusReporterDeps extends Pick<RuntimeParts, 'lifecycle' | 'runner'> {
-  readonly directories: Pick<Directories, 'profile' | 'topics'>;
+  readonly directories: Pick<Directories, 'profiles' | 'topics'>;
   readonly group: GroupState;
   readonly memberDescriber: MemberDescriber;
   readonly network: PeerNetwork;
@@ -61,7 +61,7 @@ export class StatusReporter {
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => memberDescriber.describe(member, status)),
       ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
-      groupName: directories.profile.groupName,
+      groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
       ...(direct && founder && { direct: { founder: personKeyFrom(founder), to: direct.name } }),
       ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),

@@ -68,7 +68,7 @@ export class MailGroupSync {
     if (directories.mail.deviceOf(group.self) !== null) mailStore.endJoin();
     else if (!this.#hasPublishedKeys && isCaughtUp && !mailStore.data.isOut) {
       this.#hasPublishedKeys = true;
-      void outbox.sendInBackground(
+      void outbox.sendWithoutEvent(
         MAILBOX_KEY,
         encodeMailKeys(signedMailKeys(keys, network.member)),
       );

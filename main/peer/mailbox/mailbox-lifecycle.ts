@@ -266,7 +266,7 @@ export class MailboxLifecycle {
     )
       return;
     this.#hasWithdrawn = true;
-    if (!(await outbox.sendInBackground(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    if (!(await outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(null)))) return;
     if (this.#running !== null) await waitAtMost(this.#running.flush(), FLUSH_TIMEOUT_MS);
   }
 

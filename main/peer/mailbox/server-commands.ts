@@ -41,7 +41,7 @@ export class ServerCommands {
       return badCommand('a relay’s address is like wss://relay.example.org, in lower case');
     // Switching the mailbox off also clears the file servers, because the group agreed to them only as part of the mailbox.
     if (unique.length === 0 && this.#topology.fileServers.length > 0)
-      void outbox.sendInBackground(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
+      void outbox.sendWithoutEvent(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }));
   }
 
@@ -74,11 +74,11 @@ export class ServerCommands {
       mailboxOptions?.fileServers?.choose,
     ];
     if (storeIfChanged('chosen', relays) && this.#topology.relays.join() !== relays.join())
-      void outbox.sendInBackground(MAILBOX, encodeRelayChoice({ relays }));
+      void outbox.sendWithoutEvent(MAILBOX, encodeRelayChoice({ relays }));
     if (
       storeIfChanged('chosenServers', servers) &&
       this.#topology.fileServers.join() !== servers.join()
     )
-      void outbox.sendInBackground(FILE_SERVERS, encodeFileServerChoice({ servers }));
+      void outbox.sendWithoutEvent(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }
 }

@@ -29,6 +29,6 @@ export class VoterCheckpoints {
     );
     for (const { key } of newVoters) this.#voters.add(key);
     if (newVoters.length > 0 && entry.author === group.self && isMailboxOn)
-      void outbox.sendInBackground(CHECKPOINT, encodeCheckpointRecord(entry));
+      void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 }

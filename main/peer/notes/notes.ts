@@ -68,7 +68,7 @@ export class Notes implements MessageListener {
     const sealer = await this.#sealer();
     const sealed = sealer.seal({ channel: NOTE_CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {
-      const request = { settle, isBackground: true } as const;
+      const request = { settle, omitsEvent: true } as const;
       this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
     });
   }

@@ -75,7 +75,7 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isDurable = await this.#deps.outbox.sendInBackground(
+    const isDurable = await this.#deps.outbox.sendWithoutEvent(
       PUSH,
       encodeSealedSubscription(sealed),
     );

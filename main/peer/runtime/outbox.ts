@@ -21,8 +21,8 @@ import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts
 export interface SendCompletion {
   /** Receives the outcome, before the `durable` event. */
   readonly settle: (outcome: SendOutcome) => void;
-  /** The record is no chat message, so no `durable` event is emitted. */
-  readonly isBackground?: true;
+  /** No `durable` event is emitted for the record. */
+  readonly omitsEvent?: true;
 }
 
 export interface OutboxOwner {
@@ -81,13 +81,13 @@ export class Outbox {
   }
 
   /**
-   * Like {@link send}, for a record that is no chat message, such as an invite: no `durable` event, and wall-clock time. Resolves
-   * with whether it became durable.
+   * For a record whose id no caller needs, such as an invite or what the peer writes by itself. Unlike {@link send} it emits no
+   * `durable` event, takes wall-clock time, and resolves only with whether the record became durable.
    */
-  sendInBackground(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  sendWithoutEvent(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { settle, isBackground: true });
+      this.enqueue({ type, content, sentAt }, { settle, omitsEvent: true });
     });
   }
 
@@ -126,7 +126,7 @@ export class Outbox {
     this.#submitted.delete(id);
     const pending = decodedMessageOf(message, null, () => true, this.#owner.personOf);
     completion.settle(ok(id));
-    if (completion.isBackground !== true) this.#owner.onDurable(pending);
+    if (completion.omitsEvent !== true) this.#owner.onDurable(pending);
     this.#notifyIfDrained();
   }
 

@@ -24,8 +24,8 @@ export class FeatureAnnouncer {
     if (status?.established !== true || status.progress !== null) return;
     const { directories, features, group, outbox } = this.#deps;
     const own = recordFeaturesIn(features);
-    if (this.#hasAnnounced || directories.profile.featuresOf(group.self) === own) return;
+    if (this.#hasAnnounced || directories.profiles.featuresOf(group.self) === own) return;
     this.#hasAnnounced = true;
-    void outbox.sendInBackground(FEATURES, encodeFeatures(own));
+    void outbox.sendWithoutEvent(FEATURES, encodeFeatures(own));
   }
 }

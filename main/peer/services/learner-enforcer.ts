@@ -54,6 +54,6 @@ export class LearnerEnforcer {
     const { member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
-    void outbox.sendInBackground(LEARNER, encodeLearner({ member, isLearner }));
+    void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member, isLearner }));
   }
 }

@@ -40,7 +40,7 @@ export const forkWebRtcProcess: StartWebRtcProcess = (program, args, { onEvent, 
   };
 };
 
-/** Null without `stunServers`. A crash or a missing addon closes the connections, and the next offer starts a new process. */
+/** Answers WebRTC offers in a child process; null without `stunServers`. A crash or a missing addon closes the connections, and the next offer starts a new process. */
 export function createWebRtcAnswerer(
   stunServers: readonly string[] | null,
   start: StartWebRtcProcess,

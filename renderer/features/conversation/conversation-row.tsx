@@ -52,7 +52,7 @@ export interface ConversationRowProps extends RowWithNeighbours {
 
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
   const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
-  const { showsProtocol, trailingSummary } = props;
+  const { showsProtocol, protocolEventsAfter } = props;
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
@@ -106,8 +106,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           onToggle={props.onToggle}
         />
       )}
-      {showsProtocol && trailingSummary !== null && (
-        <ProtocolLine summary={trailingSummary} isFirst={row.kind === 'message'} />
+      {showsProtocol && protocolEventsAfter !== null && (
+        <ProtocolLine summary={protocolEventsAfter} isFirst={row.kind === 'message'} />
       )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>

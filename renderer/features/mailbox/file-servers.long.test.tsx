@@ -180,7 +180,7 @@ test.each([
   await screen.findByRole('article');
   const lastSeen = { [ben.key]: { at: 0, storedTo: 0, activeAt: Date.now() - ago } };
   act(() =>
-    fake.emit('presence-changed', { typing: [], readTo: {}, traceSubscribers: [], lastSeen }),
+    fake.emit('presence-changed', { typing: [], readReceipts: {}, traceSubscribers: [], lastSeen }),
   );
   expect(document.querySelector('.divider-history-gap')?.textContent).toBe(words);
 });

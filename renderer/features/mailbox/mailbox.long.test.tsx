@@ -111,7 +111,7 @@ test('the user’s newest message counts its readers, also above an answer', asy
     ...[1, 2].map((seq) => textRow(seq, { author: keyOf(1) })),
     textRow(3),
   ]);
-  const presence = { ...snapshot().presence, readTo: { [ben.key]: 3, [chiara.key]: 1 } };
+  const presence = { ...snapshot().presence, readReceipts: { [ben.key]: 3, [chiara.key]: 1 } };
   show({ status: status({ mailbox: mailbox() }), conversation, presence });
   const [older, line] = await screen.findAllByRole('article');
   expect(tickOf(line)).toBe('read');

@@ -17,7 +17,7 @@ import {
 /** The wheel doubles the size over this distance. A trackpad reports a pinch as a wheel with Ctrl, in smaller steps. */
 const DOUBLING_PX = 240;
 const PINCH_DOUBLING_PX = 70;
-/** One event zooms by at most this power of two: a mouse wheel with Ctrl takes large steps. */
+/** Caps the zoom per wheel event, as log2 of the factor: a mouse wheel with Ctrl takes large steps. */
 const WHEEL_STEP_MAX = 0.5;
 
 /** Returns the next zoom, or null if nothing changes. */

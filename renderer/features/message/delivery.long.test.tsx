@@ -133,7 +133,7 @@ test.each([
   ['a read message in a group', benIsAway, { authors: [1, 3], readTo: 2 }, t.delivery.readBy(1, 2)],
 ])('the delivery line of %s', async (_, group, { authors, readTo }, words) => {
   const rows = authors.map((id, at) => textRow(at + 1, { author: keyOf(id) }));
-  const presence = { ...snapshot().presence, readTo: { [keyOf(3)]: readTo } };
+  const presence = { ...snapshot().presence, readReceipts: { [keyOf(3)]: readTo } };
   show(rows, whole, { status: group, presence });
   await screen.findByText('message 2');
   expect(document.querySelector('.row-delivery')?.textContent).toBe(words);

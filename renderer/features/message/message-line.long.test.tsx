@@ -58,7 +58,9 @@ function composer(): HTMLTextAreaElement {
 }
 
 test('the tick of an own message counts its readers', async () => {
-  act(() => fake.emit('presence-changed', { ...snapshot().presence, readTo: { [keyOf(3)]: 42 } }));
+  act(() =>
+    fake.emit('presence-changed', { ...snapshot().presence, readReceipts: { [keyOf(3)]: 42 } }),
+  );
   const line = await lineOf('I do');
   await userEvent.hover(line);
   expect(within(line).getByTitle(/^Read by 1 of 2/)).toBeDefined();

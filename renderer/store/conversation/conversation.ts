@@ -5,7 +5,7 @@
  */
 import type { ConversationRows, RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
-import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
+import { type FoldedPending, foldPending } from '../../../shared/view/fold-pending.ts';
 import {
   BY_POSITION,
   orderPending,
@@ -43,7 +43,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  trailingSummary: null,
+  protocolEventsAfter: null,
   pages: new Map(),
   latestTimeByPage: new Map(),
   pending: [],
@@ -94,7 +94,7 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withRowsUpdate(
   conversation: ConversationState,
-  { trailingSummary, isShifted, rowGeneration, rowCount, rows, seq, projected }: RowsUpdate,
+  { protocolEventsAfter, isShifted, rowGeneration, rowCount, rows, seq, projected }: RowsUpdate,
 ): ConversationState {
   const final = new Set(projected);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
@@ -105,7 +105,7 @@ export function withRowsUpdate(
     rowGeneration,
     seq,
     rowCount,
-    trailingSummary,
+    protocolEventsAfter,
     pages,
     latestTimeByPage,
   };

@@ -60,12 +60,12 @@ test.each([
   ['is newer than a read mark', { mail: left, presence: { readOwnTo: { [ben]: 'm4' } } }, 'Sent'],
   [
     'is read on two devices of Ben and on her own',
-    { row: FINAL, presence: { readTo: { [ben]: 7, [bensPhone]: 8, [annsPhone]: 7 } } },
+    { row: FINAL, presence: { readReceipts: { [ben]: 7, [bensPhone]: 8, [annsPhone]: 7 } } },
     'Read by 1 of 2',
   ],
   [
     'was read before and after it got its number',
-    { row: FINAL, presence: { readTo: { [ben]: 7 }, readOwnTo: { [chiara]: 'm5' } } },
+    { row: FINAL, presence: { readReceipts: { [ben]: 7 }, readOwnTo: { [chiara]: 'm5' } } },
     'Read by 2 of 2',
   ],
   [

@@ -15,7 +15,8 @@ import {
 } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
+import { rowAfter } from '../../../shared/view/changes.ts';
+import type { PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import {
   isMessageRow,
@@ -132,7 +133,7 @@ export interface RowWithNeighbours {
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
-  readonly trailingSummary: ProtocolSummary | null;
+  readonly protocolEventsAfter: ProtocolSummary | null;
   /** True for the first pending row if protocol events follow the last final row. */
   readonly isBelowTrailingProtocol: boolean;
 }
@@ -151,9 +152,10 @@ export function rowWithNeighbours(
     collapsedJoins: collapsedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
-    trailingSummary: rowIndex === conversation.rowCount ? conversation.trailingSummary : null,
+    protocolEventsAfter:
+      rowIndex === conversation.rowCount ? conversation.protocolEventsAfter : null,
     isBelowTrailingProtocol:
-      rowIndex === conversation.rowCount + 1 && conversation.trailingSummary !== null,
+      rowIndex === conversation.rowCount + 1 && conversation.protocolEventsAfter !== null,
   };
 }
 

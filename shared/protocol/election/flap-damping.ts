@@ -30,7 +30,7 @@ export function letsOthersLead(s: ReplicaState): boolean {
   return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
 }
 
-/** This peer is yielding, a lower peer leads, and all followers of this peer can reach that leader too. */
+/** Whether to leave a lower peer in the lead. Only if all followers of this peer can reach that leader too. */
 export function yields(s: ReplicaState): boolean {
   return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !wouldStrandFollower(s);
 }

@@ -54,14 +54,14 @@ export function checkFinalRoster(
 
 /** Invariants that hold once everything is final and projected. */
 export function checkSettled(observer: Observer, model: Model, keys: readonly PeerKey[]): void {
-  const { profile, roster, rows } = observer;
+  const { profiles, roster, rows } = observer;
   checkFinalRoster(observer, model, keys);
   for (const key of keys) {
     const person = model.personOf(key);
     check(roster.personOf(key) === person, 'agreement: a pending record has left a trace');
     const isAdmin = model.isAuthorised(key) && model.admins.has(person);
     check(roster.admins.has(key) === isAdmin, 'admins: the rights are not the person’s');
-    check(profile.nameOf(person) === (model.names.get(person) ?? null), 'names: another name');
+    check(profiles.nameOf(person) === (model.names.get(person) ?? null), 'names: another name');
   }
   const joined = rows.flatMap((row) => (row.kind === 'joined' ? row.people : []));
   check(joined.join() === model.joined.join(), 'rows: other people have joined');

@@ -108,7 +108,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'span !== undefined',
   },
   'name-is-for-a-device': {
-    file: '../record/group-profile.ts',
+    file: '../record/profile-directory.ts',
     find: 'this.#persons().finalPersonOf(device)',
     replace: 'device',
   },

@@ -1,7 +1,7 @@
-/** One simulated peer's derived state: the product's roster, profile and fold, fed as a real peer feeds them. */
+/** One simulated peer's derived state: the product's roster, profile directory and fold, fed as a real peer feeds them. */
 import type { MessageId, PeerKey } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
-import { GroupProfile } from '../../record/group-profile.ts';
+import { ProfileDirectory } from '../../record/profile-directory.ts';
 import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';
@@ -14,7 +14,7 @@ const SIGNED = (): boolean => true;
 
 export class Observer {
   readonly roster: Roster;
-  readonly profile: GroupProfile;
+  readonly profiles: ProfileDirectory;
   /** The number of log entries applied to the roster. The view lags behind it, as the view worker does. */
   applied = 0;
   readonly #seen = new Set<MessageId>();
@@ -23,13 +23,13 @@ export class Observer {
 
   constructor(founder: PeerKey) {
     this.roster = new Roster(founder, { hasValidSignature: SIGNED, verify });
-    this.profile = new GroupProfile(SIGNED, () => this.roster);
+    this.profiles = new ProfileDirectory(SIGNED, () => this.roster);
   }
 
   applyPending(message: Message): void {
     if (this.#seen.has(message.id) || !isControlRecord(message.body)) return;
     this.#seen.add(message.id);
-    this.profile.applyPending(message);
+    this.profiles.applyPending(message);
     this.roster.applyPending(message);
   }
 
@@ -38,7 +38,7 @@ export class Observer {
     for (const entry of log.slice(this.applied, length)) {
       this.#seen.add(entry.id);
       if (!isControlRecord(entry.body)) continue;
-      this.profile.applyFinal(entry);
+      this.profiles.applyFinal(entry);
       this.roster.applyFinal(entry);
     }
     this.applied = Math.max(this.applied, length);

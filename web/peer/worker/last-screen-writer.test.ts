@@ -65,7 +65,7 @@ test('a tap chooses its group by ref or id, and never gets another one', () => {
 
 test('nobody is online or writing in the cached screen, and it has no invite', () => {
   const members = status().members.map((member) => ({ ...member, isHeardOnlyByOthers: true }));
-  const presence = { typing: ['ben'], readTo: {}, lastSeen: {}, traceSubscribers: [] };
+  const presence = { typing: ['ben'], readReceipts: {}, lastSeen: {}, traceSubscribers: [] };
   const { disk, read } = cacheOf({ club: snapshot({ presence, status: status({ members }) }) });
   const cached = read()!.snapshot;
   expect(cached.status?.peers.map(({ connected }) => connected)).toEqual([false, false]);

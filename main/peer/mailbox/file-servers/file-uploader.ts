@@ -252,7 +252,7 @@ export class FileUploader {
         // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
-          pointerWrite ??= outbox.sendInBackground(
+          pointerWrite ??= outbox.sendWithoutEvent(
             BLOB_POINTER,
             encodeBlobPointer({ target: message, parts: upload.parts }),
           );

@@ -35,7 +35,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
         isMakerEntitled: () => true,
       },
     },
-    outbox: { sendInBackground: vi.fn() },
+    outbox: { sendWithoutEvent: vi.fn() },
     topology: {
       mailGroup: {
         self: 24,

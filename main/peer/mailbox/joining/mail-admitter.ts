@@ -177,7 +177,7 @@ export class MailAdmitter {
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
       if (verdict !== 'refused')
-        void outbox.sendInBackground(
+        void outbox.sendWithoutEvent(
           admissionTypeOf(admission),
           encodeAdmission(admission),
           verdict.sentAt,
@@ -204,8 +204,8 @@ export class MailAdmitter {
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
     const { outbox } = this.#deps;
     if (isLearner)
-      void outbox.sendInBackground(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-    return outbox.sendInBackground(MAILBOX_KEY, encodeMailKeys(keys));
+      void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+    return outbox.sendWithoutEvent(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
   /**

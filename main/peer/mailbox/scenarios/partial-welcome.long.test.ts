@@ -1,6 +1,6 @@
 /** What a newcomer by mail sees of a history that is too long for a welcome. */
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { foldPending } from '../../../../shared/view/changes.ts';
+import { foldPending } from '../../../../shared/view/fold-pending.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';

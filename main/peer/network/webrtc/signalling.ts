@@ -13,7 +13,7 @@ export interface OutgoingOffer {
 
 export interface IncomingOffer {
   readonly sdp: string;
-  /** The source for the connection limiter: the offering member, or one value that all holders of invites share. */
+  /** The rate-limit key: the offering member, or one key that all guests share. */
   readonly source: string;
 }
 

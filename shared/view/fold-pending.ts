@@ -1,0 +1,100 @@
+/** Folds pending messages on top of the final rows, as `fold.ts` does for final entries. Pure. */
+import { type MessageId, type PeerKey, type PersonKey, personKeyFrom } from '../model.ts';
+import {
+  changesIn,
+  contentAfterChanges,
+  type MessageChange,
+  rowAfter,
+  topicAfter,
+} from './changes.ts';
+import type { PendingMessage } from './pending-message.ts';
+import type { MessageRowContent, Row } from './row.ts';
+
+/** The messages that pending records hide, and the admin who hid each. */
+export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
+
+/** Finds the messages that pending records hide. `messages` must be in their current order, and their hidings must be by admins. */
+export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
+  const hiders = new Map<MessageId, PersonKey>();
+  for (const { author, payload } of messages) {
+    if (payload.kind !== 'hiding') continue;
+    if (payload.isHidden) hiders.set(payload.message, hiders.get(payload.message) ?? author);
+    else hiders.delete(payload.message);
+  }
+  return hiders;
+}
+
+/** Hides a final row as soon as an admin's record arrives, before that record is final. */
+export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
+  const author = hiders.get(row.id);
+  if (author === undefined) return row;
+  return rowAfter(row, [{ kind: 'hiding', author, message: row.id, isHidden: true }]);
+}
+
+/** The row of a pending message. */
+export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowContent;
+
+/** Pending messages, folded for display. */
+export interface FoldedPending {
+  readonly rows: readonly PendingMessageRow[];
+  /** Keyed by target message, in order. */
+  readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
+  /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
+  readonly pendingJoins: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
+}
+
+/**
+ * Folds pending messages, in their current order, on top of the final rows. Texts become rows below the final ones.
+ * Edits, reactions and deletions apply at once, to final and pending messages alike.
+ */
+export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
+  const changes = changesIn(messages);
+  const rowSources: (readonly [PendingMessage, MessageRowContent])[] = [];
+  const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
+  const admitted = new Set<PeerKey>();
+  let joinedSinceLastRow: PersonKey[] = [];
+  for (const message of messages) {
+    const { payload } = message;
+    switch (payload.kind) {
+      case 'text':
+      case 'erased':
+      case 'unknown':
+        rowSources.push([message, payload]);
+        if (joinedSinceLastRow.length > 0) pendingJoins.set(message.id, joinedSinceLastRow);
+        joinedSinceLastRow = [];
+        break;
+      case 'admission':
+        if (payload.invite.device === undefined && !admitted.has(payload.joiner))
+          joinedSinceLastRow.push(personKeyFrom(payload.joiner));
+        admitted.add(payload.joiner);
+        break;
+      // Other pending records get no row until they are final. The roster and the directories already reflect them.
+      default:
+    }
+  }
+  if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
+  const rows = rowSources.map(([message, payload]) => {
+    const ownChanges = changes.get(message.id);
+    if (ownChanges !== undefined) return pendingRowOf(message, payload, ownChanges);
+    const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);
+    unchangedRows.set(message, row);
+    return row;
+  });
+  return { rows, changes, pendingJoins };
+}
+
+/** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */
+const unchangedRows = new WeakMap<PendingMessage, PendingMessageRow>();
+
+function pendingRowOf(
+  message: PendingMessage,
+  content: MessageRowContent,
+  changes: readonly MessageChange[],
+): PendingMessageRow {
+  const { payload: _, topic: __, ...others } = message;
+  return {
+    ...others,
+    ...topicAfter(message, changes),
+    ...contentAfterChanges(content, message.author, changes),
+  };
+}
