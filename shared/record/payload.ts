@@ -186,7 +186,7 @@ export type SignatureCheck = (message: Message) => boolean;
 
 /**
  * Decodes a message. If it is not trusted, as when its signature is invalid, a text is kept and flagged `mayBeForged`, and
- * any other record becomes `opaque`.
+ * a record that would have any other effect becomes `opaque`.
  */
 export function verifiedPayloadOf(
   message: Message,

@@ -6,10 +6,10 @@ import { expect, test } from 'vitest';
 const [ADMIN, BEN, CLEO] = [1, 2, 3];
 
 /** Mia has written every message that is answered. */
-function tracker(hasValidSignature = true) {
+function tracker(isTrusted = true) {
   return new PushRecordTracker({
     group: { roster: { isAuthorised: () => true }, personOf: (key) => key },
-    history: { find: async () => ({ author: 'mia' }), isTrusted: () => hasValidSignature },
+    history: { find: async () => ({ author: 'mia' }), isTrusted: () => isTrusted },
   });
 }
 

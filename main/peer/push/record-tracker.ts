@@ -115,7 +115,7 @@ export class PushRecordTracker {
   ): TextAlert {
     const { group, history } = this.#deps;
     const { after, author, id, sentAt } = record;
-    let hasValidSignature: boolean | undefined;
+    let isTrusted: boolean | undefined;
     const alert: TextAlert = {
       kind: 'text',
       id,
@@ -129,7 +129,7 @@ export class PushRecordTracker {
         tracked.isHidden !== true &&
         tracked.deleters?.includes(group.personOf(author)) !== true &&
         group.roster.isAuthorised(author) &&
-        (hasValidSignature ??= history.isTrusted(record)),
+        (isTrusted ??= history.isTrusted(record)),
     };
     if (replyTo !== undefined)
       this.#replies = [...this.#replies, [alert, replyTo] as const].slice(-RECORDS_MAX);
