@@ -157,8 +157,8 @@ describe('the start card', () => {
   test('an invite to a group that is already joined shows that group', async () => {
     const invite = {
       groupId: 'c0ffee00c0ffee00',
-      name: '',
-      by: '',
+      groupName: '',
+      inviterName: '',
       seeds: ['h:1'],
       existingGroup: 'here',
     };
@@ -212,7 +212,7 @@ test.each([
   ['own-address', /^This one works only on the same Wi-Fi.*Ask for a new one/],
   ['other-group', /^Needs a new invitation/],
 ] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {
-  const invited = { by: 'Ada', to: '' };
+  const invited = { inviterName: 'Ada', groupName: '' };
   const target = '10.0.0.2:6001';
   const phase = {
     kind: 'joining',
@@ -247,7 +247,7 @@ test('joining offers no reminder while this computer is offline', async () => {
 });
 
 test('joining names the inviter, and offers a reminder to copy', async () => {
-  const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
+  const invited = { inviterName: 'Ada', groupName: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', joinLabel: 'a.example:1', hint: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   await screen.findByRole('heading', { name: 'Waiting to join' });

@@ -90,7 +90,7 @@ export const NAME_BYTES_MAX = 64;
 export const VOTERS_MAX = 128;
 
 /** A peer that was admitted to the group: one device of a person. Votes and ACKs count by (id, key) together. */
-export interface Member {
+export interface PeerInfo {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
@@ -165,7 +165,7 @@ export interface PictureView extends Attribution {
 export type Features = number;
 
 /** One device of a member, online or offline, with all that is known of it. `name` and `nameSeq` are those of its person. */
-export interface MemberDevice extends Member {
+export interface MemberDevice extends PeerInfo {
   /** The owner of a linked device; absent for a person's first device. */
   readonly person?: PersonKey;
   /** The device whose invite has linked this one. */
@@ -174,36 +174,36 @@ export interface MemberDevice extends Member {
   readonly linkedAt?: number;
   /** Set together with `excluded` if the device is retired while its person remains a member. */
   readonly retired?: true;
-  /** The member is in the newest voter set. */
+  /** The device is in the newest voter set. */
   readonly voter: boolean;
-  /** The member is a browser: it asks for no vote, and does not count as a copy of a file. */
+  /** The device is a browser: it asks for no vote, and does not count as a copy of a file. */
   readonly learner?: true;
-  /** The member is reachable only indirectly. */
+  /** The device is reachable only indirectly. */
   readonly isHeardOnlyByOthers?: true;
-  /** The member has left the group. It may return. */
+  /** The device has left the group. It may return. */
   readonly departed?: true;
   /** The avatar's colour, by the order of admission; absent until this peer has read the admission. */
   readonly colour?: number;
   readonly picture?: PictureView;
-  /** The member can remove others and appoint admins. */
+  /** Its person can remove others and appoint admins. */
   readonly admin?: true;
-  /** An admin has removed the member, or the device is retired. */
+  /** An admin has removed its person, or the device is retired. */
   readonly excluded?: true;
-  /** The person who removed the member or retired the device. */
+  /** The person who removed its person or retired the device. */
   readonly excludedBy?: PersonKey;
-  /** The log has no admission for this member. A malicious peer may have added it to the voter set. */
+  /** The log has no admission for this device. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
-  /** Features of the member's app (features.ts); absent if it has none. */
+  /** Features of the device's app (features.ts); absent if it has none. */
   readonly features?: Features;
   /** The inviter; absent for the founder, and until this peer has read the admission. */
   readonly invitedBy?: PersonKey;
   /** The invite or join code used; absent when `invitedBy` is. */
   readonly invitedWith?: InviteKey;
-  /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
+  /** Seq of the entry that first gave its person this name, equal on all peers; absent until it is final. */
   readonly nameSeq?: Seq;
   /** The timestamp of the admission, by the admitter's clock; milliseconds since 1970. Orders namesakes while `nameSeq` is absent. */
   readonly admittedAt?: number;
-  /** Seq of the entry that shows as the member's join: its first voter set or name record, or a learner's admission. Absent until that is final. */
+  /** Seq of the entry that shows as the device's join: its first voter set or name record, or a learner's admission. Absent until that is final. */
   readonly joinSeq?: Seq;
   /** Seq of the admission record that another member has written for it; absent for the founder, and until it is final. */
   readonly admissionSeq?: Seq;

@@ -3,7 +3,7 @@ import {
   APP_FOUNDER_ID,
   type DeviceOrPersonKey,
   isFormerMember,
-  type Member,
+  type PeerInfo,
   type MemberDevice,
   type MemberPerson,
   type PersonKey,
@@ -16,7 +16,7 @@ import { sanitizeLine } from './util/sanitize-line.ts';
 export type DisplayNames = ReadonlyMap<DeviceOrPersonKey, string>;
 
 /** A member's name without disambiguation. */
-export function plainName({ id, name }: Pick<Member, 'id' | 'name'>): string {
+export function plainName({ id, name }: Pick<PeerInfo, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
 }
 

@@ -25,7 +25,7 @@ const LAPTOP_HEIGHT = 650;
 const folder = join(launcher.folder, 'site');
 const link = formatInvite({
   ...{ groupId: testGroup.id, bearerInvite: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
-  ...{ name: '<b>Lake</b> weekend', by: 'Ada' },
+  ...{ groupName: '<b>Lake</b> weekend', inviterName: 'Ada' },
 });
 
 let server: Server;
@@ -172,7 +172,7 @@ test('the site reports a truncated invitation, and whom to ask', async () => {
 test('a phone is asked for no name and offered no download if its link is cut or has expired', async () => {
   const linkUntil = (until: number): string =>
     formatInvite({
-      ...{ groupId: testGroup.id, name: 'Lake', seeds: [], relays: ['wss://relay.test'] },
+      ...{ groupId: testGroup.id, groupName: 'Lake', seeds: [], relays: ['wss://relay.test'] },
       bearerInvite: bearerInviteOf(founder, createInvite(founder, { until, uses: 0 })),
     });
   const { damaged, expired, get, name } = siteEnglish.invitation;

@@ -47,7 +47,7 @@ import {
   SALT_BYTES,
 } from '../../shared/record/record.ts';
 import type { PeerProcess } from './peer-process.ts';
-import type { Member } from '../../shared/model.ts';
+import type { PeerInfo } from '../../shared/model.ts';
 
 /** The first bytes of a TLS handshake that never completes. */
 const HALF_A_HELLO = Buffer.from('16030100c8010000c40303', 'hex');
@@ -331,7 +331,7 @@ function openLog(folder: string): LogDatabase {
 interface Forged {
   readonly group: Uint8Array;
   readonly last: Entry;
-  readonly voters: readonly Member[];
+  readonly voters: readonly PeerInfo[];
 }
 
 function forgeEntry(folder: string, entryBehind: (log: Forged) => UnhashedEntry): void {

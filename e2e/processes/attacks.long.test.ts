@@ -39,7 +39,7 @@ import {
   expectServing,
   expectUnharmed,
 } from './fixtures/attacks.ts';
-import type { Member } from '../../shared/model.ts';
+import type { PeerInfo } from '../../shared/model.ts';
 
 describe('with an old invite', () => {
   test.each<[string, ProtocolFrame]>([
@@ -116,7 +116,7 @@ describe('with an old invite', () => {
     const { port } = stranger.address() as AddressInfo;
     await onThree(async (group) => {
       const link = await intruder(group, 3);
-      const members = Array.from({ length: 2_000 }, (_, i): Member => {
+      const members = Array.from({ length: 2_000 }, (_, i): PeerInfo => {
         const key = (i + 1).toString(16).padStart(64, '0');
         return { id: 1_000 + i, key, name: 'x', address: `127.0.0.1:${port}` };
       });

@@ -443,7 +443,7 @@ describe('joining', () => {
     async (seed) => {
       const to = {
         groupId: new Uint8Array(16).fill(1),
-        name: 'Lake',
+        groupName: 'Lake',
         bearerInvite: ticketBy(founder),
       };
       await controller.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
@@ -454,7 +454,7 @@ describe('joining', () => {
 
   test('lists the group under the name in the invite', async () => {
     const group = new Uint8Array(16).fill(1);
-    const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
+    const to = { groupId: group, groupName: 'Old friends', seeds: [form.seed] };
     const inviteLink = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
     const card = { name: 'Old friends', crossDeviceId: '01'.repeat(16), problem: null };
@@ -462,10 +462,14 @@ describe('joining', () => {
   });
 
   test('shows the inviter, and notifies on admission', async () => {
-    const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
+    const to = {
+      groupId: new Uint8Array(16).fill(1),
+      groupName: 'Old friends',
+      inviterName: 'Ben',
+    };
     const inviteLink = formatInvite({ ...to, seeds: [form.seed], bearerInvite: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', inviteLink });
-    const invited = { by: 'Ben', to: 'Old friends' };
+    const invited = { inviterName: 'Ben', groupName: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', hint: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
     fakePeer.emit({ kind: 'error', error: blocked });
@@ -489,7 +493,11 @@ describe('joining', () => {
   });
 
   test('keeps the name in the invite while the log has members but no name yet', async () => {
-    const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
+    const to = {
+      groupId: new Uint8Array(16).fill(1),
+      groupName: 'Old friends',
+      seeds: [form.seed],
+    };
     const inviteLink = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
@@ -532,7 +540,7 @@ describe('joining', () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = {
       groupId: new Uint8Array(16).fill(1),
-      name: '',
+      groupName: '',
       seeds,
       bearerInvite: ticketBy(founder),
     };
@@ -618,7 +626,7 @@ describe('joining', () => {
   });
 
   describe('with early messages', () => {
-    const to = { groupId: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
+    const to = { groupId: Buffer.alloc(16, 0xaa), groupName: '', seeds: [form.seed] };
     const invited = {
       ...form,
       seed: '',
@@ -670,7 +678,7 @@ describe('joining', () => {
   });
 
   test('resumes only the newest invite to a group', async () => {
-    const to = { groupId: Buffer.alloc(16, 0xaa), name: '' };
+    const to = { groupId: Buffer.alloc(16, 0xaa), groupName: '' };
     const [old, newer] = ['old:1', 'new:1'].map((seed) =>
       formatInvite({ ...to, seeds: [seed], bearerInvite: ticketBy(founder) }),
     );
@@ -710,7 +718,7 @@ describe('joining', () => {
   });
 
   test("an invite to one of the user's groups selects it, unless the membership has ended", async () => {
-    const to = { groupId: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
+    const to = { groupId: Buffer.alloc(16, 0xaa), groupName: '', seeds: ['h:1'] };
     const link = formatInvite({ ...to, bearerInvite: ticketBy(founder) });
     const group = 'aa'.repeat(16);
     know({ origin: group });

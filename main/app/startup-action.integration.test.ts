@@ -171,7 +171,7 @@ describe('an invite on the clipboard', () => {
   const invitation = formatInvite({
     groupId: new Uint8Array(16).fill(1),
     bearerInvite: ticketBy(founder),
-    name: 'Lake weekend',
+    groupName: 'Lake weekend',
     seeds: ['1:10.0.0.1:6001'],
   });
 

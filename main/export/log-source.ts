@@ -6,7 +6,7 @@ import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import {
   firstDeviceOf,
-  type Member,
+  type PeerInfo,
   type MemberDevice,
   type PeerKey,
   type PersonKey,
@@ -95,7 +95,7 @@ class DirectoryFromLog {
   readonly #roster: Roster;
   readonly #topics: TopicDirectory;
   readonly #info: GroupInfo;
-  readonly #members = new Map<string, Member>();
+  readonly #members = new Map<string, PeerInfo>();
   readonly #pendingNames = new Map<PersonKey, string>();
 
   constructor({ origin, roots }: GroupIdentity) {

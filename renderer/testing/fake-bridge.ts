@@ -97,8 +97,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     files: {},
     invite: ok({
       groupId: 'c0ffee00c0ffee00',
-      name: 'Lake weekend',
-      by: 'Ben',
+      groupName: 'Lake weekend',
+      inviterName: 'Ben',
       seeds: ['192.168.1.20:6001'],
       existingGroup: null,
     }),

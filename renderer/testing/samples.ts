@@ -15,7 +15,7 @@ import type {
 import type {
   SafetyNumber,
   InviteView,
-  Member,
+  PeerInfo,
   PeerId,
   RemotePeerStatus,
 } from '../../shared/model.ts';
@@ -33,7 +33,7 @@ export function keyOf(id: PeerId): string {
   return id.toString(16).padStart(2, '0').repeat(32);
 }
 
-export function member(id: PeerId): Member {
+export function member(id: PeerId): PeerInfo {
   const name = NAMES[(id - 1) % NAMES.length] ?? '';
   return { id, key: keyOf(id), name, address: `192.168.1.${id + 10}:6001` };
 }

@@ -132,15 +132,15 @@ function joining(joinFailure: JoinFailureCause, more: Pick<JoiningPhase, 'invite
 }
 
 /** A user invited over the internet while no member is online. */
-function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
-  const invited = { by, to: 'Lake weekend' };
+function waitingFor(inviterName: string, card: Partial<GroupCard> = {}): Scene {
+  const invited = { inviterName, groupName: 'Lake weekend' };
   const phase = {
     kind: 'joining',
     joinLabel: FAR,
     hint: t.errors.noAnswerOverInternet,
     invited,
   } as const;
-  const groups = [groupCard({ name: invited.to, phase: 'joining', ...card })];
+  const groups = [groupCard({ name: invited.groupName, phase: 'joining', ...card })];
   return { app: appView({ groups }), snapshot: snapshot({ status: null, phase }) };
 }
 
@@ -537,8 +537,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     app: firstView({ inviteLink: inviteView().link ?? '', isFromClipboard: true }),
     invite: ok({
       groupId: 'c0ffee',
-      name: 'Lake weekend',
-      by: 'Ben',
+      groupName: 'Lake weekend',
+      inviterName: 'Ben',
       seeds: [FAR],
       existingGroup: null,
     }),
@@ -584,7 +584,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     hasTray: false,
   }),
   'joining-by-mail': () => {
-    const invited = { by: 'Ben', to: 'Lake weekend' };
+    const invited = { inviterName: 'Ben', groupName: 'Lake weekend' };
     const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
     const preview = { description: 'Two days at the lake, in June.', pins };
     const phase = { kind: 'joining', joinLabel: FAR, hint: null, mail: 'posted' } as const;
@@ -608,8 +608,10 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'alone-written': () => talk(6, { status: status({ members: [member(1)] }) }),
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
-  'joining-near': () => joining('silent', { invited: { by: 'Ben', to: 'Lake weekend' } }),
-  'joining-too-far': () => joining('own-address', { invited: { by: 'Ben', to: 'Lake weekend' } }),
+  'joining-near': () =>
+    joining('silent', { invited: { inviterName: 'Ben', groupName: 'Lake weekend' } }),
+  'joining-too-far': () =>
+    joining('own-address', { invited: { inviterName: 'Ben', groupName: 'Lake weekend' } }),
   'joining-strangers': () => joining('other-group'),
   'turned-away': () => {
     const turnedAway = ['Mia', 'Maximilian'].map(

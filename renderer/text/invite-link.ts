@@ -25,7 +25,7 @@ export function invitationWith(
   download: string | null,
   isForPhones = isMailLink(link),
 ): string {
-  const [group, isLanOnly] = [parseLink(link)?.name ?? '', isLanOnlyLink(link)];
+  const [group, isLanOnly] = [parseLink(link)?.groupName ?? '', isLanOnlyLink(link)];
   const sentence = isSiteLink(link)
     ? t.invite.toOpen(group, isLanOnly, isForPhones)
     : t.invite.toPaste(group, isLanOnly, download);

@@ -28,7 +28,7 @@ export class JsonSplitter {
   #isAfterString = false;
   #expectsKey = false;
   #hasEnded = false;
-  /** The key or wanted value being read: its text in earlier chunks, and its depth. */
+  /** The token being captured; `before` is its text from earlier chunks. */
   #capture: { readonly isKey: boolean; readonly depth: number; before: string } | null = null;
 
   /** `isWanted` selects the values to extract, by path. Only strings, objects and arrays can be selected. */

@@ -26,9 +26,9 @@ export interface InviteLinkFields {
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
   readonly encodedInvite: string;
-  /** The group's name when the link was made, and its maker's. Neither is authenticated. */
-  readonly name: string;
-  readonly by: string;
+  /** The names when the link was made. Neither is authenticated. */
+  readonly groupName: string;
+  readonly inviterName: string;
   readonly people: InvitePeople | null;
   /** `[ID:]HOST:PORT`, not validated. */
   readonly seeds: readonly string[];
@@ -87,7 +87,6 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLinkFields, stri
   if (!INVITE_FIELDS[kind].form.test(encodedInvite) || otherInvites.length > 0) {
     return err('the secret in the invite link is damaged or missing');
   }
-  const [name, by] = [nameIn(fields.get('name')), nameIn(fields.get('by'))];
   const origin = fields.get('origin') ?? '';
   const link = `lockstep://${kind}?${query}`;
   return ok({
@@ -95,8 +94,8 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLinkFields, stri
     groupId: group,
     origin: GROUP.test(origin) ? origin : null,
     encodedInvite,
-    name,
-    by,
+    groupName: nameIn(fields.get('name')),
+    inviterName: nameIn(fields.get('by')),
     people: kind === 'join' ? parseInvitePeople(fields.get('people') ?? '') : null,
     seeds: fields.getAll('seed'),
     relays: fields.getAll('relay'),

@@ -291,9 +291,9 @@ export interface InviteLinkInfo {
   /** Hex. */
   readonly groupId: string;
   /** The group's name according to the link; may be empty. */
-  readonly name: string;
+  readonly groupName: string;
   /** The inviter's name according to the link; may be empty. */
-  readonly by: string;
+  readonly inviterName: string;
   readonly people?: InvitePeople;
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
@@ -309,13 +309,10 @@ export type GroupPhase =
       /** The peer is dialling a seed address; `hint` tells the user what does not respond. The user can cancel. */
       readonly kind: 'joining';
       readonly joinLabel: string;
-      /**
-       * The inviter and the group name from the invite, each possibly empty. It expires at `until`, or never if that is
-       * 0.
-       */
+      /** From the invite link; the names may be empty. The invite expires at `until`, or never if that is 0. */
       readonly invited?: {
-        readonly by: string;
-        readonly to: string;
+        readonly inviterName: string;
+        readonly groupName: string;
         readonly until?: number;
         readonly people?: InvitePeople;
       };

@@ -4,7 +4,7 @@
  *
  *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads
  */
-import { type Member, type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
+import { type PeerInfo, type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
 import {
   type PendingReads,
   readPendingReads,
@@ -93,12 +93,12 @@ export interface Welcome {
   readonly credentials: Uint8Array;
   /** If false, the letter has no entries, and its messages are the membership records and the newest messages. */
   readonly hasHistory: boolean;
-  readonly members: readonly Member[];
+  readonly members: readonly PeerInfo[];
 }
 
 export interface Letter {
   readonly groupId: Uint8Array;
-  readonly sender: Member;
+  readonly sender: PeerInfo;
   readonly sentAt: number;
   /** The devices that the letter is sealed for, as {@link shortKeyOf} numbers. */
   readonly recipients: readonly number[];

@@ -72,7 +72,7 @@ export function selectMail(
     if (next.item.kind === 'message' || !tryReserve(next, space.bytes)) break;
     to++;
   }
-  // Reduced pictures are skipped: they exceed the budget for repeats, and would block the older messages.
+  // Reduced pictures are skipped: they exceed the retransmission budget, and would block the older messages.
   const repeats = messages.filter(
     ({ item, urgency }) => urgency === 'repeat' && recordTypeOf(item.body) !== REDUCED_PICTURE,
   );

@@ -4,10 +4,10 @@
  * the network layer.
  */
 import type { Entry, Epoch, Message, MessageId, PeerId, Position, Seq } from './types.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** A voter set as sent in election frames: only ids and keys. */
-export type VoterIds = readonly Pick<Member, 'id' | 'key'>[];
+export type VoterIds = readonly Pick<PeerInfo, 'id' | 'key'>[];
 
 /**
  * Summary of a peer's log for a candidate: last position, commit index and active voter sets (one, or two during joint
@@ -200,7 +200,7 @@ export interface Entries {
 /** A non-voter asks to become a voter, or a voter reports a new name or address. */
 export interface Join {
   readonly kind: 'join';
-  readonly member: Member;
+  readonly member: PeerInfo;
 }
 
 /** The leader's refusal of a JOIN: the id is bound to another key. */
@@ -217,7 +217,7 @@ export interface Leave {
 /** Names and last known addresses of other peers, sent on a new connection. An address may be empty. */
 export interface Addresses {
   readonly kind: 'addresses';
-  readonly members: readonly Member[];
+  readonly members: readonly PeerInfo[];
 }
 
 export type ProtocolFrame =

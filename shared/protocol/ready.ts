@@ -7,7 +7,7 @@
  * write, so `sends` may always go out at once; frames to one peer keep their order. `wakeAt` is the time of the next
  * `tick`.
  */
-import type { Member, ReplicaStatus } from '../model.ts';
+import type { PeerInfo, ReplicaStatus } from '../model.ts';
 import type { ProtocolConfig } from './config.ts';
 import type { ProtocolFrame } from './frames.ts';
 import type { RoleState } from './roles.ts';
@@ -38,7 +38,7 @@ export interface ConnectedPeer {
 
 /** A non-voting member, as declared by its record in the log. */
 export interface Learner {
-  readonly member: Member;
+  readonly member: PeerInfo;
   /** The record is final, which binds the id to the key. No two final learners have the same id. */
   readonly isFinal: boolean;
 }
@@ -60,7 +60,7 @@ export type MailInput =
   /** Messages in any order; each ends up ordered, pending or `detached`, unless this peer has it already. */
   | { readonly kind: 'messages'; readonly messages: readonly Message[] }
   /** Names and addresses, as in ADDRESSES. */
-  | { readonly kind: 'members'; readonly members: readonly Member[] }
+  | { readonly kind: 'members'; readonly members: readonly PeerInfo[] }
   | Checkpoint
   /** The host has finished its first read of the mailbox; see `ReplicaStart.awaitsMail`. */
   | { readonly kind: 'read' };
@@ -115,7 +115,7 @@ export type Input =
 
 /** The persistent record of a peer: identity, last address and highest reported promise. */
 export interface KnownPeer {
-  readonly member: Member;
+  readonly member: PeerInfo;
   /** The peer has been in a final voter set, so its id is permanently bound to its key. */
   readonly bound: boolean;
   readonly promised: Epoch;
@@ -212,7 +212,7 @@ export interface Ready {
   /** The new status if a visible part of it changed (role, leader, members …); otherwise null. */
   readonly status: ReplicaStatus | null;
   /** The peers to dial, excluding this one; null if unchanged. */
-  readonly addresses: readonly Member[] | null;
+  readonly addresses: readonly PeerInfo[] | null;
   /** Monotonic time at which to `tick` at the latest, milliseconds. */
   readonly wakeAt: number;
 }
@@ -243,7 +243,7 @@ export interface DurableState {
 
 /** Constructor arguments of a replica. */
 export interface ReplicaStart {
-  readonly self: Member;
+  readonly self: PeerInfo;
   /** Identifies this process; a 32-bit number that differs at every start. */
   readonly nonce: number;
   /** Seed of the core's jitter and of the ids of its own entries. */

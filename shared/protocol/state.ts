@@ -4,7 +4,7 @@
  * Each part of the state is owned by one file, which alone changes it through named functions. All other files see it
  * as readonly.
  */
-import { type Member, TIME_MAX } from '../model.ts';
+import { type PeerInfo, TIME_MAX } from '../model.ts';
 import { assert } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
 import type { ProtocolConfig } from './config.ts';
@@ -113,7 +113,7 @@ export class ReplicaState {
   /** divergence.ts: this peer's history differs from a quorum's, and it no longer participates. */
   readonly hasDiverged: boolean = false;
   /** membership.ts: the id, key, name and address of this peer. */
-  readonly self: Member;
+  readonly self: PeerInfo;
 
   readonly mail: ReadonlyPart<ReplicaMailState>;
   readonly membership: ReadonlyPart<MembershipState>;
@@ -228,7 +228,7 @@ export function activeVoterSets(s: ReplicaState): readonly VoterSet[] {
 }
 
 /** True if (id, key) is in the voter set. */
-export function isInVoterSet(voterSet: VoterIds, who: Pick<Member, 'id' | 'key'>): boolean {
+export function isInVoterSet(voterSet: VoterIds, who: Pick<PeerInfo, 'id' | 'key'>): boolean {
   return voterSet.some((member) => member.id === who.id && member.key === who.key);
 }
 
@@ -247,7 +247,7 @@ export function hasHistory({ log }: ReplicaState): boolean {
 }
 
 /** True if the peer using `member.id` has the member's key and has not diverged. */
-export function hasKeyOf(s: ReplicaState, member: Pick<Member, 'id' | 'key'>): boolean {
+export function hasKeyOf(s: ReplicaState, member: Pick<PeerInfo, 'id' | 'key'>): boolean {
   if (member.id === s.self.id) return member.key === s.self.key;
   const peer = s.peers.get(member.id);
   return peer !== undefined && !peer.diverged && peer.key === member.key;

@@ -1,6 +1,6 @@
 /** Derives a replica's public status, as plain data, from its state on demand. */
 import type {
-  Member,
+  PeerInfo,
   MemberDevice,
   RemotePeerStatus,
   ReplicaStatus,
@@ -103,7 +103,7 @@ function remoteStatusOf(peer: PeerState, now: number): RemotePeerStatus {
 /** All known peers, learners and current voters, each under its current id. */
 function membersOf(s: ReplicaState): readonly MemberDevice[] {
   const voters = newestVoterSet(s)?.voters ?? [];
-  const members = new Map<PeerKey, Member>([[s.self.key, s.self]]);
+  const members = new Map<PeerKey, PeerInfo>([[s.self.key, s.self]]);
   for (const { member } of s.learners.values()) {
     if (member.key !== s.self.key) members.set(member.key, member);
   }

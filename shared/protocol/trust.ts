@@ -14,7 +14,7 @@ import {
   wallTimeOf,
 } from './state.ts';
 import { EPOCH_ZERO, type Epoch, type PeerId, type PeerKey, compareEpochs } from './types.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** An epoch number that honest elections never reach. See {@link isPlausibleEpoch} for higher ones. */
 const EPOCHS_MAX = 2 ** 32;
@@ -44,12 +44,12 @@ function isInEveryQuorum(s: ReplicaState): boolean {
 }
 
 /** True if the peer is known as a current or former voter. With an empty log, true for every peer. */
-export function isKnownVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boolean {
+export function isKnownVoter(s: ReplicaState, peer: Pick<PeerInfo, 'id' | 'key'>): boolean {
   return s.log.voterSets.length === 0 || wasVoter(s, peer);
 }
 
 /** The peer is, or was, in a voter set known here or reported by a voter that is still a member. */
-export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boolean {
+export function wasVoter(s: ReplicaState, peer: Pick<PeerInfo, 'id' | 'key'>): boolean {
   const known = s.knownPeers.get(peer.key);
   if (known?.bound === true && known.member.id === peer.id) return true;
   if (s.log.voterSets.some(({ voters }) => isInVoterSet(voters, peer))) return true;

@@ -2,7 +2,7 @@
  * The protocol's core data types (member, epoch, message, entry) and their ordering. Values are immutable. Payloads and
  * hashes are bytes, so nothing here depends on a text encoding; the UI-facing types are in shared/model.ts.
  */
-import type { Member, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
+import type { PeerInfo, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
 export type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
@@ -89,7 +89,7 @@ export type ChainHash = (
 export interface VoterSet {
   readonly seq: Seq;
   /** Ascending by id, never empty. */
-  readonly voters: readonly Member[];
+  readonly voters: readonly PeerInfo[];
 }
 
 /** Byte-wise equality. */

@@ -1,5 +1,5 @@
 /** The state that follows from the records about learners (learner.ts). */
-import type { Member, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
+import type { PeerInfo, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
 import type { Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
@@ -83,7 +83,7 @@ export class LearnerDirectory {
   }
 
   /** The learner's entry from its newest record; null if the key is not a learner's. */
-  memberOf(key: PeerKey): Member | null {
+  memberOf(key: PeerKey): PeerInfo | null {
     const rights = this.#roster();
     let newest = this.#final.get(key);
     for (const statement of this.#pending.values()) {

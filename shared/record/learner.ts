@@ -7,11 +7,11 @@
 import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readMember, writeMember } from '../protocol/wire/entry-codec.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** Says whether a member is a learner, and under which id. */
 export interface LearnerStatement {
-  readonly member: Member;
+  readonly member: PeerInfo;
   readonly isLearner: boolean;
 }
 

@@ -5,7 +5,7 @@
  *     mailbox key   member · Nostr key 32 · X25519 key 32 · signature of the member 64; empty to withdraw the author's keys
  *     checkpoint    seq 8 · hash 32
  */
-import type { Member, Seq } from '../model.ts';
+import type { PeerInfo, Seq } from '../model.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { HASH_BYTES, readMember, readText, writeMember } from '../protocol/wire/entry-codec.ts';
@@ -25,7 +25,7 @@ export interface RelayChoice {
 /** The public keys with which one device sends and receives mail. They are made for one group. */
 export interface MailKeys {
   /** The device, with its id and name at the time of signing. The address is empty. */
-  readonly member: Member;
+  readonly member: PeerInfo;
   /** BIP-340 key that signs its Nostr events, hex. */
   readonly nostr: string;
   /** X25519 key, hex. */

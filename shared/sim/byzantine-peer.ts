@@ -3,7 +3,7 @@
  * kind: mutated, replayed and fabricated. All of them pass the recipient's decoder. It receives no votes, so it never
  * wins an election.
  */
-import { type Member, PEER_ID_MAX } from '../model.ts';
+import { type PeerInfo, PEER_ID_MAX } from '../model.ts';
 import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../protocol/frames.ts';
 import type { Inspection } from '../protocol/ready.ts';
 import {
@@ -41,7 +41,7 @@ const chainHash = cheapChainHash(32);
 
 /** What the Byzantine peer knows when it fabricates a frame. */
 interface Knowledge {
-  readonly self: Member;
+  readonly self: PeerInfo;
   readonly inspection: Inspection;
   readonly isVoter: boolean;
   /** The ids of all other peers. */
@@ -333,7 +333,7 @@ class FieldFuzzer {
     return { seq, epoch: own !== undefined && this.random.chance(0.7) ? own : this.epoch() };
   }
 
-  member(): Member {
+  member(): PeerInfo {
     const { random } = this;
     const { self, inspection } = this.knowledge;
     const known = inspection.voterSets.at(-1)?.voters ?? [];
@@ -342,7 +342,7 @@ class FieldFuzzer {
     return random.chance(0.5) ? { ...other, id: this.id() } : { ...other, key };
   }
 
-  voters(): readonly Member[] {
+  voters(): readonly PeerInfo[] {
     const { self, inspection } = this.knowledge;
     const voterSet = this.subsetOf([...(inspection.voterSets.at(-1)?.voters ?? []), this.member()]);
     const byId = new Map(

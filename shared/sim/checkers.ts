@@ -23,7 +23,7 @@ import type { SimDepartures } from './departures.ts';
 import { type Disk, membersOf } from './disk.ts';
 import type { Host } from './host.ts';
 import { violated } from './violation.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** A message submitted by a simulated user. */
 export interface SubmittedMessage {
@@ -119,7 +119,7 @@ export class Checkers {
   }
 
   /** A member as listed in the first voter set. */
-  founding(key: PeerKey): Member | undefined {
+  founding(key: PeerKey): PeerInfo | undefined {
     return membersOf(this.canonical[0] as Entry).find((member) => member.key === key);
   }
 
@@ -129,12 +129,12 @@ export class Checkers {
   }
 
   /** True if a final voter set has bound this id to this key. */
-  isBoundTo({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
+  isBoundTo({ id, key }: Pick<PeerInfo, 'id' | 'key'>): boolean {
     return this.#keyById.get(id) === key;
   }
 
   /** A final voter set has bound this id to another key. */
-  isTaken({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
+  isTaken({ id, key }: Pick<PeerInfo, 'id' | 'key'>): boolean {
     return (this.#keyById.get(id) ?? key) !== key;
   }
 
@@ -258,7 +258,7 @@ export class Checkers {
     this.#lostDisks.set(self.key, disk);
   }
 
-  #hasStored(member: Member, entry: Entry): boolean {
+  #hasStored(member: PeerInfo, entry: Entry): boolean {
     if (this.#removed.has(member.key)) return false;
     const lost = this.#lostDisks.get(member.key)?.log[entry.seq - 1];
     if (lost !== undefined && bytesEqual(lost.hash, entry.hash)) return true;
@@ -506,7 +506,10 @@ export class Checkers {
 }
 
 /** Reference implementation of the quorum definition. */
-export function isQuorum(members: readonly Member[], has: (member: Member) => boolean): boolean {
+export function isQuorum(
+  members: readonly PeerInfo[],
+  has: (member: PeerInfo) => boolean,
+): boolean {
   const matching = members.filter(has);
   if (matching.length * 2 !== members.length) return matching.length * 2 > members.length;
   const highest = Math.max(...members.map(({ id }) => id));

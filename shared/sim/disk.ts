@@ -22,7 +22,7 @@ import {
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import { violated } from './violation.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** One peer's durable state. */
 export class Disk {
@@ -250,10 +250,10 @@ export class Disk {
   }
 }
 
-const voterSetCache = new WeakMap<Uint8Array, readonly Member[]>();
+const voterSetCache = new WeakMap<Uint8Array, readonly PeerInfo[]>();
 
 /** The members in the body of a `voters` entry. */
-export function membersOf(entry: Entry): readonly Member[] {
+export function membersOf(entry: Entry): readonly PeerInfo[] {
   const cached = voterSetCache.get(entry.body);
   if (cached !== undefined) return cached;
   const decoded = decodeVoters(entry.body);

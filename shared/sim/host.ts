@@ -13,7 +13,7 @@ import type { SimDeparture } from './departures.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
 import { ForkDetector } from './fork-detection.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** An item in the event queue. */
 export interface Actor extends Timed {
@@ -65,14 +65,14 @@ export class Host {
   readonly id: PeerId;
   readonly random: Random;
   readonly timers: HostTimers;
-  self: Member;
+  self: PeerInfo;
   disk: Disk;
   folder: FolderKind = 'own';
   isLearner = false;
   /** Set if the host is Byzantine. */
   liar: ByzantinePeer | null = null;
   /** The original data folder, set aside while the host runs on another. */
-  ownFolder: { readonly disk: Disk; readonly self: Member } | null = null;
+  ownFolder: { readonly disk: Disk; readonly self: PeerInfo } | null = null;
   /** Copy of the data folder taken earlier. */
   snapshot: Disk | null = null;
 
@@ -119,7 +119,7 @@ export class Host {
   /** Those voter sets as of the last `Ready` that advanced the commit index. */
   voterSetsAtCommit: readonly VoterSet[] = [];
 
-  constructor(index: number, self: Member, parts: Pick<Host, 'disk' | 'random' | 'timers'>) {
+  constructor(index: number, self: PeerInfo, parts: Pick<Host, 'disk' | 'random' | 'timers'>) {
     this.index = index;
     this.id = self.id;
     this.self = self;

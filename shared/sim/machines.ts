@@ -50,7 +50,7 @@ import {
 import { type FrameObserver, SimNetwork, type NetworkBehaviour } from './network.ts';
 import type { SimOptions } from './options.ts';
 import { violated } from './violation.ts';
-import type { Member } from '../model.ts';
+import type { PeerInfo } from '../model.ts';
 
 /** Wall clock at the start of a run. */
 const WALL_START = 1_800_000_000_000;
@@ -201,7 +201,7 @@ export abstract class SimCluster {
   }
 
   /** Adds a stopped host with an empty disk and, optionally, an existing identity. */
-  addHost(id: PeerId, self: Member = memberFor(id, this.hosts.length)): Host {
+  addHost(id: PeerId, self: PeerInfo = memberFor(id, this.hosts.length)): Host {
     const index = this.hosts.length;
     const host: Host = new Host(index, self, {
       disk: new Disk(this.groupHash),
@@ -668,7 +668,7 @@ function readText(body: Uint8Array): string {
 }
 
 /** A host's identity; `variant` distinguishes keys under one id. */
-export function memberFor(id: PeerId, variant: number): Member {
+export function memberFor(id: PeerId, variant: number): PeerInfo {
   const key = `${hexOf(id)}${hexOf(variant)}`.padEnd(64, '0');
   return { id, key, name: `peer ${id}`, address: `host${variant}:7000` };
 }

@@ -21,7 +21,7 @@ export const MEMBER_JSON_NAMES = {
 
 const PICTURE_JSON_NAMES = { isDownloaded: 'isHere' } as const;
 
-/** As much of the published shape as the translation needs. */
+/** The parts of the JSON status whose fields are renamed here. */
 export interface StatusJson {
   readonly members: readonly { readonly picture?: object }[];
   readonly picture?: object;

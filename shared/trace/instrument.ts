@@ -2,7 +2,7 @@
  * Translates the protocol core's inputs and outputs into trace events. A traced host calls these functions at each
  * step; they do not affect the protocol.
  */
-import type { Member, ReplicaStatus } from '../model.ts';
+import type { PeerInfo, ReplicaStatus } from '../model.ts';
 import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
 import type { Entry, Epoch, Message } from '../protocol/types.ts';
@@ -23,7 +23,7 @@ export type PayloadTextReader = (body: Uint8Array) => string;
 
 /** The event for a process start. */
 export function traceStart(
-  self: Member,
+  self: PeerInfo,
   stored: { readonly log: readonly Entry[] } & Pick<DurableState, 'commitIndex' | 'pending'>,
   read: PayloadTextReader,
 ): PeerTraceEvent {

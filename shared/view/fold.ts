@@ -336,6 +336,7 @@ function withRow(
   entry: PersonEntry,
   content: RowContent & Pick<Row, 'topic'>,
 ): FoldResult {
+  // The view corrects the time when it stores the row (written-at.ts).
   const { author, id, sentAt: writtenAt, seq } = entry;
   const rowIndex = state.rowCount + 1;
   const row: Row = {

@@ -87,7 +87,7 @@ export function devices(): FuzzTarget {
         groupId: group,
         bearerInvite,
         person,
-        name: 'Käse',
+        groupName: 'Käse',
         seeds: ['1:127.0.0.1:6001'],
       }),
     ),

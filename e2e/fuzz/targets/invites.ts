@@ -11,7 +11,11 @@ import {
 } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
-const invitation = { groupId: testGroup.id, bearerInvite: ticketBy(founder), name: 'Käse & Wein' };
+const invitation = {
+  groupId: testGroup.id,
+  bearerInvite: ticketBy(founder),
+  groupName: 'Käse & Wein',
+};
 
 export const validLinks = [
   formatInvite({ ...invitation, seeds: ['1:127.0.0.1:6001'] }),

@@ -72,7 +72,7 @@ function invitationOf(input: FuzzInput[number]): ParsedInviteLink {
   return {
     groupId: group,
     bearerInvite: { invite: { ...invite, signature }, privateKey },
-    name: ['', 'Käse & Wein', "Ada's (old) *friends*!", '100 % =3D'][name % 4] ?? '',
+    groupName: ['', 'Käse & Wein', "Ada's (old) *friends*!", '100 % =3D'][name % 4] ?? '',
     seeds: [`${a + 1}:10.${b}.${c}.1:${6000 + a}`, `1:[fd00::${c + 1}]:6001`],
   };
 }

@@ -1,5 +1,5 @@
 /** Display names of the members, by peer id and by public key, sanitised for the terminal. */
-import type { DeviceOrPersonKey, Member, MemberDevice, PeerId } from '../../../shared/model.ts';
+import type { DeviceOrPersonKey, PeerInfo, MemberDevice, PeerId } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
@@ -14,12 +14,12 @@ export class TerminalNames {
   }
 
   /** Adds unknown members only: the names in a voter set entry may be outdated. */
-  addMissing(voters: readonly Member[]): void {
+  addMissing(voters: readonly PeerInfo[]): void {
     this.#set(voters.filter(({ key }) => !this.#ids.has(key)));
   }
 
   /** Records the name of an unknown key. A mailbox batch delivers a new member's messages before the status that lists the member. */
-  introduce({ key, name }: Pick<Member, 'key' | 'name'>): void {
+  introduce({ key, name }: Pick<PeerInfo, 'key' | 'name'>): void {
     if (!this.#names.has(key)) this.#names.set(key, name);
   }
 
@@ -41,7 +41,7 @@ export class TerminalNames {
     return this.#ids.get(key);
   }
 
-  #set(members: readonly Member[]): void {
+  #set(members: readonly PeerInfo[]): void {
     for (const { id, key, name } of members) {
       this.#names.set(id, name).set(key, name);
       this.#ids.set(key, id);

@@ -32,7 +32,7 @@ test('of the devices that a pasted link names, the last 16 are kept', () => {
     groupId: testGroup.id,
     bearerInvite,
     person: founder.publicKey,
-    name: '',
+    groupName: '',
     seeds: ['1:127.0.0.1:6001'],
   });
   const via = Array.from({ length: 17 }, (_, i) => String(i).padStart(64, '0'));

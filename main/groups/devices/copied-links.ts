@@ -43,11 +43,16 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
   return copiedLinksIn(pasted).flatMap((text) => {
     const parsed = parseDeviceLink(text);
     if (!parsed.ok) return [];
-    const { by = name, groupId } = parsed.value;
+    const { inviterName = name, groupId } = parsed.value;
     const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
       -OFFERED_BY_MAX,
     );
-    return { group: hexOf(groupId), invite: formatInvite(parsed.value), name: by, offeredBy };
+    return {
+      group: hexOf(groupId),
+      invite: formatInvite(parsed.value),
+      name: inviterName,
+      offeredBy,
+    };
   });
 }
 

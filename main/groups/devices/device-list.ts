@@ -37,8 +37,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       awaited: awaited.filter((invited) => invited === id).length,
       descendants: descendantsOf(id, all).filter((descendant) => ids.has(descendant)),
       isVouched: known?.isVouched === true || ancestors.includes(id),
-      openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
-        .length,
+      openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitesOf(member.key)).length,
     };
   };
   const others = [...ids].map(rowOf).sort((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0));

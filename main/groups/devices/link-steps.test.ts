@@ -13,7 +13,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 const link = {
   groupId: new Uint8Array(16),
   bearerInvite: ticketBy(founder),
-  name: '',
+  groupName: '',
   seeds: ['1:127.0.0.1:6001'],
 };
 const device = { id: '1'.repeat(32), name: 'Phone', kind: 'phone' } as const;

@@ -111,7 +111,9 @@ export class PairingInitiator {
     if (!made.ok) return made;
     const parsed = parseInviteAllowingNoSeeds(made.value.link ?? '');
     if (!parsed.ok) return notReady(parsed.error);
-    return ok(pairingLinkOf(formatInvite({ ...parsed.value, name: '', by: '', relays })));
+    return ok(
+      pairingLinkOf(formatInvite({ ...parsed.value, groupName: '', inviterName: '', relays })),
+    );
   }
 
   #onNote(note: DeviceNote, author: PeerKey): void {

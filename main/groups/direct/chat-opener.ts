@@ -82,8 +82,8 @@ export async function joinChat(
   const name = personNameOf(person, carrier.status);
   const invite = formatInvite({
     ...parsed.value,
-    name,
-    by: name,
+    groupName: name,
+    inviterName: name,
     ...(hasOptedOut && { relays: [] }),
   });
   const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];

@@ -201,7 +201,10 @@ export class GroupOpener implements OpenerState {
       (event) => this.#onPeerEvent(attempt, event),
       // The invite supplies the group's name until the log's first entries have arrived.
       (status) =>
-        amendStatus({ ...status, groupName: status.groupName || (target.parsedLink?.name ?? '') }),
+        amendStatus({
+          ...status,
+          groupName: status.groupName || (target.parsedLink?.groupName ?? ''),
+        }),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;

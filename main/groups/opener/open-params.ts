@@ -118,12 +118,12 @@ export function inviteSummary({
   parsedLink,
   inviteLink,
 }: JoinTarget): NonNullable<JoiningPhase['invited']> {
-  if (parsedLink === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, bearerInvite } = parsedLink;
+  if (parsedLink === null) return { inviterName: '', groupName: '', until: 0 };
+  const { inviterName = '', groupName, people, bearerInvite } = parsedLink;
   // The maker of a device link is the user.
   return {
-    by: hasDeviceInvite(inviteLink) ? '' : by,
-    to: name,
+    inviterName: hasDeviceInvite(inviteLink) ? '' : inviterName,
+    groupName,
     ...(people && { people }),
     until: bearerInvite.invite.until,
   };

@@ -6,6 +6,6 @@ import { expect, test } from 'vitest';
 test('an invite names its inviter, and a link for a device names none', async () => {
   const { peer } = await startPeer(1, { name: 'Ben' });
   const { link } = valueOf(await peer.devices.makeInvite({ kind: 'link' }));
-  expect(inviteSummary(joinTargetOf({ inviteLink: await linkOf(peer) })).by).toBe('Ben');
-  expect(inviteSummary(joinTargetOf({ inviteLink: link, isDevice: true })).by).toBe('');
+  expect(inviteSummary(joinTargetOf({ inviteLink: await linkOf(peer) })).inviterName).toBe('Ben');
+  expect(inviteSummary(joinTargetOf({ inviteLink: link, isDevice: true })).inviterName).toBe('');
 });

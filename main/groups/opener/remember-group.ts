@@ -17,7 +17,7 @@ export function rememberGroup(
   const name = params.profile.name ?? selfMemberOf(status)?.name ?? groupSettings?.name ?? '';
   const [profile, now] = [{ id, name, host, port }, wallNow()];
   const known = groupSettings ?? {
-    title: params.target.parsedLink?.name ?? '',
+    title: params.target.parsedLink?.groupName ?? '',
     readTo: null,
     notificationLevel: null,
     people: {},

@@ -44,7 +44,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     settings?.title ??
-    target?.parsedLink?.name ??
+    target?.parsedLink?.groupName ??
     '';
   const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };

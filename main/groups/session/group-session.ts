@@ -173,10 +173,10 @@ export class GroupSession {
    */
   get hasMembershipEnded(): boolean {
     const { lastStatus, groupSettings } = this.#context;
-    const isRemoved = lastStatus !== null && selfMemberOf(lastStatus)?.excluded === true;
+    const isExcluded = lastStatus !== null && selfMemberOf(lastStatus)?.excluded === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isRemoved || groupSettings?.diverged === true;
+    return isRefused || isExcluded || groupSettings?.diverged === true;
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {

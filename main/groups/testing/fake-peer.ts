@@ -137,7 +137,7 @@ export const UNUSED_MAILBOX: Peer['mailbox'] = {
 
 /** The device commands of a peer whose user has one device, and gets no other. */
 export const NO_DEVICES: Peer['devices'] = {
-  invitationsOf: () => [],
+  invitesOf: () => [],
   invites: () => [],
   makeInvite: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no links', fatal: false })),
   retire: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no device', fatal: false })),

@@ -133,12 +133,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { by = '', groupId, name, people, relays, seeds } = parsed.value;
+    const { inviterName = '', groupId, groupName, people, relays, seeds } = parsed.value;
     const existingGroup = this.#deps.manager.findByInvite(link)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
-      name,
-      by,
+      groupName,
+      inviterName,
       seeds,
       existingGroup,
       ...(people && { people }),

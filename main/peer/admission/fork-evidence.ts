@@ -24,7 +24,7 @@ export class ForkEvidence {
   refusalIfForked(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.fork?.former.some((old) => bytesEqual(old.id, remoteGroupId)) === true;
-    // If both sides have forked, the one with the lower group id makes the offer.
+    // If both sides have forked, only the one with the lower group id sends its fork evidence.
     const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
     if (!isFormer && !hasLowerId) return null;
     const message = 'the group has forked without this peer, which may join the fork';

@@ -1,6 +1,6 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
-import { firstDeviceOf, type Member, type PeerError } from '../../../shared/model.ts';
+import { firstDeviceOf, type PeerInfo, type PeerError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
@@ -223,7 +223,7 @@ export class Startup {
   #announceName(): void {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
-    const isSelf = ({ key }: Member): boolean => key === group.self;
+    const isSelf = ({ key }: PeerInfo): boolean => key === group.self;
     const nameInVoterSet = runner.replica?.status().members.find(isSelf)?.name;
     const announcedName =
       directories.profiles.announcedBy(group.self) ??

@@ -158,7 +158,7 @@ export class DeviceCommands {
   }
 
   /** The open invites for other people that a device has made. They end with its retirement. */
-  invitationsOf(device: PeerKey): InviteView[] {
+  invitesOf(device: PeerKey): InviteView[] {
     const { group, membership } = this.#deps;
     return [...group.roster.invites.values()]
       .filter((invite) => invite.maker === device && invite.device === undefined)

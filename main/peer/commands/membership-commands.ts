@@ -234,13 +234,14 @@ export class MembershipCommands {
   inviteLinkOf(bearerInvite: BearerInvite): string | null {
     const [group, listening] = [this.#deps.group.knownGroup, this.#deps.network.listening];
     if (group === null || listening === null) return null;
-    const { groupName: name, id, members, peers } = this.#deps.status.current();
+    const { groupName, id, members, peers } = this.#deps.status.current();
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
       .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
-    const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
+    const inviterName =
+      members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
     const people = roster.direct ? null : peopleIn(members, this.#deps.group.selfPerson);
@@ -249,8 +250,8 @@ export class MembershipCommands {
       origin: group.origin,
       bearerInvite,
       person: this.#deps.group.selfPerson,
-      name,
-      by,
+      groupName,
+      inviterName,
       ...(people && { people }),
       relays,
       seeds: seedsFor(own, others, relays.length > 0),

@@ -1,7 +1,7 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { network } from '#platform/network';
 import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
-import type { Member, PeerError, PeerId } from '../../../shared/model.ts';
+import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { NatTraversalState } from '../../../shared/status/peer.ts';
@@ -86,7 +86,7 @@ export class PeerNetwork {
   }
 
   /** This peer as it appears in a voter set. */
-  get member(): Member {
+  get member(): PeerInfo {
     const { identity, metadata } = this.#deps;
     const { name, selfId } = metadata.current;
     return { id: selfId, key: identity.publicKey, name, address: this.#listening?.address ?? '' };

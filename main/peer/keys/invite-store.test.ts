@@ -20,7 +20,7 @@ function asKept(invites: readonly StoredInvite[]): readonly StoredInvite[] {
   return invites.map(({ groupId, bearerInvite }) => ({
     groupId,
     bearerInvite,
-    name: '',
+    groupName: '',
     seeds: [],
   }));
 }

@@ -66,7 +66,7 @@ async function writeInvite(folder: string, invite: NewInvite): Promise<Result<nu
   const path = files.join(folder, `${origin}${EXTENSION}`);
   try {
     await files.makeSecretFolder(folder);
-    await files.writeAtomically(path, `${formatInvite({ ...invite, name: '', seeds: [] })}\n`);
+    await files.writeAtomically(path, `${formatInvite({ ...invite, groupName: '', seeds: [] })}\n`);
     // Earlier versions name a forked group's file after its id.
     if (groupId !== origin) await forgetInvite(groupId, folder);
     return ok(null);

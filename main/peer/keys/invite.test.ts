@@ -19,7 +19,7 @@ const seeds = ['1:wifi.local:6001', '[::1]:6002'];
 const invitation: ParsedInviteLink = {
   groupId: new Uint8Array(16).fill(1),
   bearerInvite,
-  name: '',
+  groupName: '',
   seeds,
 };
 const link = formatInvite(invitation);
@@ -36,7 +36,7 @@ test('the link format is stable, and round-trips', () => {
 
 test('a link escapes neither spaces nor ports, and names two members beside its relays', () => {
   const relays = ['wss://relay.example:8443', 'ws://127.0.0.1:7000'];
-  const full = { ...invitation, name: 'C++ club 2', relays };
+  const full = { ...invitation, groupName: 'C++ club 2', relays };
   expect(formatInvite(full)).toContain('&name=C%2B%2B+club+2&');
   expect(formatInvite(full)).toContain(
     '&relay=relay.example:8443&relay=ws%3A%2F%2F127.0.0.1:7000&',
@@ -53,7 +53,7 @@ test('a link with relays needs no address', () => {
 
 test('a link says who is in the group, for at most two more versions of its QR code', () => {
   const relays = ['wss://relay.one.example', 'wss://relay.two.example'];
-  const plain = { ...invitation, name: 'Lake weekend', by: 'Ada', relays };
+  const plain = { ...invitation, groupName: 'Lake weekend', inviterName: 'Ada', relays };
   const widthOf = (one: ParsedInviteLink) =>
     encodeQR(invitationPageUrl('https://lockstep.example', formatInvite(one)), 'raw', {
       ecc: 'low',
@@ -136,15 +136,15 @@ test('any invite and seeds round-trip', () => {
 });
 
 test('a link carries the group’s name, unless that is too long', () => {
-  const nameIn = (name: string) => {
-    const parsed = parseInvite(formatInvite({ ...invitation, name }));
-    return parsed.ok ? parsed.value.name : parsed.error;
+  const nameIn = (groupName: string) => {
+    const parsed = parseInvite(formatInvite({ ...invitation, groupName }));
+    return parsed.ok ? parsed.value.groupName : parsed.error;
   };
   expect(nameIn('Käse & Wein, 2. Stock')).toBe('Käse & Wein, 2. Stock');
   expect(nameIn("Ada's (old) *friends*!")).toBe("Ada's (old) *friends*!");
   expect(nameIn('3D printing')).toBe('3D printing');
   expect(nameIn('x'.repeat(65))).toBe('');
-  const by = { ...invitation, name: 'Choir', by: 'Zoë & Ada' };
+  const by = { ...invitation, groupName: 'Choir', inviterName: 'Zoë & Ada' };
   expect(parseInvite(formatInvite(by))).toEqual({ ok: true, value: by });
 });
 

@@ -59,9 +59,9 @@ export interface ParsedInviteLink {
   /** In a device link: the person who made it. The log confirms this later. */
   readonly person?: PersonKey;
   /** The group's name when the link was made, or empty. Not authenticated. */
-  readonly name: string;
-  /** The maker's name. Not authenticated. */
-  readonly by?: string;
+  readonly groupName: string;
+  /** Not authenticated. */
+  readonly inviterName?: string;
   /** The group's id before any fork (`GroupIdentity.origin`), for signing the messages that accompany a join request. Not authenticated. */
   readonly origin?: Uint8Array;
   /** Left out of a device link. */
@@ -194,14 +194,14 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: ParsedInviteLink): string {
-  const { groupId, name, people, seeds, bearerInvite } = invitation;
-  const { by = '', origin = groupId, relays = [] } = invitation;
+  const { groupId, groupName, people, seeds, bearerInvite } = invitation;
+  const { inviterName = '', origin = groupId, relays = [] } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = bearerInvite.invite.device !== undefined;
   const fields = [
     `${isForDevice ? 'ticket' : 'invite'}=${encodeBearerInvite(invitation)}`,
-    ...(name === '' ? [] : [`name=${encodeName(name)}`]),
-    ...(by === '' ? [] : [`by=${encodeName(by)}`]),
+    ...(groupName === '' ? [] : [`name=${encodeName(groupName)}`]),
+    ...(inviterName === '' ? [] : [`by=${encodeName(inviterName)}`]),
     ...(people === undefined || isForDevice
       ? []
       : [`people=${people.count},${people.names.map(encodeName).join()}`]),
@@ -290,15 +290,15 @@ function decodeLink(link: InviteLinkFields): Result<ParsedInviteLink, string> {
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
   const groupId = bytesOfBase64Url(link.groupId);
-  const { by, name, origin, people } = link;
+  const { inviterName, groupName, origin, people } = link;
   const relays = relaysIn(link.relays);
   const optional = {
-    ...(by !== '' && { by }),
+    ...(inviterName !== '' && { inviterName }),
     ...(origin !== null && { origin: bytesOfBase64Url(origin) }),
     ...(people && { people }),
     ...(relays.length > 0 && { relays }),
   };
-  return ok({ groupId, ...secret, name, ...optional, seeds: seeds.value });
+  return ok({ groupId, ...secret, groupName, ...optional, seeds: seeds.value });
 }
 
 function seedsIn(texts: readonly string[]): Result<string[], string> {

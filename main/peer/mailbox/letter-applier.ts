@@ -183,7 +183,7 @@ export class LetterApplier {
     onLetter(letter, isNewest, postedAt);
   }
 
-  /** If mail can't fill this peer's gap, treats the log as covered up to the segment's last final entry. */
+  /** Skips a gap that is too long for a refill, and the segments that continue from it: this peer stops asking for them by mail. */
   #advanceCoveredTo({ entries, prev }: LogSegment, finalSeq: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;

@@ -4,7 +4,7 @@
  * pings. The manager never interprets protocol frames.
  */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { type Member, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
+import { type PeerInfo, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -283,7 +283,7 @@ export class ConnectionManager {
   }
 
   /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
-  setAddresses(members: readonly Member[]): void {
+  setAddresses(members: readonly PeerInfo[]): void {
     this.#outbound.setPeers(members);
   }
 

@@ -16,7 +16,7 @@ import { founder } from '../keys/testing/groups.ts';
 import { ConnectionManager } from './connection-manager.ts';
 import type { ConnectionRefused, ConnectionManagerDeps, Refusal } from './connections.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Member } from '../../../shared/model.ts';
+import type { PeerInfo } from '../../../shared/model.ts';
 
 /** Creates connection managers that can reach each other. */
 export type CreateConnections = (options: ConnectionManagerDeps) => ConnectionManager;
@@ -115,7 +115,7 @@ export class TestPeer {
     });
   }
 
-  get member(): Member {
+  get member(): PeerInfo {
     const { id, address } = this;
     return { id, key: this.identity.publicKey, name: `peer_${id}`, address };
   }

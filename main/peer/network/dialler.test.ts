@@ -13,7 +13,7 @@ import {
   REDIAL_REFUSED_MS,
 } from './limits.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Member } from '../../../shared/model.ts';
+import type { PeerInfo } from '../../../shared/model.ts';
 
 interface Dialled {
   readonly target: DialTarget;
@@ -45,7 +45,7 @@ function dialler(overrides: ReadonlyMap<PeerId, string> = new Map()): Dialler {
   return made;
 }
 
-function member(id: PeerId, address = `h${id}:1`): Member {
+function member(id: PeerId, address = `h${id}:1`): PeerInfo {
   return { id, key: keyOf(id), name: '', address };
 }
 

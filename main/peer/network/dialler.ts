@@ -23,7 +23,7 @@ import {
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
 } from './limits.ts';
-import type { Member } from '../../../shared/model.ts';
+import type { PeerInfo } from '../../../shared/model.ts';
 
 /** A peer or seed that is dialled until it is connected. */
 export interface DialTarget {
@@ -88,7 +88,7 @@ export class Dialler {
   }
 
   /** Replaces the list of peers to dial. Those that stay keep their backoff. */
-  setPeers(members: readonly Member[]): void {
+  setPeers(members: readonly PeerInfo[]): void {
     const listed = new Set(members.map((member) => member.id));
     this.#listed = listed;
     for (const states of [this.#peers, this.#dhtPeers]) {

@@ -4,7 +4,7 @@
  * connection has closed.
  */
 import { network } from '#platform/network';
-import type { JoinFailureCause, Member } from '../../../shared/model.ts';
+import type { JoinFailureCause, PeerInfo } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import {
@@ -111,7 +111,7 @@ export class OutboundConnections {
     this.#liveness.stop();
   }
 
-  setPeers(members: readonly Member[]): void {
+  setPeers(members: readonly PeerInfo[]): void {
     if (this.#owner.transport.gateway !== undefined) return;
     this.#dialler.setPeers(members.filter(({ id }) => id !== this.#owner.deps.self.id));
   }

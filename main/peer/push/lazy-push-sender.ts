@@ -18,7 +18,7 @@ export class LazyPushSender {
       ({ PushSender }) => new PushSender(this.#deps, owner),
     ));
 
-  /** Sends a push notification about a direct chat with this user to a member's browser whose tab is closed. */
+  /** Notifies a member's closed tab of a direct chat with this user. */
   notifyDirect(device: PeerKey, push: DirectPush): void {
     void this.#sender?.then((sender) => sender.notifyDirect(device, push));
   }

@@ -3,7 +3,7 @@
  * peer's end of each frame, has no side effects, and exists only while a trace listener is set.
  */
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
-import type { Member, ReplicaStatus } from '../../../shared/model.ts';
+import type { PeerInfo, ReplicaStatus } from '../../../shared/model.ts';
 import type { Input, Ready } from '../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../shared/protocol/replica.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -30,7 +30,7 @@ type Stamp = Pick<ReportedTraceEvent, 'at' | 'peer'>;
 
 interface TracerDeps {
   /** A function, because the id may change until it is bound. */
-  readonly self: () => Member;
+  readonly self: () => PeerInfo;
   /** Adds the members' newest names. */
   readonly extendStatus: (status: ReplicaStatus) => PeerStatus;
   readonly onTrace: PeerTraceListener;

@@ -5,7 +5,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 import { x25519 } from '@noble/curves/ed25519.js';
 import { schnorr } from '@noble/curves/secp256k1.js';
-import type { Member } from '../../../shared/model.ts';
+import type { PeerInfo } from '../../../shared/model.ts';
 
 export interface MailIdentity {
   readonly identity: Identity;
@@ -25,7 +25,7 @@ export function mailIdentityOf(identity: Identity): MailIdentity {
 }
 
 /** The public keys, signed for a MAILBOX_KEY record or a join request. */
-export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: Member): MailKeys {
+export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: PeerInfo): MailKeys {
   const keys = { member: { ...member, address: '' }, nostr, box };
   return { ...keys, signature: identity.sign(mailKeysSignedBytes(keys)) };
 }

@@ -62,7 +62,7 @@ export function storedId(id: string, kind: string, seq: string): string {
   return `CASE ${kind} WHEN ${MESSAGE} THEN ${id} ELSE unhex(hex(${id}) || printf('%016X', ${seq})) END`;
 }
 
-/** The id without that suffix. */
+/** Strips the seq that is appended to the stored id of an entry that is no message. */
 export function withoutSeqSuffix(column: Uint8Array): Uint8Array {
   return column.subarray(0, UUID_BYTES);
 }

@@ -45,7 +45,7 @@ import { useReadProgress } from './use-read-progress.ts';
 import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
 import './message-list.css';
 import { useFocused } from '../../hooks/use-focused.ts';
-import { useIsTyping } from '../../hooks/use-is-typing.ts';
+import { useRecentKeystroke } from '../../hooks/use-recent-keystroke.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 
 /** Estimated height of an unmeasured row, px: one line of text with the author's name. */
@@ -340,7 +340,7 @@ function useScrollEffects(
     [isEndBand, scroller, virtualizer],
   );
   const isPinned = useScrollPin(scroller, jumping, () => setJumpTarget(null));
-  const isTyping = useIsTyping();
+  const isTyping = useRecentKeystroke();
   const scrollToAnchor = useCallback(
     ({ offsetTop, rowIndex }: ScrollAnchor) => {
       const index = rowIndex - band.from;

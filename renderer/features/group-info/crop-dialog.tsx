@@ -14,7 +14,7 @@ import './crop-dialog.css';
 
 /** Width and height of the result. */
 const PIXELS = 512;
-/** JPEG, because Safari encodes no WebP. Even noise stays below the size limit at this quality. */
+/** JPEG, because Safari encodes no WebP. At this quality even a random image fits the size limit of a picture. */
 const ENCODING = ['image/jpeg', 0.88] as const;
 
 interface CropDialogProps {

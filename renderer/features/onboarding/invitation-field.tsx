@@ -78,7 +78,7 @@ export function LocalPageHint(props: {
   const { link, parsed } = props;
   if (parsed.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
     return null;
-  const by = sanitizeLine(parsed.info.by);
+  const by = sanitizeLine(parsed.info.inviterName);
   const isOnSite = parsed.info.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
   return (
     <>
@@ -110,8 +110,8 @@ function InviteSummary({
   const existingGroup = useChat((state) =>
     state.app.groups.find(({ ref }) => ref === invite.existingGroup),
   );
-  const name = sanitizeLine(existingGroup?.name ?? invite.name);
-  const by = sanitizeLine(invite.by);
+  const name = sanitizeLine(existingGroup?.name ?? invite.groupName);
+  const by = sanitizeLine(invite.inviterName);
   const inviterText = by === '' ? '' : t.invitation.invites(by);
   return (
     <div className="start-found" role="status">

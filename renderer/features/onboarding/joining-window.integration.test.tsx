@@ -51,7 +51,11 @@ test('a forbidden browser is told so, also after a change of language', async ()
 });
 
 test('a waiting guest sees who is in the group, who has been notified, and other guests as such', async () => {
-  const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
+  const invited = {
+    inviterName: 'Ada',
+    groupName: 'Hut',
+    people: { names: ['Ada', 'Ben'], count: 5 },
+  };
   const phase = {
     kind: 'joining',
     joinLabel: '',

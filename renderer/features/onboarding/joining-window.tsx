@@ -98,7 +98,7 @@ function describeState(phase: JoiningPhase): string {
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
-  return sanitizeLine(invited?.by ?? '');
+  return sanitizeLine(invited?.inviterName ?? '');
 }
 
 /**
@@ -265,6 +265,6 @@ function adviceFor(phase: JoiningPhase): string {
 function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isNear = addressScopeOf([phase.joinLabel]) === 'network' && phase.invited !== undefined;
-  const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
+  const text = t.joining.toSend(sanitizeLine(phase.invited?.groupName ?? ''), isNear);
   return <ShareTextButton recipientName={by} label={t.joining.copyNote(by)} text={text} />;
 }

@@ -154,7 +154,7 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
 function namedInviteOf(parsed: InviteParseResult): InviteLinkInfo | null {
   if (parsed.kind !== 'read') return null;
   const { info } = parsed;
-  return info.existingGroup === null && sanitizeLine(info.name) !== '' ? info : null;
+  return info.existingGroup === null && sanitizeLine(info.groupName) !== '' ? info : null;
 }
 
 function SubmitButton({
@@ -176,7 +176,7 @@ function SubmitButton({
 
 /** The submit button's label, which for an invite repeats the group's name. */
 function submitLabelFor(mode: StartMode, parsed: InviteParseResult): Parts<ReactNode> {
-  const name = parsed.kind === 'read' ? sanitizeLine(parsed.info.name) : '';
+  const name = parsed.kind === 'read' ? sanitizeLine(parsed.info.groupName) : '';
   return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 

@@ -101,8 +101,8 @@ test.each([
       app: appView({ capabilities, groups: [], selected: null, start }),
       invite: ok({
         groupId: 'ab',
-        name: 'Lake',
-        by: 'Ada',
+        groupName: 'Lake',
+        inviterName: 'Ada',
         seeds: [`${host}:6001`],
         existingGroup: null,
       }),
@@ -120,7 +120,13 @@ test.each([
   ['javascript:alert(1)//#lockstep://join?a', true, 0],
 ])('a page in the Wi-Fi leads on to %s (mailbox: %s) %i times', async (link, mail, count) => {
   vi.spyOn(location, 'hostname', 'get').mockReturnValue('192.168.1.20');
-  const invite = { groupId: 'ab', name: 'Lake', by: 'Ada', seeds: [], existingGroup: null };
+  const invite = {
+    groupId: 'ab',
+    groupName: 'Lake',
+    inviterName: 'Ada',
+    seeds: [],
+    existingGroup: null,
+  };
   renderApp(
     createFakeBridge({
       app: appView({
@@ -145,8 +151,8 @@ test('the form says who is in the group', async () => {
       app: appView({ capabilities, groups: [], selected: null, start }),
       invite: ok({
         groupId: 'ab',
-        name: 'Lake',
-        by: 'Ada',
+        groupName: 'Lake',
+        inviterName: 'Ada',
         people,
         seeds: [],
         existingGroup: null,

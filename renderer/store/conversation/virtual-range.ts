@@ -21,7 +21,7 @@ export function endBand(count: number): Band {
   return { from: Math.max(1, count - BAND_SPAN + 1), to: null };
 }
 
-/** The band that holds the beginning. */
+/** The band that starts at row 1. */
 export function startBand(count: number): Band {
   return count <= BAND_SPAN ? { from: 1, to: null } : { from: 1, to: BAND_SPAN };
 }

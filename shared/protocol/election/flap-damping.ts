@@ -30,7 +30,7 @@ export function letsOthersLead(s: ReplicaState): boolean {
   return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
 }
 
-/** Whether to leave a lower peer in the lead. Only if all followers of this peer can reach that leader too. */
+/** True if this peer should not challenge a lower leader. All its followers must be able to reach that leader. */
 export function yields(s: ReplicaState): boolean {
   return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !wouldStrandFollower(s);
 }

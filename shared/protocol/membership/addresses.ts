@@ -6,7 +6,7 @@ import { wasVoter } from '../trust.ts';
 import { EPOCH_ZERO, type PeerId } from '../types.ts';
 import { saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner } from './learners.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 /**
  * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
@@ -32,7 +32,7 @@ export function remainingNonVoterSlots(s: ReplicaState, how: 'met' | 'told'): nu
  * an old invite could name any address. Former members outside the voter set are never dialled (E19). Learners are
  * dialled only by a learner that has no connection with a voter (L6).
  */
-export function addressesToDial(s: ReplicaState): readonly Member[] {
+export function addressesToDial(s: ReplicaState): readonly PeerInfo[] {
   const { former } = s.membership;
   const joining = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
   const dialsLearners = s.isLearner && !hasVoterConnection(s);
@@ -53,7 +53,7 @@ function hasVoterConnection(s: ReplicaState): boolean {
  * The members announced to a newly connected peer. Non-voters that have disconnected come last, with names but without
  * addresses: the recipient shows their messages but need not dial them (V10).
  */
-export function introductions(s: ReplicaState): readonly Member[] {
+export function introductions(s: ReplicaState): readonly PeerInfo[] {
   const hasOpenConnection = ({ member: { id, key } }: KnownPeer): boolean => {
     const peer = s.peers.get(id);
     return peer?.isTransportOpen === true && peer.key === key;
@@ -66,23 +66,23 @@ export function introductions(s: ReplicaState): readonly Member[] {
   ]).slice(0, ADDRESSES_MAX);
 }
 
-function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly Member[] {
+function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly PeerInfo[] {
   return [...s.knownPeers.values()].filter(which).map(({ member }) => member);
 }
 
 /** The voters followed by `others`, deduplicated by id and without this peer. */
-function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[] {
+function votersAnd(s: ReplicaState, others: readonly PeerInfo[]): readonly PeerInfo[] {
   const voters = (newestVoterSet(s)?.voters ?? []).map(
     (listed) => s.knownPeers.get(listed.key)?.member ?? listed,
   );
-  const all = new Map<PeerId, Member>();
+  const all = new Map<PeerId, PeerInfo>();
   for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);
   all.delete(s.self.id);
   return [...all.values()];
 }
 
 /** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
-export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
+export function onAddresses(s: ReplicaState, members: readonly PeerInfo[]): void {
   let room = remainingNonVoterSlots(s, 'told');
   for (const member of members) {
     if (member.key === s.self.key) continue;

@@ -3,7 +3,7 @@
  * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
  * to another key.
  */
-import { type Member, VOTERS_MAX } from '../../model.ts';
+import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
 import { observeEpochNumber } from '../election/promise.ts';
 import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
@@ -141,7 +141,7 @@ export function persistReportedPromise(
   if (!isHigher && known.nonce === nonce && hasSameAddress) return;
   const bound = isSameVoter && known.bound;
   // A voter's name comes from the voter set.
-  const member: Member = bound ? { ...known.member, address } : { id, key, name, address };
+  const member: PeerInfo = bound ? { ...known.member, address } : { id, key, name, address };
   saveKnownPeer(s, { member, bound, promised: isHigher ? promised : known.promised, nonce });
 }
 

@@ -18,7 +18,7 @@ import {
 import type { VoterSet } from '../types.ts';
 import { VOTERS_KEPT, hearsJoiningPeer, isVoterConnected, isTimeToAsk } from './membership.ts';
 import type { MembershipState } from './membership.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: ReplicaState): void {
@@ -68,7 +68,7 @@ function mayGo(s: ReplicaState): boolean {
  * (E23). Until a voter knows that, it still needs a quorum of the previous set, whose voters may be leaving.
  */
 function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
-  const knows = (voter: Member): boolean =>
+  const knows = (voter: PeerInfo): boolean =>
     hasKeyOf(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
   return (
     isQuorum(voters, knows) || voters.every((voter) => knows(voter) || !isVoterConnected(s, voter))
@@ -129,7 +129,7 @@ function strandsJoiningPeers(s: ReplicaState): boolean {
 /** This is the last voter, or all other voters have announced their leave, or all connected ones have. */
 function areOthersAllLeaving(s: ReplicaState): boolean {
   const others = (newestVoterSet(s)?.voters ?? []).filter(({ id }) => id !== s.self.id);
-  const isLeaving = ({ id }: Member): boolean => s.peers.get(id)?.leaving === true;
+  const isLeaving = ({ id }: PeerInfo): boolean => s.peers.get(id)?.leaving === true;
   if (others.every(isLeaving)) return true;
   const connected = others.filter(({ id }) => isConnected(s, id));
   return connected.length > 0 && connected.every(isLeaving);

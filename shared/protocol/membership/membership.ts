@@ -5,7 +5,7 @@
  * uncommitted, and only after the epoch's `leader` entry is final. A voter set is never empty, and a leader never
  * removes itself. Joins are limited so that the connected old voters are a quorum of the new set (E8).
  */
-import { type Member, VOTERS_MAX } from '../../model.ts';
+import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { leadWaitMs } from '../config.ts';
 import type { Join, JoinRefused } from '../frames.ts';
 import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
@@ -54,7 +54,7 @@ const ASK_AGAIN_MS = 500;
 export interface MembershipState {
   // Leader only: input for the next voter set.
   /** Peers that asked to become voters, or to update their name or address. */
-  readonly joins: Map<PeerId, Member>;
+  readonly joins: Map<PeerId, PeerInfo>;
   /** Peers that asked to be removed from the voter set. */
   readonly leaves: Set<PeerId>;
   /** Voters that no connected voter hears, and since when. */
@@ -89,7 +89,7 @@ export interface MembershipState {
 }
 
 /** Entry 1 of a new group: its only member is its founder. */
-export function foundGroup(self: Member, options: FirstEntryOptions): Entry {
+export function foundGroup(self: PeerInfo, options: FirstEntryOptions): Entry {
   return createForkEntry(self, { ...options, seq: 1, number: 0 });
 }
 
@@ -104,7 +104,7 @@ interface FirstEntryOptions {
 
 /** The first entry of a fork: a voter set that holds only its author. */
 export function createForkEntry(
-  self: Member,
+  self: PeerInfo,
   options: FirstEntryOptions & { readonly seq: Seq; readonly number: number },
 ): Entry {
   const unhashed: UnhashedEntry = {
@@ -121,7 +121,7 @@ export function createForkEntry(
 }
 
 /** True if the id is free or bound to this key. */
-export function mayUseId(s: ReplicaState, who: Pick<Member, 'id' | 'key'>): boolean {
+export function mayUseId(s: ReplicaState, who: Pick<PeerInfo, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
   const holder = keyBoundTo(s.knownPeers, who.id);
   return (holder ?? learnerWithId(s, who.id) ?? who.key) === who.key;
@@ -164,7 +164,7 @@ export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
 /** True if the voters other than `who` and the former members still form a quorum. */
 export function canDecideWithout(s: ReplicaState, who: readonly PeerKey[]): boolean {
   const { former } = s.membership;
-  const remains = ({ key }: Member): boolean => !who.includes(key) && !former.has(key);
+  const remains = ({ key }: PeerInfo): boolean => !who.includes(key) && !former.has(key);
   const voterSets = activeVoterSets(s);
   return voterSets.length > 0 && voterSets.every(({ voters }) => isQuorum(voters, remains));
 }
@@ -269,7 +269,7 @@ function staysAway(s: ReplicaState, { seq }: VoterSet): boolean {
   return s.now - revertible.at >= s.config.evictAfterMs;
 }
 
-function isSelfCurrent(s: ReplicaState, members: readonly Member[]): boolean {
+function isSelfCurrent(s: ReplicaState, members: readonly PeerInfo[]): boolean {
   const own = members.find(({ id }) => id === s.self.id);
   return own === undefined || (own.name === s.self.name && own.address === s.self.address);
 }
@@ -278,8 +278,8 @@ function isSelfCurrent(s: ReplicaState, members: readonly Member[]): boolean {
 function nextVoters(
   s: ReplicaState,
   role: Leading,
-  old: readonly Member[],
-): readonly Member[] | null {
+  old: readonly PeerInfo[],
+): readonly PeerInfo[] | null {
   const { joins, leaves } = s.membership as MembershipState;
   // A JOIN may predate the voter set that bound its id to another key.
   for (const member of joins.values()) if (!mayUseId(s, member)) joins.delete(member.id);
@@ -296,7 +296,7 @@ function nextVoters(
 }
 
 /** True if no voter has this id, or only an absent voter that a joining peer can replace. */
-function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
+function isFree(s: ReplicaState, old: readonly PeerInfo[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
   return voter === undefined || (!hasKeyOf(s, voter) && hasLeftOrTimedOut(s, id));
 }
@@ -304,9 +304,9 @@ function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
 /** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
 function withJoiningPeers(
   s: ReplicaState,
-  old: readonly Member[],
-  joining: readonly Member[],
-): readonly Member[] {
+  old: readonly PeerInfo[],
+  joining: readonly PeerInfo[],
+): readonly PeerInfo[] {
   for (let count = joining.length; ; count--) {
     const added = joining.slice(0, count);
     const gone = votersToRemove(s, old, added);
@@ -320,13 +320,13 @@ function withJoiningPeers(
 }
 
 /** The voter with its current name and address. */
-function withCurrentDetails(s: ReplicaState, voter: Member): Member {
+function withCurrentDetails(s: ReplicaState, voter: PeerInfo): PeerInfo {
   const current = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
   return current?.key === voter.key ? current : voter;
 }
 
 /** The voter itself is connected, not another key under its id. */
-export function isVoterConnected(s: ReplicaState, voter: Member): boolean {
+export function isVoterConnected(s: ReplicaState, voter: PeerInfo): boolean {
   return isConnected(s, voter.id) && hasKeyOf(s, voter);
 }
 
@@ -338,8 +338,8 @@ export function isVoterConnected(s: ReplicaState, voter: Member): boolean {
  */
 function votersToRemove(
   s: ReplicaState,
-  old: readonly Member[],
-  added: readonly Member[],
+  old: readonly PeerInfo[],
+  added: readonly PeerInfo[],
 ): ReadonlySet<PeerId> {
   const removableCount =
     old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
@@ -366,7 +366,7 @@ function votersToRemove(
 }
 
 /** A connected voter is leaving, so joining peers must be added while its vote is still available (E18). */
-function isVoterLeaving(s: ReplicaState, voters: readonly Member[]): boolean {
+function isVoterLeaving(s: ReplicaState, voters: readonly PeerInfo[]): boolean {
   return voters.some(
     (voter) => isVoterConnected(s, voter) && s.peers.get(voter.id)?.leaving === true,
   );
@@ -398,27 +398,27 @@ function isUnheard(s: ReplicaState, id: PeerId): boolean {
 }
 
 /** The voter is a disconnected former member, or is connected under another id. */
-function isFormerOrRenumbered(s: ReplicaState, voter: Member): boolean {
+function isFormerOrRenumbered(s: ReplicaState, voter: PeerInfo): boolean {
   if (voter.id === s.self.id || isVoterConnected(s, voter)) return false;
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
 }
 
 /** The voter is a learner that is handing over its vote, or that is disconnected (L7). */
-function hasResigned(s: ReplicaState, voter: Member): boolean {
+function hasResigned(s: ReplicaState, voter: PeerInfo): boolean {
   if (voter.id === s.self.id || !s.learners.has(voter.key)) return false;
   return !isVoterConnected(s, voter) || s.peers.get(voter.id)?.leaving === true;
 }
 
 /** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
-function hasAnotherId({ peers }: ReplicaState, { id, key }: Member): boolean {
+function hasAnotherId({ peers }: ReplicaState, { id, key }: PeerInfo): boolean {
   return [...peers.values()].some((peer) => peer.isConnected && peer.key === key && peer.id !== id);
 }
 
-function sorted(members: readonly Member[]): readonly Member[] {
+function sorted(members: readonly PeerInfo[]): readonly PeerInfo[] {
   return members.toSorted((a, b) => a.id - b.id);
 }
 
-function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
+function sameMembers(a: readonly PeerInfo[], b: readonly PeerInfo[]): boolean {
   return (
     a.length === b.length &&
     a.every((member, i) => {
@@ -438,7 +438,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
  * The joining peer is connected, nearly caught up and acknowledging entries. A JOIN queued during a pause of this
  * process is stale (E12), so the peer must have echoed a heartbeat sent since.
  */
-function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
+function isReadyToJoin(s: ReplicaState, role: Leading, member: PeerInfo): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
   if (peer?.isConnectedAndOpen !== true || peer.leaving || peer.key !== member.key) return false;
@@ -448,14 +448,14 @@ function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean 
 }
 
 /** The connected old voters alone are a quorum of the new set; growing from one voter to two is the exception. */
-function canAdd(s: ReplicaState, old: readonly Member[], next: readonly Member[]): boolean {
+function canAdd(s: ReplicaState, old: readonly PeerInfo[], next: readonly PeerInfo[]): boolean {
   if (old.length === 1 && next.length === 2) return true;
   const before = new Set(old.map(({ id }) => id));
   return isQuorum(next, (voter) => before.has(voter.id) && isVoterConnected(s, voter));
 }
 
 /** Starts or clears each voter's eviction timer, depending on whether a connected voter hears it. */
-function trackUnheard(s: ReplicaState, members: readonly Member[]): void {
+function trackUnheard(s: ReplicaState, members: readonly PeerInfo[]): void {
   const { unheardSince } = s.membership as MembershipState;
   for (const id of unheardSince.keys()) {
     if (!members.some((member) => member.id === id)) unheardSince.delete(id);
@@ -491,8 +491,8 @@ function trackGone(s: ReplicaState, id: PeerId): void {
 
 function isHeardBySomeone(
   s: ReplicaState,
-  members: readonly Member[],
-  { id, key }: Member,
+  members: readonly PeerInfo[],
+  { id, key }: PeerInfo,
 ): boolean {
   const peer = s.peers.get(id);
   // Another key holds this id now, and the heartbeats of the other voters refer to that peer.
@@ -545,7 +545,7 @@ export function onMoved(s: ReplicaState, address: string): void {
  * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
  * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no new voter.
  */
-export function trackFirstVote(s: ReplicaState, key: PeerKey, voterSet: readonly Member[]): void {
+export function trackFirstVote(s: ReplicaState, key: PeerKey, voterSet: readonly PeerInfo[]): void {
   const { isBound, voterSince } = s.membership as MembershipState;
   if (key === s.self.key ? voterSet.length > 1 : isBound) voterSince.set(key, s.now);
 }

@@ -12,7 +12,7 @@ import { type ReplicaState, activeVoterSets, hasKeyOf } from '../state.ts';
 import { type Epoch, type PeerId, type Seq, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { commitTo } from './commit.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
 export function flushAccepts(s: ReplicaState, role: Leading): void {
@@ -175,7 +175,7 @@ function resumable(s: ReplicaState): Leading | null {
 
 /** Advances the commit index to the last entry of this epoch that a quorum of each active voter set has stored. */
 export function advanceCommit(s: ReplicaState, role: Leading): void {
-  const storedBy = (member: Member): Seq => {
+  const storedBy = (member: PeerInfo): Seq => {
     if (!hasKeyOf(s, member)) return 0;
     if (member.id === s.self.id) return role.ownStored;
     return role.progress.get(member.id)?.matched ?? 0;

@@ -2,7 +2,7 @@
  * fast-check generators of valid protocol messages: every kind, every optional field, and boundary values of every
  * number. Tests corrupt the encoded bytes themselves.
  */
-import { type Member, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
+import { type PeerInfo, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
 import type { LogSummary, ProtocolFrame, ProvisionalRun } from '../frames.ts';
 import type { Entry, Epoch, Message, Position } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
@@ -35,13 +35,13 @@ const arbitraryRun: fc.Arbitrary<ProvisionalRun> = fc.record({
 /** A text that fits in `max` UTF-8 bytes. */
 const arbitraryText = (max: number): fc.Arbitrary<string> =>
   fc.string({ unit: 'grapheme', maxLength: 20 }).filter((t) => Buffer.byteLength(t) <= max);
-export const arbitraryMember: fc.Arbitrary<Member> = fc.record({
+export const arbitraryMember: fc.Arbitrary<PeerInfo> = fc.record({
   id: arbitraryPeer,
   key: arbitraryKey,
   name: arbitraryText(64),
   address: arbitraryText(400),
 });
-export const arbitraryMembers: fc.Arbitrary<Member[]> = fc
+export const arbitraryMembers: fc.Arbitrary<PeerInfo[]> = fc
   .uniqueArray(arbitraryMember, { minLength: 1, maxLength: 5, selector: (m) => m.id })
   .map((members) => members.toSorted((a, b) => a.id - b.id));
 const arbitraryElectorate = arbitraryMembers.map((voterSet) =>

@@ -13,7 +13,7 @@ import {
 } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { encodeUtf8 } from '../wire/utf8.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 /** Hash 0 of the logs made here. */
 export const hashZero = encodeUtf8('zero');
@@ -38,7 +38,7 @@ export function keyOf(id: number): string {
 }
 
 /** A member with a key of its own. */
-export function memberOf(id: number): Member {
+export function memberOf(id: number): PeerInfo {
   return { id, key: keyOf(id), name: `peer ${id}`, address: `10.0.0.${id}:4000` };
 }
 

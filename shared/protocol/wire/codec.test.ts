@@ -2,7 +2,7 @@
  * Tests the codec with random messages, random corruption and fixed byte vectors, so that the stored and wire formats
  * cannot change by accident.
  */
-import { BODY_BYTES_MAX, type Member, VOTERS_MAX } from '../../model.ts';
+import { BODY_BYTES_MAX, type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import type { ProtocolFrame } from '../frames.ts';
 import { arbitraryMembers, arbitraryProtocolFrame } from '../testing/arbitrary-messages.ts';
 import type { Entry } from '../types.ts';
@@ -92,7 +92,7 @@ const refused: readonly (readonly [string, string, string])[] = [
   ],
 ];
 
-function member(id: number): Member {
+function member(id: number): PeerInfo {
   return {
     id,
     key: id.toString(16).padStart(2, '0').repeat(32),

@@ -8,7 +8,7 @@
  * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs and other
  * integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists prefixed by a count.
  */
-import { type Member, VOTERS_MAX } from '../../model.ts';
+import { type PeerInfo, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type { VoterIds, LogSummary, ProtocolFrame, ProvisionalRun } from '../frames.ts';
@@ -418,7 +418,7 @@ function readLogSummary(r: ByteReader): LogSummary {
 
 function readVoterIds(r: ByteReader): VoterIds {
   const count = r.count(r.u16(), 4 + KEY_BYTES);
-  const voterSet: Pick<Member, 'id' | 'key'>[] = [];
+  const voterSet: Pick<PeerInfo, 'id' | 'key'>[] = [];
   for (let i = 0; i < count; i++) voterSet.push({ id: r.peer(), key: r.key() });
   if (voterSet.length > 0) checkVoterSet(r, voterSet);
   return voterSet;

@@ -3,7 +3,13 @@
  * covers. The canonical form and the body of a `voters` entry are part of every stored history and must never change;
  * the frame encoding may change with the protocol version.
  */
-import { BODY_BYTES_MAX, type Member, NAME_BYTES_MAX, TIME_MAX, VOTERS_MAX } from '../../model.ts';
+import {
+  BODY_BYTES_MAX,
+  type PeerInfo,
+  NAME_BYTES_MAX,
+  TIME_MAX,
+  VOTERS_MAX,
+} from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type {
@@ -201,7 +207,7 @@ function checkBody(reader: ByteReader, kind: EntryKind, body: Uint8Array): void 
   if (!members.ok) reader.fail(members.error);
 }
 
-export function writeMember(writer: ByteWriter, member: Member): void {
+export function writeMember(writer: ByteWriter, member: PeerInfo): void {
   writer.peer(member.id);
   writer.key(member.key);
   const name = encodeUtf8(member.name);
@@ -214,7 +220,7 @@ export function writeMember(writer: ByteWriter, member: Member): void {
   writer.bytes(address);
 }
 
-export function readMember(reader: ByteReader): Member {
+export function readMember(reader: ByteReader): PeerInfo {
   const id = reader.peer();
   const key = reader.key();
   const name = readText(reader, reader.u8(), NAME_BYTES_MAX);
@@ -231,14 +237,14 @@ export function readText(reader: ByteReader, length: number, max: number): strin
 }
 
 /** Writes members in any order, duplicates allowed, as in an ADDRESSES frame. */
-export function writeMemberRows(writer: ByteWriter, members: readonly Member[]): void {
+export function writeMemberRows(writer: ByteWriter, members: readonly PeerInfo[]): void {
   writer.u16(members.length);
   for (const member of members) writeMember(writer, member);
 }
 
-export function readMemberRows(reader: ByteReader): Member[] {
+export function readMemberRows(reader: ByteReader): PeerInfo[] {
   const count = reader.count(reader.u16(), MEMBER_BYTES_MIN);
-  const members: Member[] = [];
+  const members: PeerInfo[] = [];
   for (let i = 0; i < count && reader.error === null; i++) members.push(readMember(reader));
   return members;
 }
@@ -258,7 +264,7 @@ export function checkAscending(reader: ByteReader, ids: readonly { readonly id: 
  * Encodes the body of a `voters` entry. The caller must pass the full set, ascending by id, with 1 … {@link VOTERS_MAX}
  * members.
  */
-export function encodeVoters(members: readonly Member[]): Uint8Array {
+export function encodeVoters(members: readonly PeerInfo[]): Uint8Array {
   assert(members.length > 0 && members.length <= VOTERS_MAX, 'a list has 1 to 128 members');
   const writer = new ByteWriter();
   writeMemberRows(writer, members);
@@ -271,7 +277,7 @@ export function encodeVoters(members: readonly Member[]): Uint8Array {
  * Decodes the body of a `voters` entry. A later version may append per-voter data, such as capabilities; its absence
  * means the capabilities of the first release.
  */
-export function decodeVoters(body: Uint8Array): Result<Member[], string> {
+export function decodeVoters(body: Uint8Array): Result<PeerInfo[], string> {
   const reader = new ByteReader(body);
   const members = readMemberRows(reader);
   if (reader.error === null) checkVoterSet(reader, members);
@@ -279,7 +285,7 @@ export function decodeVoters(body: Uint8Array): Result<Member[], string> {
 }
 
 /** The voters that a `voters` entry of the log lists. */
-export function votersIn({ body }: Entry): Member[] {
+export function votersIn({ body }: Entry): PeerInfo[] {
   const decoded = decodeVoters(body);
   return decoded.ok ? decoded.value : [];
 }

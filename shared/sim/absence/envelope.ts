@@ -10,10 +10,10 @@ import {
   messageOf,
 } from '../../protocol/types.ts';
 import type { Host } from '../host.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 export interface Envelope {
-  readonly from: Member;
+  readonly from: PeerInfo;
   readonly promised: Epoch;
   /** The signer of the checkpoint, which refers to the last entry of `log`. */
   readonly by: PeerKey;

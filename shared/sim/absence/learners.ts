@@ -6,16 +6,16 @@ import type { Learner } from '../../protocol/ready.ts';
 import type { MessageId, PeerId, PeerKey } from '../../protocol/types.ts';
 import type { Host } from '../host.ts';
 import type { SimCluster } from '../machines.ts';
-import type { Member } from '../../model.ts';
+import type { PeerInfo } from '../../model.ts';
 
 export class LearnerRecords {
-  readonly #records = new Map<MessageId, Member>();
+  readonly #records = new Map<MessageId, PeerInfo>();
   /** The learners last reported to each process, serialised for comparison. */
   readonly #lastReported = new Map<number, string>();
   /** For each process, the record count at which all records were last final there. Avoids scanning the records after each event. */
   readonly #allFinal = new Map<number, number>();
 
-  track(id: MessageId, learner: Member): void {
+  track(id: MessageId, learner: PeerInfo): void {
     this.#records.set(id, learner);
   }
 

@@ -1,6 +1,6 @@
 /** The stored state of a simulated device. Consensus is not modelled: at most one device assigns sequence numbers, on its own. */
 import type { MailDeviceInfo } from '../../mailbox/state.ts';
-import type { Member, MessageId, PeerKey, Seq } from '../../model.ts';
+import type { PeerInfo, MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
 import { REMOVAL } from '../../record/record-types.ts';
 
@@ -14,9 +14,9 @@ export class SimReplica {
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();
   /** By record id: the device whose mail key it sets, or that it removes. */
-  readonly #subjects: ReadonlyMap<MessageId, Member>;
+  readonly #subjects: ReadonlyMap<MessageId, PeerInfo>;
 
-  constructor(subjects: ReadonlyMap<MessageId, Member>) {
+  constructor(subjects: ReadonlyMap<MessageId, PeerInfo>) {
     this.#subjects = subjects;
   }
 

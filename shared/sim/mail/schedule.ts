@@ -7,7 +7,7 @@
  * - `welcomes`: a welcome was posted although the poster could see a recent one for the same newcomer.
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
-import type { Member, PeerKey } from '../../model.ts';
+import type { PeerInfo, PeerKey } from '../../model.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record-types.ts';
 import { DAY_MS, HOUR_MS } from '../../util/durations.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
@@ -154,7 +154,7 @@ class Schedule {
    * Picks and removes an offline newcomer that has neither admitted nor removed anyone. If there is none, the removal record has no
    * target and is just a control record.
    */
-  #remove(visit: Visit, onlineDevices: readonly SimDevice[]): Member | undefined {
+  #remove(visit: Visit, onlineDevices: readonly SimDevice[]): PeerInfo | undefined {
     const { records, relays, subjects } = this.world;
     const gone = this.#members.find(
       (device) =>

@@ -12,7 +12,7 @@ import {
 import type { PlannerDecision, PostJob, RelayAvailability } from '../../mailbox/planner.ts';
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
-import type { Member, PeerKey, Seq } from '../../model.ts';
+import type { PeerInfo, PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../protocol/types.ts';
 import { shortKeyOf } from '../../short-key.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
@@ -78,7 +78,7 @@ export class Visit {
     return [...this.#usedRelays].every((url) => this.machine.cursors.isSynced(url));
   }
 
-  write(type: number, subject?: Member): void {
+  write(type: number, subject?: PeerInfo): void {
     const record = this.#world.write(this.device, type, subject);
     if (type === MAILBOX) this.#world.replaceRelays(record);
     this.machine.deliveries.trackDurable(record);
@@ -245,7 +245,7 @@ export class Visit {
 
   #handleTagged(event: SimEvent): void {
     const { member, replica } = this.device;
-    const isAbout = ({ key }: Member): boolean =>
+    const isAbout = ({ key }: PeerInfo): boolean =>
       event.letter === null ? key === event.author : welcomeTagOf(key) === event.tag;
     const subject = must(
       this.#world.devices.find((device) => isAbout(device.member)),

@@ -1,13 +1,13 @@
 /** The shared state of one run of the mail simulation: the relays, the devices, and the true time, without any clock skew. */
 import { freshState, type MailState, RETENTION_MS } from '../../mailbox/state.ts';
-import type { Member, MessageId, PeerKey } from '../../model.ts';
+import type { PeerInfo, MessageId, PeerKey } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
 import { Random } from '../../util/random.ts';
 import { type SimEvent, SimRelay } from './relays.ts';
 import { SimReplica } from './replica.ts';
 
 export interface SimDevice {
-  readonly member: Member;
+  readonly member: PeerInfo;
   readonly replica: SimReplica;
   readonly state: MailState;
   /** The device's clock skew: its clock minus the true time. */
@@ -36,7 +36,7 @@ export class MailWorld {
   readonly choices: SimChoice[] = [];
   readonly devices: SimDevice[] = [];
   readonly records: Message[] = [];
-  readonly subjects = new Map<MessageId, Member>();
+  readonly subjects = new Map<MessageId, PeerInfo>();
   /** Whether the first device assigns sequence numbers. Otherwise all records stay pending, as in a group of phones. */
   readonly hasVoter: boolean;
   readonly hasWrongClocks: boolean;
@@ -89,7 +89,7 @@ export class MailWorld {
     return device;
   }
 
-  write(device: SimDevice, type: number, subject?: Member): Message {
+  write(device: SimDevice, type: number, subject?: PeerInfo): Message {
     const [id, author, sentAt] = [this.nextId(), device.member.key, this.time + device.offsetMs];
     const message = { id, author, after: device.last, sentAt, body: Uint8Array.of(type) };
     if (subject !== undefined) this.subjects.set(id, subject);

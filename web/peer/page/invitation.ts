@@ -22,7 +22,7 @@ export function acceptedAs(link: string | null): string | null {
 
 export function groupNameIn(link: string | null): string {
   const invite = findInvite(link ?? '', ok);
-  return invite.ok ? sanitizeLine(invite.value.name) : '';
+  return invite.ok ? sanitizeLine(invite.value.groupName) : '';
 }
 
 export function isLinkOfOwnGroup(link: string | null): boolean {

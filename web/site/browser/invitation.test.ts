@@ -9,7 +9,7 @@ test("the title inserts the link's names literally", () => {
     ['Ada', ''],
     ['', 'Choir'],
     ['{group} $& <b>', 'Tea\n\u202eroom'],
-  ].map(([by = '', name = '']) => titleFor({ by, name }, words));
+  ].map(([inviterName = '', groupName = '']) => titleFor({ inviterName, groupName }, words));
   expect(titles).toEqual(['Hi', 'Ada!', '“Choir”', '{group} $& <b> and “Tea room”']);
 });
 

@@ -27,7 +27,7 @@ export function showInvitation(isOnPhone: boolean): void {
     openChat(invite);
     return;
   }
-  showInviterHint(sanitizeLine(invite.by));
+  showInviterHint(sanitizeLine(invite.inviterName));
   if (hasExpired(invite, Date.now())) return showUnusable('#expired', isOnPhone);
   showGroupAvatar(invite);
   if (invite.people !== null) showPeople(invite.people);
@@ -115,10 +115,10 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 }
 
 /** Shows the group's avatar as the app's group list will. */
-function showGroupAvatar({ groupId, name }: InviteLinkFields): void {
+function showGroupAvatar({ groupId, groupName }: InviteLinkFields): void {
   const id = Array.from(bytesOf(groupId), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const face = find('#face');
-  face.textContent = initialsOf(sanitizeLine(name), 2);
+  face.textContent = initialsOf(sanitizeLine(groupName), 2);
   face.style.setProperty('--face', `var(--face-${preferredColourOf(id)})`);
   face.hidden = face.textContent === '';
 }
@@ -133,7 +133,7 @@ function showInviterHint(by: string): void {
 
 /** The title with the inviter's and the group's name, if the link has them. Both are untrusted text. */
 export function titleFor(
-  link: Pick<InviteLinkFields, 'by' | 'name'>,
+  link: Pick<InviteLinkFields, 'groupName' | 'inviterName'>,
   words: {
     readonly title: string;
     readonly by: string;
@@ -141,7 +141,7 @@ export function titleFor(
     readonly both: string;
   },
 ): string {
-  const names = { by: sanitizeLine(link.by), group: sanitizeLine(link.name) };
+  const names = { by: sanitizeLine(link.inviterName), group: sanitizeLine(link.groupName) };
   const withBy = names.group === '' ? words.by : words.both;
   const withoutBy = names.group === '' ? words.title : words.group;
   const sentence = names.by === '' ? withoutBy : withBy;

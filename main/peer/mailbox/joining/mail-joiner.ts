@@ -197,7 +197,7 @@ export class MailJoiner {
     if (greeting === undefined || guests === null || this.#isClosed) return;
     this.#greetingToPush = undefined;
     const message = {
-      groupName: this.#inviteLink?.name ?? '',
+      groupName: this.#inviteLink?.groupName ?? '',
       author: network.member.name,
       text: greeting.text,
     };

@@ -6,7 +6,7 @@ import { useListener } from './use-listener.ts';
 const TYPING_MS = 5_000;
 
 /** Returns a stable function that reports whether the user is typing a message. It reports false once sending has emptied the input. */
-export function useIsTyping(): () => boolean {
+export function useRecentKeystroke(): () => boolean {
   const typed = useRef<{ readonly field: HTMLTextAreaElement; readonly at: number }>(null);
   useListener(document, 'input', ({ target }) => {
     if (target instanceof HTMLTextAreaElement)
