@@ -138,7 +138,8 @@ export class Conversation {
 
   /** Handles entries that have just become final, in log order. */
   addFinal(entries: readonly Entry[]): void {
-    const [{ unreadAfterSeq }, { isPermitted, personOf }] = [this.unread, this.#deps];
+    const { unreadAfterSeq } = this.unread;
+    const { isPermitted, personOf } = this.#deps;
     for (const entry of entries) {
       // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
       if (entry.kind !== 'message') continue;

@@ -95,9 +95,7 @@ export class PushSubscriptions implements GroupListener {
 
   onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
-    const formerMembers = payload.members.filter(
-      ({ departed, excluded }) => (excluded ?? departed) === true,
-    );
+    const formerMembers = payload.members.filter(isFormerMember);
     const subscriptionState = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
     // The join request revealed our VAPID key. Rotate it once the invite has closed; until then join pushes need it.
     const joined = subscriptionState?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
