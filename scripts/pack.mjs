@@ -66,7 +66,7 @@ async function findSevenZip() {
 async function pack(runtime) {
   const { build } = await import('electron-builder');
   const site = siteAddress();
-  const addon = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node';
+  const addon = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node/*';
   return build({
     publish: 'never',
     projectDir: root,

@@ -1,11 +1,11 @@
 /**
  * Compiles better-sqlite3's native addon where needed. The prebuilt binary works on Node 22.14 and newer and on the
- * pinned Electron, but crashes on Node 20 and on the stand-in Electron. For those two, set-up compiles one binary that
- * works on all of them, caches it per user, and puts it where the package looks first. Release packages exclude it.
+ * pinned Electron, but crashes on Node 20 and on the stand-in Electron. For those two, set-up compiles a binary, caches it
+ * per user, and puts it into the package. Release packages exclude it.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { copyFile, cp, mkdir, rename, rm } from 'node:fs/promises';
+import { copyFile, cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { readManifest } from '../lib/files.mjs';
 import { cacheFolder, machineNode, nodeModules, nodePackage, projectNode } from '../lib/paths.mjs';
@@ -14,13 +14,18 @@ import { UserError, step } from '../lib/terminal.mjs';
 import { canInstallPackages, installSystemPackages, missingCompiler } from './system-libraries.mjs';
 
 const packageFolder = join(nodeModules, 'better-sqlite3');
-const addonFile = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
+/** The package requires this path if it exists. As a folder it can hold a script that chooses between the two binaries. */
+const addonFolder = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
+const addonFile = join(addonFolder, 'compiled.node');
 /** The Node-API version that the prebuilt binary needs. */
 const nodeApi = 10;
+const chooser = `const prebuilt = process.versions.napi >= ${nodeApi} && require('../../../lib/binding.js').getPrebuildPath();
+module.exports = require(prebuilt || './compiled.node');
+`;
 /**
- * These flags resolve Node-API symbols at run time, so that one binary works in every host. The price: Node finalises an
+ * These flags resolve Node-API symbols at run time, so that one binary works in every host. But Node finalises an
  * experimental addon's objects during garbage collection, and aborts ("Invoke in DisallowJavascriptExecutionScope") if that
- * coincides with the throw of an SQLite error. The prebuilt binary is not affected.
+ * coincides with the throw of an SQLite error. So every host that can load the prebuilt binary gets that one.
  */
 const compilerFlags =
   '-UNAPI_VERSION -DNAPI_VERSION=2147483647 -DNAPI_EXPERIMENTAL ' +
@@ -65,6 +70,9 @@ export async function installAddon(wanted) {
       build === 'quick' ? 'Compiling SQLite' : 'Compiling an optimised SQLite (minutes)';
     await step(title, () => compile(cached, flagsOf[build]));
   }
+  await rm(addonFolder, { recursive: true, force: true });
+  await mkdir(addonFolder, { recursive: true });
+  await writeFile(join(addonFolder, 'index.js'), chooser);
   await copyAtomically(cached, addonFile);
   await requireAddonLoads();
 }
@@ -128,7 +136,7 @@ async function requireAddonLoads() {
   for (const node of new Set([projectNode, machineNode()])) {
     const result = await capture(node, ['-e', program], { limitMs: 30_000 });
     if (result.code !== 0) {
-      await rm(addonFile, { force: true });
+      await rm(addonFolder, { recursive: true, force: true });
       throw new UserError(
         `${tail(result.output)}\n\nThe compiled SQLite does not load in ${node}. Delete ` +
           `${cacheFolder()} and run this again.`,
