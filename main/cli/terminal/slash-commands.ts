@@ -55,8 +55,8 @@ export class SlashCommands {
   readonly #headless: HeadlessActions;
   readonly #transcript: TerminalTranscript;
   readonly #lists: TerminalListsAndTopics;
-  /** `/save` requests whose download is incomplete, by digest. */
-  readonly #toSave = new Map<string, { readonly message: MessageId; readonly path: string }>();
+  /** For each `/save` that waits for a download: the function that resumes it, and the file's digest. */
+  readonly #awaitedFiles = new Map<() => void, string>();
 
   /** The command table. `#lists` has the commands for lists and topics. */
   readonly #commands: SlashCommandTable = {
@@ -161,24 +161,21 @@ export class SlashCommands {
     const file = entry && peer.files.stateOf(entry.id);
     if (entry === null || file === null || path === '')
       return usageError('/save takes the number of a message with a file, and a path');
-    this.#toSave.set(file.digest, { message: entry.id, path });
     peer.files.setDownloadRequested(entry.id, true);
-    this.saveIfComplete(file);
-    return this.#toSave.has(file.digest) ? ['-- the file is on its way'] : [];
+    if (file.localBytes < file.size) {
+      this.#print('-- the file is on its way');
+      await new Promise<void>((resume) => this.#awaitedFiles.set(resume, file.digest));
+    }
+    // A fork may have replaced the peer meanwhile.
+    const failure = await saveFileTo(this.#headless.peer() ?? peer, entry.id, path);
+    return failure === null ? [`-- saved as ${printable(path)}`] : usageError(failure);
   }
 
-  /** Completes a `/save` once the file is fully downloaded. */
-  saveIfComplete({ digest, localBytes, size }: FileState): void {
-    const [peer, request] = [this.#headless.peer(), this.#toSave.get(digest)];
-    if (peer === null || request === undefined || localBytes < size) return;
-    this.#toSave.delete(digest);
-    void saveFileTo(peer, request.message, request.path).then((failure) => {
-      this.#print(
-        failure === null
-          ? `-- saved as ${printable(request.path)}`
-          : errorLine({ code: 'BAD_COMMAND', message: failure }),
-      );
-    });
+  /** Resumes every `/save` that has waited for this file, once it is complete. */
+  onFileChanged({ digest, localBytes, size }: FileState): void {
+    if (localBytes < size) return;
+    for (const [resume, awaited] of this.#awaitedFiles)
+      if (awaited === digest && this.#awaitedFiles.delete(resume)) resume();
   }
 
   async #check(peer: Peer): Promise<Lines> {

@@ -1,5 +1,8 @@
 /** The terminal interface: each message printed once, untrusted text sanitised, and slash commands. */
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Hiding, MemberDevice, MessageId, SendOutcome } from '../../../shared/model.ts';
 import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -401,4 +404,25 @@ test('history is printed at the start, once the peer is open', async () => {
     '-- peer 1 listens at h:6001; /help for help',
     '#11 Ben: text 11',
   ]);
+});
+
+test('/save twice while the file is on its way writes both copies', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-save-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = { digest: 'd', size: 2, localBytes: 0 };
+  const peer = {
+    history: { entries: async () => own },
+    files: {
+      stateOf: () => file,
+      setDownloadRequested: () => {},
+      read: async () => encodeUtf8('hi'),
+    },
+  };
+  terminal = new TerminalInterface((line) => printed.push(line), { peer: () => peer });
+  for (const name of ['a', 'b']) terminal.handleLine(`/save #1 ${join(folder, name)}`);
+  await vi.waitFor(() => expect(printed).toHaveLength(2));
+  file.localBytes = 2;
+  terminal.show({ kind: 'file', ...file });
+  await vi.waitFor(() => expect(printed).toHaveLength(4));
+  expect(readdirSync(folder)).toEqual(['a', 'b']);
 });

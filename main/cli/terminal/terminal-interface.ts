@@ -51,7 +51,7 @@ export class TerminalInterface implements HeadlessInterface {
         this.#onStatus(event.status);
         return;
       case 'file':
-        this.#commands.saveIfComplete(event);
+        this.#commands.onFileChanged(event);
         return;
       case 'progress':
         this.#print(`-- catching up: ${event.at} of ${event.target}`);
