@@ -725,17 +725,17 @@ describe('joining', () => {
     fakePeer.startupEvents = [{ ...ready, origin: group }];
     controller.select(null);
     await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', inviteLink: link });
-    expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
+    expect([selected(), manager.findByGroupId(group)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
     expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], inviteLink: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, excluded: true } as const;
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), members: [self] } });
-    expect(manager.findByInvite(link)).toBeNull();
+    expect(manager.findByGroupId(group)).toBeNull();
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
-    expect(manager.findByInvite(link)?.ref).toBe('known');
+    expect(manager.findByGroupId(group)?.ref).toBe('known');
     fakePeer.fail('CORRUPT');
-    expect(manager.findByInvite(link)).toBeNull();
+    expect(manager.findByGroupId(group)).toBeNull();
     await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', inviteLink: link });
     expect(fakePeer.options).toMatchObject({ id: 9, inviteLink: link });
     expect(controller.view().groups).toHaveLength(2);

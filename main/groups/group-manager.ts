@@ -9,7 +9,6 @@ import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { StopMode } from '../peer/assembly/peer.ts';
 import { isLoopbackHost } from '../util/addresses.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
-import { joinTargetOf } from './opener/join-target.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './opener/open-params.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
@@ -171,10 +170,8 @@ export class GroupManager {
     });
   }
 
-  /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
-  findByInvite(invite: string): GroupSession | null {
-    const { groupId } = joinTargetOf({ inviteLink: invite });
-    if (groupId === null) return null;
+  /** The user's group with the id that an invite names; null if they are not a member, or must rejoin. */
+  findByGroupId(groupId: string): GroupSession | null {
     // After a fork, a group's invites carry a different id.
     const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>
       origin === groupId || this.get(ref)?.lastStatus?.groupId === groupId;

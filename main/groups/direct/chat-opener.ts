@@ -11,7 +11,7 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { joinTargetOf } from '../opener/join-target.ts';
-import { startParams } from '../opener/open-params.ts';
+import { foundParams } from '../opener/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -34,11 +34,11 @@ export async function createDirectChat(
 ): Promise<Result<GroupRef, PeerError>> {
   const { carrier } = contact;
   const ref = settingsStore.newRef();
-  const opening = startParams({ ...identityIn(carrier, settingsStore), groupName: '' });
+  const opening = foundParams({ ...identityIn(carrier, settingsStore), groupName: '' });
   const usesNatTraversal = carrier.status.natTraversal !== 'off';
   const opened = await manager.addAndOpen(
     ref,
-    { ...opening, usesNatTraversal, isDirect: true },
+    { ...opening, options: { usesNatTraversal, isDirect: true } },
     true,
   );
   if (!opened.ok) return notReady(opened.error.message);

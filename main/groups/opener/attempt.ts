@@ -37,7 +37,7 @@ export class OpeningAttempt {
 
   constructor(params: OpenParams) {
     this.params = params;
-    this.joinProgress = new JoinProgress(params);
+    this.joinProgress = new JoinProgress(params.target);
   }
 
   /** Runs the peer's startup, for which {@link started} and {@link stop} then wait. */

@@ -180,7 +180,7 @@ export class GroupOpener implements OpenerState {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { usesNatTraversal, fork, groupName, profile, target } = attempt.params;
+    const { options, profile, target } = attempt.params;
     const { amendStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
     const { ref, settingsStore } = this.#context;
     const data = settingsStore.folderOf(ref);
@@ -188,15 +188,12 @@ export class GroupOpener implements OpenerState {
       {
         data,
         ...profile,
-        usesNatTraversal,
-        groupName,
+        ...options,
         ...peerOptionsOf(target),
         logger,
         readMark,
         staysOpenIfExcluded: true,
         ...(target.kind === 'invite' && { earlyMessages }),
-        ...(fork && { fork }),
-        ...(attempt.params.isDirect === true && { isDirect: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
       // The invite supplies the group's name until the log's first entries have arrived.
@@ -347,7 +344,8 @@ export class GroupOpener implements OpenerState {
     // also stay in the pending list.
     await (await peerHandle.whenRunning()).greetings.whenStored();
     if (!isCurrent() || attempt.fatalError !== null) return;
-    if (attempt.params.fork !== undefined) this.#listener.onForked(peerHandle.status().commit);
+    const isForked = attempt.params.options?.fork !== undefined;
+    if (isForked) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.groupSettings;
     if (stored !== null && stored.origin !== ready.origin) {
       // The data folder was empty, so the peer has founded a new group in it.
@@ -361,7 +359,7 @@ export class GroupOpener implements OpenerState {
       peerHandle,
       origin: ready.origin,
       selfPerson,
-      wasTruncated: attempt.params.fork !== undefined,
+      wasTruncated: isForked,
       onFailed,
     });
     if (await attempt.load(openGroup, stored?.topic, isCurrent))

@@ -1,4 +1,6 @@
 /** What the joining screen shows for one attempt: the state of the join request in the mailbox, or why joining fails. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
 import type { PeerError } from '../../../shared/model.ts';
@@ -6,7 +8,7 @@ import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
-import { inviteSummary, type OpenParams } from './open-params.ts';
+import type { JoinTarget } from './join-target.ts';
 
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
@@ -14,30 +16,30 @@ type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 type Obstacle = Pick<JoiningPhase, 'hint' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
 
 export class JoinProgress {
-  readonly #params: OpenParams;
+  readonly #target: JoinTarget;
   /** The last UNREACHABLE warning for each address. */
   readonly #unreachable = new Map<string, PeerError>();
   #obstacle: Obstacle = { hint: null };
-  /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
-  #ban: Obstacle | null = null;
+  /** While this is set, the joining screen shows nothing else. */
+  #browsersForbidden: Obstacle | null = null;
   /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
     'mail' | 'hint' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
   > | null = null;
 
-  constructor(params: OpenParams) {
-    this.#params = params;
+  constructor(target: JoinTarget) {
+    this.#target = target;
   }
 
   get phase(): JoiningPhase {
-    const { target, joinLabel } = this.#params;
+    const target = this.#target;
     const invited = target.kind !== 'address' && { invited: inviteSummary(target) };
     return {
       kind: 'joining',
-      joinLabel,
+      joinLabel: joinLabelOf(target),
       ...invited,
-      ...(this.#ban ?? this.#byMail ?? this.#obstacle),
+      ...(this.#browsersForbidden ?? this.#byMail ?? this.#obstacle),
     };
   }
 
@@ -61,14 +63,15 @@ export class JoinProgress {
     if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
     if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;
     const obstacle: Obstacle = { hint: warningText(error), isLocalProblem: true };
-    if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = { ...obstacle, isForbidden: true };
+    if (error.code === 'BROWSERS_FORBIDDEN')
+      this.#browsersForbidden = { ...obstacle, isForbidden: true };
     else this.#obstacle = obstacle;
     return true;
   }
 
   #applyUnreachable(error: PeerError): boolean {
     // Ignore a wrong host if the invite also has a DHT address, because a wrong local address fails before the DHT has answered.
-    const seeds = this.#params.target.parsedLink?.seeds ?? [];
+    const seeds = this.#target.parsedLink?.seeds ?? [];
     if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
@@ -84,4 +87,26 @@ function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestStat
   if (mailbox.isRequestPosted === true)
     return mailbox.isUnanswered === true ? 'posted' : 'checking';
   return hasUsableRelay(mailbox) ? 'posting' : null;
+}
+
+/** The address that the joining screen names. A DHT address is a public key, which means nothing to the user. */
+function joinLabelOf({ parsedLink, seeds }: JoinTarget): string {
+  const all = [...seeds, ...(parsedLink?.seeds ?? [])];
+  return (all.some(hasDhtAddress) ? undefined : all[0]) ?? t.joining.anInvitation;
+}
+
+/** An invite's inviter, group name and expiry; empty values if it is malformed. */
+function inviteSummary({
+  parsedLink,
+  inviteLink,
+}: JoinTarget): NonNullable<JoiningPhase['invited']> {
+  if (parsedLink === null) return { inviterName: '', groupName: '', until: 0 };
+  const { inviterName = '', groupName, people, bearerInvite } = parsedLink;
+  // The maker of a device link is the user.
+  return {
+    inviterName: hasDeviceInvite(inviteLink) ? '' : inviterName,
+    groupName,
+    ...(people && { people }),
+    until: bearerInvite.invite.until,
+  };
 }

@@ -17,7 +17,7 @@ import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { isByMail, type JoinTarget, joinTargetOf } from '../opener/join-target.ts';
 import { ALL_INTERFACES, type Prefill, proposeProfile } from '../opener/onboarding-defaults.ts';
-import { joinParams, type OpenParams, startParams } from '../opener/open-params.ts';
+import { joinParams, type OpenParams, foundParams } from '../opener/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
@@ -75,7 +75,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   startGroup(form: StartForm): Promise<Result<null, FormError>> {
-    return this.#open(startParams(form));
+    return this.#open(foundParams(form));
   }
 
   /**
@@ -134,7 +134,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
     const { inviterName = '', groupId, groupName, people, relays, seeds } = parsed.value;
-    const existingGroup = this.#deps.manager.findByInvite(link)?.ref ?? null;
+    const existingGroup = this.#deps.manager.findByGroupId(hexOf(groupId))?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
       groupName,
@@ -248,8 +248,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
    * with the invite's seeds.
    */
-  async #showGroupOf({ parsedLink, inviteLink }: JoinTarget): Promise<boolean> {
-    const session = this.#deps.manager.findByInvite(inviteLink ?? '');
+  async #showGroupOf({ groupId, parsedLink }: JoinTarget): Promise<boolean> {
+    const session = groupId === null ? null : this.#deps.manager.findByGroupId(groupId);
     if (session === null) return false;
     this.#window.select(session.ref);
     if (!session.hasConnectedPeer)

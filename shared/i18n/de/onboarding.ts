@@ -263,7 +263,6 @@ export const onboarding = {
       joining:
         'Auch dort wartet jemand auf die Gruppe. Ihr seid beide dabei, sobald jemand aus der Gruppe Lockstep öffnet.',
     },
-    yourGroup: 'deine Gruppe',
     anInvitation: 'eine Einladung',
   },
 

@@ -259,7 +259,6 @@ export const onboarding = {
       joining:
         'Somebody else is waiting there, too. You are both in as soon as somebody from the group opens Lockstep.',
     },
-    yourGroup: 'your group',
     anInvitation: 'an invite',
   },
 
