@@ -1,5 +1,5 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
-import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
@@ -33,10 +33,11 @@ export class GroupInvites {
     const now = wallNow();
     const { peerHandle } = this.#deps;
     // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
-    const graceMs = peerHandle.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    const isListed =
+      peerHandle.status().mailbox === undefined ? isInviteUsable : isUsableWithinGrace;
     return peerHandle.memory.membership
       .invites()
-      .filter((invite) => isInviteUsable(invite, now - graceMs))
+      .filter((invite) => isListed(invite, now))
       .map((invite) =>
         isInviteUsable(invite, now) ? this.#withSiteLink(invite) : { ...invite, link: null },
       );
