@@ -78,17 +78,11 @@ export type FoldUpdate =
   /** A change of a message whose row exists or may come later. `seq` is that of the change's own entry. */
   | (MessageChange & { readonly seq: Seq });
 
-/** The state during one batch. Its maps are private copies, and are mutated in place. */
-type BatchState = FoldState & {
+/** The state during one batch: a private copy, which is mutated in place. */
+type BatchState = { -readonly [Key in keyof FoldState]: FoldState[Key] } & {
   readonly people: Record<string, KnownPerson>;
   readonly topicAssignments: TopicAssignments;
 };
-
-/** The state after an entry, and the update of the rows. */
-interface FoldResult {
-  readonly state: BatchState;
-  readonly update: FoldUpdate | null;
-}
 
 export const NO_VERDICTS: Verdicts = {
   forks: [],
@@ -108,15 +102,15 @@ export function foldEntries(
 ): { readonly state: FoldState; readonly updates: readonly FoldUpdate[] } {
   const updates: FoldUpdate[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
-  let state: BatchState = {
+  const state: BatchState = {
     ...before,
     people: { ...before.people },
     topicAssignments: { ...before.topicAssignments },
   };
   for (const entry of entries) {
-    const step = foldEntry({ ...state, seq: entry.seq }, entry, hasValidSignature, verdicts);
-    state = step.state;
-    if (step.update !== null) updates.push(step.update);
+    state.seq = entry.seq;
+    const update = foldEntry(state, entry, hasValidSignature, verdicts);
+    if (update !== null) updates.push(update);
   }
   return { state, updates };
 }
@@ -126,21 +120,19 @@ function foldEntry(
   entry: Entry,
   hasValidSignature: SignatureCheck,
   verdicts: Verdicts,
-): FoldResult {
+): FoldUpdate | null {
   switch (entry.kind) {
     case 'message':
       return foldMessage(state, entry, hasValidSignature, verdicts);
     case 'voters': {
       const byPerson = withPersonAsAuthor(entry, verdicts);
-      const step = foldVoters(state, byPerson, verdicts);
+      const update = foldVoters(state, byPerson, verdicts);
       const isFork = verdicts.forks.some(({ from }) => from === entry.seq);
-      return isFork ? withRow(step.state, byPerson, { kind: 'forked' }) : step;
+      return isFork ? addRow(state, byPerson, { kind: 'forked' }) : update;
     }
     case 'leader':
-      return {
-        state: { ...state, protocolEventsAfter: withElection(state.protocolEventsAfter, entry) },
-        update: null,
-      };
+      state.protocolEventsAfter = withElection(state.protocolEventsAfter, entry);
+      return null;
   }
 }
 
@@ -163,32 +155,31 @@ function foldMessage(
   signed: Entry,
   hasValidSignature: SignatureCheck,
   verdicts: Verdicts,
-): FoldResult {
+): FoldUpdate | null {
   const { adminRecordSeqs, members, deviceOnlyDepartures } = verdicts;
   const entry = withPersonAsAuthor(signed, verdicts);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !adminRecordSeqs.has(entry.seq)))
-    return { state, update: null };
+    return null;
   // A retired device's key may be stolen, so its signatures prove nothing.
   const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? TRUST_NONE : hasValidSignature);
   if (isChangePayload(payload)) {
     const isVoid = payload.kind === 'pick' && !isMemberAt(members, entry);
-    return { state, update: isVoid ? null : { ...payload, author: entry.author, seq: entry.seq } };
+    return isVoid ? null : { ...payload, author: entry.author, seq: entry.seq };
   }
   switch (payload.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
-      return withRow(state, entry, topic === undefined ? payload : { ...payload, topic });
+      return addRow(state, entry, topic === undefined ? payload : { ...payload, topic });
     case 'departure':
-      return deviceOnlyDepartures.has(entry.seq)
-        ? { state, update: null }
-        : withRow(state, entry, payload);
+      return deviceOnlyDepartures.has(entry.seq) ? null : addRow(state, entry, payload);
     case 'group-name':
-      if (payload.name === state.groupName) return { state, update: null };
-      return withRow({ ...state, groupName: payload.name }, entry, payload);
+      if (payload.name === state.groupName) return null;
+      state.groupName = payload.name;
+      return addRow(state, entry, payload);
     case 'mailbox':
       return foldMailbox(state, entry, payload);
     case 'group-info':
@@ -201,7 +192,7 @@ function foldMessage(
     case 'admission': {
       const who = personKeyFrom(payload.joiner);
       const isEffective = members.get(who)?.[0] === entry.seq;
-      return isEffective ? foldAdmission(state, entry, who) : { state, update: null };
+      return isEffective ? foldAdmission(state, entry, who) : null;
     }
     case 'learner':
       return foldLearner(state, payload);
@@ -218,7 +209,7 @@ function foldMessage(
     case 'topic-assignment':
     case 'topic':
     case 'opaque':
-      return { state, update: null };
+      return null;
     default:
       return assertNever(payload, 'record');
   }
@@ -230,25 +221,25 @@ function foldExclusion(
   entry: PersonEntry,
   payload: PayloadOfKind<'removal' | 'retirement'>,
   verdicts: Verdicts,
-): FoldResult {
+): FoldUpdate | null {
   const device = payload.kind === 'removal' ? firstDeviceOf(payload.who) : payload.who;
   const who = personAt(verdicts, device, entry.seq);
   const isShown =
     payload.kind === 'removal'
       ? verdicts.removals.includes(entry.id)
       : verdicts.devices.get(device)?.until === entry.seq && who !== entry.author;
-  return isShown ? withRow(state, entry, { ...payload, who }) : { state, update: null };
+  return isShown ? addRow(state, entry, { ...payload, who }) : null;
 }
 
 /**
  * A new member can write before becoming a voter. So the admission produces the join row, which then precedes their
  * messages.
  */
-function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): FoldResult {
+function foldAdmission(state: BatchState, entry: PersonEntry, who: PersonKey): FoldUpdate | null {
   const known = state.people[who] ?? UNKNOWN_PERSON;
-  if (known.wasVoter) return { state, update: null };
+  if (known.wasVoter) return null;
   state.people[who] = { ...known, isAdmitted: true };
-  return withRow(state, entry, { kind: 'joined', people: [who] });
+  return addRow(state, entry, { kind: 'joined', people: [who] });
 }
 
 /** Adds a row if the mailbox is switched on or off. Replacing the relays adds no row. */
@@ -256,10 +247,11 @@ function foldMailbox(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'mailbox'>,
-): FoldResult {
+): FoldUpdate | null {
   const isOn = payload.relays.length > 0;
-  if (isOn === (state.hasMailbox ?? false)) return { state, update: null };
-  return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
+  if (isOn === (state.hasMailbox ?? false)) return null;
+  state.hasMailbox = isOn;
+  return addRow(state, entry, { kind: 'mailbox', isOn });
 }
 
 function foldInfo(
@@ -267,20 +259,20 @@ function foldInfo(
   entry: PersonEntry,
   payload: PayloadOfKind<'group-info'>,
   members: Verdicts['members'],
-): FoldResult {
+): FoldUpdate | null {
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
   if (!isMember || !isInfoChangePermitted(change, asAdmin, state.isInfoRestricted === true))
-    return { state, update: null };
-  const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
-  return withRow(after, entry, payload);
+    return null;
+  if (change.verb === 'restrict') state.isInfoRestricted = change.isOn;
+  return addRow(state, entry, payload);
 }
 
 /** A learner is in no voter set, so its first name comes from the record that follows its admission. */
-function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): FoldResult {
+function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): FoldUpdate | null {
   const known = state.people[member.key];
   if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
-  return { state, update: null };
+  return null;
 }
 
 /** An unchanged name gets no row. */
@@ -288,70 +280,64 @@ function foldName(
   state: BatchState,
   entry: PersonEntry,
   payload: PayloadOfKind<'member-name'>,
-): FoldResult {
+): FoldUpdate | null {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const previousName = known.name;
   state.people[author] = { ...known, name: payload.name, hasOwnName: true };
-  return payload.name === previousName
-    ? { state, update: null }
-    : withRow(state, entry, { ...payload, previousName });
+  return payload.name === previousName ? null : addRow(state, entry, { ...payload, previousName });
 }
 
-function foldVoters(before: BatchState, entry: PersonEntry, verdicts: Verdicts): FoldResult {
+function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): FoldUpdate | null {
+  const { people, voters: before } = state;
   const decoded = decodeVoters(entry.body);
-  if (!decoded.ok || before.voters === null) return { state: before, update: null };
-  const listed = decoded.value;
-  const voters = listed.map(({ key }) => key);
-  const people = { ...before.people };
-  for (const { key, name } of listed) {
+  if (!decoded.ok || before === null) return null;
+  const voters = decoded.value.map(({ key }) => key);
+  const joined = voters.filter((key) => people[key]?.wasVoter !== true);
+  const needJoinRow = joined
+    .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
+    .filter((key) => people[key]?.isAdmitted !== true)
+    .map(personKeyFrom);
+  state.voters = voters;
+  for (const { key, name } of decoded.value) {
     const known = people[key];
     const hasOwnName = known?.hasOwnName === true;
     people[key] = { name: hasOwnName ? known.name : name, hasOwnName, wasVoter: true };
   }
-  const state = { ...before, people, voters };
-  if (entry.seq === 1) return withRow(state, entry, { kind: 'founded' });
-  const old = new Set(before.voters);
-  const now = new Set(voters);
-  const isNew = (key: PeerKey): boolean => before.people[key]?.wasVoter !== true;
-  const joined = voters.filter(isNew);
-  const returnedVoters = voters.filter((key) => !old.has(key) && !isNew(key));
-  const droppedVoters = before.voters.filter((key) => !now.has(key));
+  if (entry.seq === 1) return addRow(state, entry, { kind: 'founded' });
+  const returnedVoters = without(voters, [...before, ...joined]);
+  const droppedVoters = without(before, voters);
   const hasOnlyJoins =
     joined.length > 0 && returnedVoters.length === 0 && droppedVoters.length === 0;
-  const protocolEventsAfter = hasOnlyJoins
-    ? state.protocolEventsAfter
-    : withVoters(state.protocolEventsAfter, entry.seq, { returnedVoters, droppedVoters });
-  const needJoinRow = joined
-    .filter((key) => firstDeviceOf(personAt(verdicts, key, entry.seq)) === key)
-    .filter((key) => before.people[key]?.isAdmitted !== true)
-    .map(personKeyFrom);
-  if (needJoinRow.length === 0) return { state: { ...state, protocolEventsAfter }, update: null };
-  return withRow({ ...state, protocolEventsAfter }, entry, { kind: 'joined', people: needJoinRow });
+  if (!hasOnlyJoins) {
+    const change = { returnedVoters, droppedVoters };
+    state.protocolEventsAfter = withVoters(state.protocolEventsAfter, entry.seq, change);
+  }
+  if (needJoinRow.length === 0) return null;
+  return addRow(state, entry, { kind: 'joined', people: needJoinRow });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
-function withRow(
+function addRow(
   state: BatchState,
   entry: PersonEntry,
   content: RowContent & Pick<Row, 'topic'>,
-): FoldResult {
+): FoldUpdate | null {
   // The view corrects the time when it stores the row (written-at.ts).
   const { author, id, sentAt: writtenAt, seq } = entry;
-  const rowIndex = state.rowCount + 1;
+  const { protocolEventsAfter: protocolEventsBefore } = state;
+  state.protocolEventsAfter = null;
+  state.rowCount += 1;
   const row: Row = {
-    rowIndex,
+    rowIndex: state.rowCount,
     seq,
     id,
     author,
     writtenAt,
-    protocolEventsBefore: state.protocolEventsAfter,
+    protocolEventsBefore,
     ...content,
   };
-  return {
-    state: { ...state, rowCount: rowIndex, protocolEventsAfter: null },
-    update: { kind: 'added', row },
-  };
+  return { kind: 'added', row };
 }
 
 function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {
@@ -385,5 +371,6 @@ function emptySummaryAt(seq: Seq): ProtocolSummary {
 }
 
 function without(keys: readonly PeerKey[], others: readonly PeerKey[]): readonly PeerKey[] {
-  return keys.filter((key) => !others.includes(key));
+  const excluded = new Set(others);
+  return keys.filter((key) => !excluded.has(key));
 }
