@@ -5,7 +5,7 @@
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
 import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
-import type { MessageRowContent, Row } from './row.ts';
+import { isMessageRow, type MessageRowContent, type Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
 /**
@@ -103,37 +103,16 @@ export function contentAfterChanges(
 
 /** A final row after changes. */
 export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeftEvent)[]): Row {
-  if (changes.length === 0) return row;
-  switch (row.kind) {
-    case 'text':
-    case 'hidden':
-    case 'unknown': {
-      const {
-        arrivedAt,
-        author,
-        id,
-        rowIndex,
-        protocolEventsBefore,
-        writtenAt,
-        seq,
-        topic: _,
-        ...content
-      } = row;
-      const base = {
-        rowIndex,
-        seq,
-        id,
-        author,
-        writtenAt,
-        protocolEventsBefore,
-        ...topicAfter(row, changes),
-      };
-      const late = arrivedAt !== undefined && { arrivedAt };
-      return { ...base, ...late, ...contentAfterChanges(content, author, changes) };
-    }
-    default:
-      return row;
-  }
+  if (changes.length === 0 || !isMessageRow(row) || row.kind === 'erased') return row;
+  const { arrivedAt, topic: _, ...fields } = row;
+  const { author, id, protocolEventsBefore, rowIndex, seq, writtenAt, ...content } = fields;
+  const base = { rowIndex, seq, id, author, writtenAt, protocolEventsBefore };
+  return {
+    ...base,
+    ...topicAfter(row, changes),
+    ...(arrivedAt !== undefined && { arrivedAt }),
+    ...contentAfterChanges(content, author, changes),
+  };
 }
 
 /** The topic of a message after changes, as a field of its row. */
