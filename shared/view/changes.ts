@@ -82,15 +82,13 @@ export function contentAfterChanges(
   // Mutated in place: there may be very many reactions.
   const reactions: Reactions = new Map(before.map(({ by, emoji }) => [emoji, new Set(by)]));
   let current = content;
-  let hiddenBy: PersonKey | null = null;
   for (const change of changes) {
-    if (isListEvent(change) || change.kind === 'move') continue;
+    if (isListEvent(change) || change.kind === 'move' || change.kind === 'hiding') continue;
     if (change.kind === 'reaction') applyReaction(reactions, change);
-    else if (change.kind === 'hiding')
-      hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
     else current = applyAuthorChange(current, author, change);
   }
   if (current.kind !== 'text') return current;
+  const hiddenBy = hiderAfter(changes);
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
   if (current.list)
     current = { ...current, list: listAfter(current.list, author, changes.filter(isListEvent)) };
@@ -99,6 +97,16 @@ export function contentAfterChanges(
   const others = isUrlInText ? { ...text, linkPreview } : text;
   if (reactions.size === 0) return others;
   return { ...others, reactions: Array.from(reactions, ([emoji, by]) => ({ emoji, by: [...by] })) };
+}
+
+/** The admin whose hiding is in effect after the changes: the first since the last unhiding. Null if there is none. */
+export function hiderAfter(
+  changes: readonly (MessageChange | MemberLeftEvent)[],
+): PersonKey | null {
+  let hider: PersonKey | null = null;
+  for (const change of changes)
+    if (change.kind === 'hiding') hider = change.isHidden ? (hider ?? change.author) : null;
+  return hider;
 }
 
 /** A final row after changes. */

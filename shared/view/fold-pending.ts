@@ -3,6 +3,7 @@ import { type MessageId, type PeerKey, type PersonKey, personKeyFrom } from '../
 import {
   changesIn,
   contentAfterChanges,
+  hiderAfter,
   type MessageChange,
   rowAfter,
   topicAfter,
@@ -16,10 +17,9 @@ export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 /** Finds the messages that pending records hide. `messages` must be in their current order, and their hidings must be by admins. */
 export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
-  for (const { author, payload } of messages) {
-    if (payload.kind !== 'hiding') continue;
-    if (payload.isHidden) hiders.set(payload.message, hiders.get(payload.message) ?? author);
-    else hiders.delete(payload.message);
+  for (const [messageId, changes] of changesIn(messages)) {
+    const hider = hiderAfter(changes);
+    if (hider !== null) hiders.set(messageId, hider);
   }
   return hiders;
 }
