@@ -14,7 +14,7 @@ import {
   type Seq,
   signerOf,
 } from '../model.ts';
-import type { Message } from '../protocol/types.ts';
+import { type Message, retainableCopy } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
 import { PINS_MAX } from '../record/group-info-limits.ts';
 import { type InfoChange, type PictureFile, isInfoChangePermitted } from '../record/group-info.ts';
@@ -188,12 +188,11 @@ export class GroupInfo {
   }
 
   #stepOf(message: Message, rights: Rights, isAdmin: () => boolean): Step | null {
-    const { after, author, body, id, sentAt } = message;
+    const { author, body, id, sentAt } = message;
     const isDeletion = deletionTargetOf(body) !== null;
     if (!isDeletion && !(TYPES.has(recordTypeOf(body)) && this.#hasValidSignature(message)))
       return null;
-    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
-    const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
+    const copy = retainableCopy(message);
     const record = { id, device: author, by: rights.personOf(author), at: sentAt };
     const hasValidSignature = (): boolean => this.#hasValidSignature(copy);
     const payload = payloadOf(copy.body);

@@ -1,12 +1,11 @@
 /** The group's file servers and blob pointers, derived from the control records. Pending records count too. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
-import type { Message } from '../protocol/types.ts';
+import { type Message, retainableCopy } from '../protocol/types.ts';
 import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
 import { type SignatureCheck, payloadOf } from '../record/payload.ts';
 import { BLOB_POINTER, FILE_SERVERS } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster/roster.ts';
-import { retainableCopy } from './directory.ts';
 
 /** Any member can write a false pointer, so only this many are tried for one message. */
 const POINTERS_MAX = 4;

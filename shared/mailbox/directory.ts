@@ -1,6 +1,6 @@
 /** The group's relays and its devices' mail keys, derived from the control records. Pending records count too. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
-import { type Message, messageOf } from '../protocol/types.ts';
+import { type Message, retainableCopy } from '../protocol/types.ts';
 import {
   type MailKeys,
   mailKeysSignedBytes,
@@ -197,9 +197,4 @@ function changeOf({ record, seq }: Chosen, pending: () => readonly Message[]): R
   const ids = [record.id];
   for (const { after, id } of seq === null ? pending() : []) if (after === ids.at(-1)) ids.push(id);
   return { author: record.author, sentAt: record.sentAt, seq, ids };
-}
-
-/** An entry's body is a slice of a large buffer, which a retained record would keep alive. */
-export function retainableCopy(message: Message): Message {
-  return { ...messageOf(message), body: Uint8Array.from(message.body) };
 }

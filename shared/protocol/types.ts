@@ -71,6 +71,11 @@ export function messageOf(entry: Message): Message {
   return { id, author, after, sentAt, body };
 }
 
+/** A copy to keep in memory. A received or stored body is a slice of a large buffer, which it would keep alive. */
+export function retainableCopy(message: Message): Message {
+  return { ...messageOf(message), body: Uint8Array.from(message.body) };
+}
+
 /** An entry before its hash is known. */
 export type UnhashedEntry = Omit<Entry, 'hash'>;
 

@@ -4,7 +4,7 @@
  * devices belong to one person.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
-import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { type Message, retainableCopy } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -49,9 +49,7 @@ export class DeviceDeletions implements MessageListener {
     const target = devices.length === 0 ? null : deletionTargetOf(message.body);
     if (target === null) return null;
     const person = personOf(message.author);
-    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
-    const deletion = { ...messageOf(message), body: Uint8Array.from(message.body) };
-    const authorised = { deletion, target, devices };
+    const authorised = { deletion: retainableCopy(message), target, devices };
     // One deletion is kept per person, so that another person's deletion can't displace the author's.
     const others = (this.#byTarget.get(target) ?? []).filter(
       (retained) => personOf(retained.deletion.author) !== person,

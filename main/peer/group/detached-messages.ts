@@ -3,7 +3,7 @@
  * author's messages only in order (protocol rule V1), so they are kept outside the log until they are pending or final.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
-import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { type Message, retainableCopy } from '../../../shared/protocol/types.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { deletedIdIn, isControlRecord } from '../../../shared/record/record.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
@@ -87,10 +87,9 @@ export class DetachedMessages implements MessageListener {
     if (this.#isClosed) return;
     const added: MessageId[] = [];
     const addIfNew = (message: Message): boolean => {
-      const { after, body, id } = message;
+      const { after, id } = message;
       if (this.has(id) || runner.pendingMessage(id) !== undefined) return false;
-      // A body is a slice of a frame or an envelope, which it would keep alive.
-      this.#insert({ ...messageOf(message), body: Uint8Array.from(body) });
+      this.#insert(retainableCopy(message));
       if (runner.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
       added.push(id);
       return true;

@@ -1,6 +1,6 @@
 /** Selects the newest committed messages for a peer that is far behind, with the earlier records that it needs to show them. */
 import { firstDeviceOf, type Seq } from '../../../shared/model.ts';
-import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { type Entry, type Message, retainableCopy } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { compactionKeyOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -42,8 +42,7 @@ export class RecentMessagesSource implements MessageListener {
     if (bytes > CONTEXT_BYTES_MAX) return;
     this.#contextBytes = bytes;
     this.#context.delete(key);
-    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
-    this.#context.set(key, { ...messageOf(entry), body: Uint8Array.from(body), seq });
+    this.#context.set(key, { ...retainableCopy(entry), seq });
   }
 
   /** Selects one answer: control records first, so that a hidden text is never shown, then the others. Each part is in log order. */
