@@ -2,6 +2,7 @@
 import { hasLearnerFlag } from '../../../shared/features.ts';
 import type { Features, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';
+import type { Refusal } from '../network/connections.ts';
 import type { PeerNetwork } from './network.ts';
 
 export class OnlinePeers {
@@ -23,6 +24,14 @@ export class OnlinePeers {
 
   hasConnectionTo(key: PeerKey): boolean {
     return [...this.#connected.values()].includes(key);
+  }
+
+  /** Disconnects each peer for which `refusalFor` returns a refusal. */
+  disconnectRefused(refusalFor: (key: PeerKey) => Refusal | null): void {
+    for (const [id, key] of this.#connected) {
+      const refusal = refusalFor(key);
+      if (refusal !== null) this.#network.connections?.disconnect(id, refusal);
+    }
   }
 
   /** Whether a connected member's last heartbeat reported the peer `id` as reachable. */

@@ -1,17 +1,16 @@
 /** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
-import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { FatalCode, PeerError, PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { WAIT } from '../admission/admission-refusals.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { Refusal } from '../network/connections.ts';
 import type { LearnerEnforcer } from './learner-enforcer.ts';
 import type { OwnExclusion } from './own-exclusion.ts';
 import { fatalError } from './refusal-handler.ts';
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
-  'directories' | 'group' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner' | 'status'
+  'directories' | 'group' | 'lifecycle' | 'onlinePeers' | 'runner' | 'status'
 > {
   readonly learnerEnforcer: LearnerEnforcer;
   readonly ownExclusion: OwnExclusion;
@@ -93,7 +92,7 @@ export class AccessEnforcer {
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
-    for (const [id, key] of onlinePeers.connected) if (key === who) this.#disconnect(id, refusal);
+    onlinePeers.disconnectRefused((key) => (key === who ? refusal : null));
   }
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
@@ -105,10 +104,7 @@ export class AccessEnforcer {
       lifecycle.stopAsExcluded();
       return;
     }
-    for (const [id, key] of onlinePeers.connected) {
-      const refusal = group.admissionControl?.refusalIfExcluded(key) ?? null;
-      if (refusal !== null) this.#disconnect(id, refusal);
-    }
+    onlinePeers.disconnectRefused((key) => group.admissionControl?.refusalIfExcluded(key) ?? null);
     this.#deps.learnerEnforcer.enforce();
     const former = new Set([...group.roster.departed, ...excluded.keys()]);
     const alreadyReported = this.#formerMembers;
@@ -126,11 +122,6 @@ export class AccessEnforcer {
     const { group, onlinePeers } = this.#deps;
     const unconfirmed = group.admissionControl?.takeUnconfirmedPeers(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;
-    for (const [id, key] of onlinePeers.connected)
-      if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
-  }
-
-  #disconnect(id: PeerId, refusal: Refusal): void {
-    this.#deps.network.connections?.disconnect(id, refusal);
+    onlinePeers.disconnectRefused((key) => (unconfirmed.includes(key) ? WAIT : null));
   }
 }

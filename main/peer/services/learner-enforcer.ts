@@ -26,13 +26,10 @@ export class LearnerEnforcer {
   enforce(): void {
     this.#reportToReplica();
     this.#correctOwnRecord();
-    const { authoriser, network, onlinePeers } = this.#deps;
-    for (const [id, key] of onlinePeers.connected) {
-      const refusal = onlinePeers.hasAnnouncedLearner(key)
-        ? authoriser.refusalIfBrowsersForbidden(key)
-        : null;
-      if (refusal !== null) network.connections?.disconnect(id, refusal);
-    }
+    const { authoriser, onlinePeers } = this.#deps;
+    onlinePeers.disconnectRefused((key) =>
+      onlinePeers.hasAnnouncedLearner(key) ? authoriser.refusalIfBrowsersForbidden(key) : null,
+    );
   }
 
   #reportToReplica(): void {
