@@ -3,6 +3,7 @@
  * BAD_OPTION.
  */
 import { runtime } from '#platform/runtime';
+import { OWN_FEATURES } from '../../shared/features.ts';
 import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import {
   type Features,
@@ -168,6 +169,7 @@ export interface CheckedOptions {
   readonly parsedLink: ParsedInviteLink | null;
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
+  readonly features: Features;
 }
 
 export const DEFAULT_HOST = '127.0.0.1';
@@ -202,6 +204,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
     parsedLink: parsedLink?.value ?? null,
     code,
     dial,
+    features: options.features ?? OWN_FEATURES,
   });
 }
 

@@ -3,7 +3,6 @@
  * An earlier component reaches a later one through callbacks, which are not called before the assembly is complete.
  */
 import { pushTransport } from '#platform/push';
-import { OWN_FEATURES } from '../../../shared/features.ts';
 import { InviteCredentials } from '../admission/invite-credentials.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { DeviceCommands } from '../commands/device-commands.ts';
@@ -114,6 +113,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     checkedOptions,
     runner,
     identity,
+    inviteCredentials,
     lifecycle,
     logger,
     metadata,
@@ -126,16 +126,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   // group/
   const group: GroupState = new GroupState({
     ...runtimeParts,
-    inviteCredentials,
     inviteStore,
     onTurnedAway: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalAfterHandshake(peer) !== null,
   });
-  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({
-    runner,
-    group,
-    inviteCredentials,
-  });
+  const authoriser = new ConnectionAuthoriser({ ...runtimeParts, group });
   const detachedMessages: DetachedMessages = new DetachedMessages({
     ...runtimeParts,
     folder,
@@ -149,18 +144,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     delayCatchUp:
       delayCatchUp && ((progress) => delayCatchUp(progress) ?? recentExchange.headStart()),
-    previousHost: store.stored.metadata?.host ?? null,
     events: () => incoming,
   });
-  const { features = OWN_FEATURES } = options;
   const directories = new Directories(group);
   const onlinePeers = new OnlinePeers(network);
-  const memberDescriber = new MemberDescriber({
-    directories,
-    features,
-    group,
-    online: onlinePeers,
-  });
+  const memberDescriber = new MemberDescriber({ checkedOptions, directories, group, onlinePeers });
   const status = new StatusReporter({
     ...runtimeParts,
     directories,
@@ -182,14 +170,11 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // services/
-  const learnerEnforcer = new LearnerEnforcer({
-    ...groupParts,
-    isLearner: options.learner === true,
-  });
+  const learnerEnforcer = new LearnerEnforcer(groupParts);
   const ownExclusion = new OwnExclusion(groupParts);
   const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
   const recentSource = new RecentMessagesSource(groupParts);
-  const recentExchange = new RecentMessagesExchange({ ...groupParts, source: recentSource });
+  const recentExchange = new RecentMessagesExchange({ ...groupParts, recentSource });
   const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,
@@ -210,18 +195,18 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     recentExchange,
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),
-    diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
-    featureAnnouncer: new FeatureAnnouncer({ ...groupParts, features }),
+    diagnostics: new Diagnostics(groupParts),
+    featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
     readReceipts: new ReadReceipts(groupParts),
-    refusalHandler: new RefusalHandler({ ...groupParts, inviteCredentials }),
+    refusalHandler: new RefusalHandler(groupParts),
   };
 
   // commands/ and the features
   const infoIndex = new InfoIndex(services);
   const listIndex = new ListIndex(services);
   const cascadingDeletion = new CascadingDeletion(services);
-  const greetings = new Greetings({ ...services, earlyMessages: options.earlyMessages });
+  const greetings = new Greetings(services);
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
   const reducedPictures = new ReducedPictures({

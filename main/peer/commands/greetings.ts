@@ -11,16 +11,11 @@ import { TEXT } from '../../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { type Identity, secureRandomBytes } from '../keys/identity.ts';
-import type { EarlyMessageStore } from '../peer-options.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
 import { type RecordRequest, RecordWriter } from '../record/record-writer.ts';
-import type { Outbox } from '../runtime/outbox.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
 
-export interface GreetingsDeps {
-  readonly earlyMessages: EarlyMessageStore | undefined;
-  readonly identity: Identity;
-  readonly outbox: Pick<Outbox, 'sendFirst'>;
-}
+export type GreetingsDeps = Pick<RuntimeParts, 'identity' | 'options' | 'outbox'>;
 
 export class Greetings {
   readonly #deps: GreetingsDeps;
@@ -66,8 +61,8 @@ export class Greetings {
    * If `hasWritten`, this peer submitted them before its last restart, so they are only removed.
    */
   submit(hasWritten: boolean): void {
-    const { earlyMessages, outbox } = this.#deps;
-    this.#stored = outbox
+    const { earlyMessages } = this.#deps.options;
+    this.#stored = this.#deps.outbox
       .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
       .then((outcomes) => {
         if (outcomes.every(({ ok }) => ok))
@@ -81,7 +76,7 @@ export class Greetings {
   }
 
   #greetings(): readonly Greeting[] {
-    return (this.#deps.earlyMessages?.read() ?? []).filter(
+    return (this.#deps.options.earlyMessages?.read() ?? []).filter(
       (message) => message.kind === 'greeting',
     );
   }
@@ -94,7 +89,7 @@ export class Greetings {
     if (this.#stored !== null) return this.#greetings();
     const fitting: Greeting[] = [];
     let bytesLeft = GREETINGS_BYTES_MAX;
-    for (const message of this.#deps.earlyMessages?.read() ?? []) {
+    for (const message of this.#deps.options.earlyMessages?.read() ?? []) {
       bytesLeft -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(message.text).length);
       if (bytesLeft < 0 || message.text === '') break;
       fitting.push(message.kind === 'greeting' ? message : greetingOf(message.text));
@@ -103,7 +98,7 @@ export class Greetings {
   }
 
   #replaceFirst(greetings: readonly Greeting[]): void {
-    const { earlyMessages } = this.#deps;
+    const { earlyMessages } = this.#deps.options;
     earlyMessages?.write([...greetings, ...earlyMessages.read().slice(greetings.length)]);
   }
 }

@@ -7,10 +7,11 @@ import { must } from '../../../shared/util/assert.ts';
 import { BROWSERS_FORBIDDEN_REFUSAL } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
-import type { GroupState, GroupStateDeps } from './group-state.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import type { GroupState } from './group-state.ts';
 
 export interface ConnectionAuthoriserDeps extends Pick<
-  GroupStateDeps,
+  RuntimeParts,
   'inviteCredentials' | 'runner'
 > {
   readonly group: GroupState;

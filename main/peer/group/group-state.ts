@@ -9,7 +9,6 @@ import { Roster } from '../../../shared/record/roster/roster.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
 import { ForkEvidence } from '../admission/fork-evidence.ts';
-import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import { TurnedAwayLog } from '../admission/turned-away-log.ts';
 import {
   forkPointsOf,
@@ -33,10 +32,8 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 
 export interface GroupStateDeps extends Pick<
   RuntimeParts,
-  'identity' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
+  'identity' | 'inviteCredentials' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
 > {
-  /** Used until the group is known. */
-  readonly inviteCredentials: InviteCredentials;
   readonly inviteStore: InviteStore;
   readonly onTurnedAway: () => void;
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;

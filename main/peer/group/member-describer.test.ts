@@ -28,8 +28,8 @@ function olgas(
   const memberDescriber = new MemberDescriber({
     directories,
     group,
-    online: new OnlinePeers({}),
-    features: 0,
+    onlinePeers: new OnlinePeers({}),
+    checkedOptions: { features: 0 },
   });
   vi.spyOn(directories.mail, 'hasKeys').mockReturnValue(hasMailKeys);
   return [...admittedDevices.keys()].map((key, at) =>

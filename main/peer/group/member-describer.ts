@@ -10,16 +10,15 @@ import {
 } from '../../../shared/model.ts';
 import { RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
 import type { Directories } from './directories.ts';
 import type { GroupState } from './group-state.ts';
 import type { OnlinePeers } from './online-peers.ts';
 
-export interface MemberDescriberDeps {
+export interface MemberDescriberDeps extends Pick<RuntimeParts, 'checkedOptions'> {
   readonly directories: Pick<Directories, 'mail' | 'profiles'>;
   readonly group: GroupState;
-  readonly online: OnlinePeers;
-  /** The features of this build. */
-  readonly features: Features;
+  readonly onlinePeers: OnlinePeers;
 }
 
 export class MemberDescriber {
@@ -31,7 +30,7 @@ export class MemberDescriber {
 
   /** Whether the log, or else the member's HELLO, says that the member is a learner. */
   isLearner(key: PeerKey): boolean {
-    return this.#deps.online.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
+    return this.#deps.onlinePeers.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
   /** Extends the replica's view of a member with the newest name, the admission, the features and indirect reachability. */
@@ -39,7 +38,7 @@ export class MemberDescriber {
     member: MemberDevice,
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
   ): MemberDevice {
-    const { directories, group, online } = this.#deps;
+    const { directories, group, onlinePeers } = this.#deps;
     const { id, key } = member;
     const { profiles } = directories;
     const person = group.personOf(key);
@@ -63,14 +62,15 @@ export class MemberDescriber {
       ...(features !== 0 && { features }),
       ...(this.#deps.group.roster.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
-      ...(!isConnected && online.isHeardByOthers(id) && { isHeardOnlyByOthers: true as const }),
+      ...(!isConnected &&
+        onlinePeers.isHeardByOthers(id) && { isHeardOnlyByOthers: true as const }),
     };
   }
 
   #featuresOf(key: PeerKey): Features {
-    const { directories, features, group, online } = this.#deps;
+    const { checkedOptions, directories, group, onlinePeers } = this.#deps;
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
-    const announced = key === group.self ? features : online.featuresOf(key);
+    const announced = key === group.self ? checkedOptions.features : onlinePeers.featuresOf(key);
     if (announced !== undefined) return recordFeaturesIn(announced);
     // A member writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
     // status imply `FEATURES_OF_MAIL_APPS`.

@@ -1,6 +1,6 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { network } from '#platform/network';
-import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
+import { asLearner } from '../../../shared/features.ts';
 import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
@@ -33,13 +33,18 @@ export type NetworkEvents = Omit<
 
 export interface PeerNetworkDeps extends Pick<
   RuntimeParts,
-  'checkedOptions' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options' | 'runner'
+  | 'checkedOptions'
+  | 'identity'
+  | 'lifecycle'
+  | 'metadata'
+  | 'nonce'
+  | 'options'
+  | 'runner'
+  | 'store'
 > {
   readonly authoriser: ConnectionAuthoriser;
   readonly group: GroupState;
   readonly delayCatchUp: PeerOptions['delayCatchUp'];
-  /** The host on which the data folder's peer listened last. */
-  readonly previousHost: string | null;
   readonly events: () => NetworkEvents;
 }
 
@@ -186,7 +191,7 @@ export class PeerNetwork {
     const { authoriser, checkedOptions, group, identity, metadata, nonce, options, runner } =
       this.#deps;
     const { host, name, selfId } = metadata.current;
-    const { features = OWN_FEATURES } = options;
+    const { features } = checkedOptions;
     const connections = new ConnectionManager(
       {
         self: { id: selfId, name, identity },
@@ -234,7 +239,8 @@ export class PeerNetwork {
   }
 
   #handlers(): ConnectionHandlers {
-    const { events, lifecycle, metadata, previousHost } = this.#deps;
+    const { events, lifecycle, metadata, store } = this.#deps;
+    const previousHost = store.stored.metadata?.host;
     return {
       ...events(),
       onDhtReachability: (isFound, missingAddon) => this.#onReachability(isFound, missingAddon),

@@ -1,5 +1,6 @@
 /** The lowest layer of a running peer. The classes of the layers above pick their dependencies from it: see ../README.md. */
 import type { Logger } from '../../util/logger.ts';
+import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
@@ -12,6 +13,8 @@ import type { Outbox } from './outbox.ts';
 export interface RuntimeParts {
   readonly checkedOptions: CheckedOptions;
   readonly identity: Identity;
+  /** Used until the group is known. */
+  readonly inviteCredentials: InviteCredentials;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
   readonly metadata: MetadataStore;

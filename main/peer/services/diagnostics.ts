@@ -42,9 +42,7 @@ const BY_SIGNIFICANCE: readonly AddressProbeResult[] = [
   'for-itself',
 ];
 
-export interface DiagnosticsDeps extends Pick<GroupParts, 'network' | 'status'> {
-  readonly seeds: readonly string[];
-}
+export type DiagnosticsDeps = Pick<GroupParts, 'checkedOptions' | 'network' | 'status'>;
 
 /** A member or seed without a connection. */
 interface UnconnectedPeer {
@@ -128,7 +126,8 @@ export class Diagnostics {
   }
 
   #seedHosts(): readonly UnconnectedPeer[] {
-    return groupSeedsByHost(this.#deps.seeds).map((address) => ({ who: null, address }));
+    const { seeds } = this.#deps.checkedOptions;
+    return groupSeedsByHost(seeds).map((address) => ({ who: null, address }));
   }
 
   #unconnectedMembers(): readonly UnconnectedPeer[] {

@@ -4,13 +4,10 @@ import { encodeLearner } from '../../../shared/record/learner.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import type { GroupParts } from '../group/parts.ts';
 
-export interface LearnerEnforcerDeps extends Pick<
+export type LearnerEnforcerDeps = Pick<
   GroupParts,
   'authoriser' | 'group' | 'network' | 'onlinePeers' | 'outbox' | 'runner'
-> {
-  /** `PeerOptions.learner`. */
-  readonly isLearner: boolean;
-}
+>;
 
 export class LearnerEnforcer {
   readonly #deps: LearnerEnforcerDeps;
@@ -46,9 +43,9 @@ export class LearnerEnforcer {
    * dishonest app.
    */
   #correctOwnRecord(): void {
-    const { group, isLearner, network, outbox } = this.#deps;
+    const { group, network, outbox } = this.#deps;
     if (this.#hasRecordedSelf || !group.roster.isAuthorised(group.self)) return;
-    const { member } = network;
+    const { isLearner, member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
     void outbox.sendWithoutEvent(LEARNER, encodeLearner({ member, isLearner }));

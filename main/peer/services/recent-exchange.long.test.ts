@@ -52,7 +52,7 @@ describe('the limits of the exchange', () => {
           sendFrame: (_to, _feature, bytes) => sent.push(decodeRecentFrame(bytes)),
         },
       },
-      source: { select },
+      recentSource: { select },
     });
     exchange.onConnected({ id: 2, key: keyOf(2) }, features);
     const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));

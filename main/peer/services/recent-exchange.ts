@@ -30,7 +30,7 @@ export interface RecentMessagesExchangeDeps extends Pick<
   GroupParts,
   'detachedMessages' | 'group' | 'network' | 'runner'
 > {
-  readonly source: Pick<RecentMessagesSource, 'select'>;
+  readonly recentSource: Pick<RecentMessagesSource, 'select'>;
 }
 
 interface Partner {
@@ -108,7 +108,7 @@ export class RecentMessagesExchange {
   };
 
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
-    const { group, network, source } = this.#deps;
+    const { group, network, recentSource } = this.#deps;
     if (!group.roster.isAuthorised(key)) return;
     const bucket =
       this.#answerBuckets.get(key) ?? new TokenBucket(ANSWER_RATE_LIMIT, monotonicNow());
@@ -116,7 +116,7 @@ export class RecentMessagesExchange {
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !bucket.tryTake(1, monotonicNow())) return;
     const commit = this.#deps.runner.commitIndex;
-    const selected = await source.select(after, commit);
+    const selected = await recentSource.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;
     for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });
   }

@@ -12,7 +12,6 @@ import {
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { isBrowserBanRefusal } from '../admission/admission-refusals.ts';
-import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { ConnectionRefused, ConnectionRefusalCode } from '../network/connections.ts';
 
@@ -129,12 +128,10 @@ export function fatalError(code: FatalCode, detail: string | null = null): PeerE
   return { code, message: message ?? code, fatal: true };
 }
 
-export interface RefusalHandlerDeps extends Pick<
+export type RefusalHandlerDeps = Pick<
   GroupParts,
-  'checkedOptions' | 'group' | 'lifecycle' | 'runner' | 'status'
-> {
-  readonly inviteCredentials: InviteCredentials;
-}
+  'checkedOptions' | 'group' | 'inviteCredentials' | 'lifecycle' | 'runner' | 'status'
+>;
 
 export class RefusalHandler {
   readonly #deps: RefusalHandlerDeps;
