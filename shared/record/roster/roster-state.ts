@@ -145,8 +145,8 @@ export class RosterState {
     );
   }
 
-  /** Applies a membership record. Records by non-members are ignored. */
-  apply(message: Message, seq: Seq | null, isSigned: AdmissionSignatureCheck): void {
+  /** Applies a membership record at `seq`, or at {@link PENDING_SEQ}. Records by non-members are ignored. */
+  apply(message: Message, seq: Seq, isSigned: AdmissionSignatureCheck): void {
     if (!this.isAuthorised(message.author)) return;
     if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
     const payload = payloadOf(message.body);
@@ -154,15 +154,15 @@ export class RosterState {
       case 'invite':
         return this.#applyInvite(message, payload);
       case 'admission':
-        return this.#admit(payload, { message, seq, isSigned });
+        return this.#admit(message, payload, seq, isSigned);
       case 'revocation':
-        return this.#revoke(message, payload.inviteKey, seq ?? PENDING_SEQ);
+        return this.#revoke(message, payload.inviteKey, seq);
       case 'removal':
-        return this.#remove(message, payload.who, seq ?? PENDING_SEQ);
+        return this.#remove(message, payload.who, seq);
       case 'retirement':
-        return this.#retire(message, payload.who, seq ?? PENDING_SEQ);
+        return this.#retire(message, payload.who, seq);
       case 'appointment':
-        return this.#appoint(message, payload, seq ?? PENDING_SEQ);
+        return this.#appoint(message, payload, seq);
       default:
     }
   }
@@ -197,23 +197,17 @@ export class RosterState {
     this.invites.set(key, { ...invite, madeAt: sentAt, nonce, used, isRevoked: false });
   }
 
-  #admit(
-    admission: Admission,
-    {
-      isSigned,
-      message,
-      seq,
-    }: { message: Message; seq: Seq | null; isSigned: AdmissionSignatureCheck },
-  ): void {
+  #admit(record: Message, admission: Admission, at: Seq, isSigned: AdmissionSignatureCheck): void {
     const { invite, joiner } = admission;
     if (this.admittedDevices.has(joiner)) return;
-    if (this.admissionProblem(admission, message.sentAt, isSigned) !== null) return;
+    if (this.admissionProblem(admission, record.sentAt, isSigned) !== null) return;
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
     const person =
       invite.device === undefined ? personKeyFrom(joiner) : this.personOf(invite.maker);
-    this.admittedDevices.set(joiner, { person, admission, seq, record: message });
+    const seq = at === PENDING_SEQ ? null : at;
+    this.admittedDevices.set(joiner, { person, admission, seq, record });
     if (firstDeviceOf(person) === joiner) return;
     this.linkedDevices.set(person, [...(this.linkedDevices.get(person) ?? []), joiner]);
     this.#admins = null;

@@ -172,7 +172,7 @@ export class Roster {
     if (this.#departures.current.apply(message) !== null) return true;
     if (!this.#isMembershipRecord(message) || this.#pending.has(message.id)) return false;
     this.#pending.set(message.id, message);
-    if (this.#withPending !== null) this.#applyTo(this.#withPending, message, null);
+    if (this.#withPending !== null) this.#applyTo(this.#withPending, message, PENDING_SEQ);
     return true;
   }
 
@@ -189,7 +189,7 @@ export class Roster {
   readonly #isSigned: AdmissionSignatureCheck = (admission) =>
     verifyAdmission(admission, this.#checks.verify);
 
-  #applyTo(state: RosterState, message: Message, seq: Seq | null): void {
+  #applyTo(state: RosterState, message: Message, seq: Seq): void {
     state.apply(message, seq, (admission) => {
       const isSigned = this.#signatureCache.get(message) ?? this.#isSigned(admission);
       this.#signatureCache.set(message, isSigned);
@@ -206,7 +206,7 @@ export class Roster {
     if (this.#pending.size === 0) return this.#final;
     if (this.#withPending !== null) return this.#withPending;
     const state = new RosterState(this.#final);
-    for (const message of this.#pending.values()) this.#applyTo(state, message, null);
+    for (const message of this.#pending.values()) this.#applyTo(state, message, PENDING_SEQ);
     this.#withPending = state;
     return state;
   }
@@ -252,7 +252,7 @@ export class Roster {
       this.#pending.has(id),
     );
     const state = pendingVouchers.length === 0 ? this.#final : new RosterState(this.#final);
-    for (const voucher of pendingVouchers) this.#applyTo(state, voucher, null);
+    for (const voucher of pendingVouchers) this.#applyTo(state, voucher, PENDING_SEQ);
     if (!excludes(state, message)) return false;
     if (!this.#checks.hasValidSignature(message)) return false;
     const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
