@@ -3,7 +3,7 @@
  * record carries the signature and its Merkle path, so it can be verified without the others, and a paste of a thousand
  * lines needs few signatures.
  */
-import type { Sha256 } from '../protocol/wire/entry-codec.ts';
+import { HASH_BYTES, type Sha256 } from '../protocol/wire/entry-codec.ts';
 import { NODE_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
 
 /** The most records under one signature. */
@@ -13,7 +13,7 @@ export const SIGNED_BATCH_MAX = 2 ** MERKLE_DEPTH_MAX;
 const level = new Uint8Array(SIGNED_BATCH_MAX * NODE_BYTES);
 const pair = new Uint8Array(2 * NODE_BYTES);
 /** Reused buffer for the hash of a pair. */
-const node = new Uint8Array(32);
+const node = new Uint8Array(HASH_BYTES);
 
 /**
  * Returns the Merkle root, valid until the next call, and each leaf's path. Takes 1 to {@link SIGNED_BATCH_MAX}

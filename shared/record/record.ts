@@ -12,7 +12,7 @@
  */
 import type { MessageId, PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import type { Sha256 } from '../protocol/wire/entry-codec.ts';
+import { HASH_BYTES, type Sha256 } from '../protocol/wire/entry-codec.ts';
 import { writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
 import { assert } from '../util/assert.ts';
@@ -33,7 +33,6 @@ import {
 
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
-const DIGEST_BYTES = 32;
 
 /** Random salt before the content. */
 export const SALT_BYTES = 16;
@@ -57,7 +56,7 @@ const writer = new ByteWriter();
 /** Reused buffers for {@link chainedPart}, one per path length. */
 const chainedByDepth = Array.from(
   { length: MERKLE_DEPTH_MAX + 1 },
-  (_, depth) => new Uint8Array(HEADER_BYTES + depth * NODE_BYTES + DIGEST_BYTES),
+  (_, depth) => new Uint8Array(HEADER_BYTES + depth * NODE_BYTES + HASH_BYTES),
 );
 
 /** Returns uninitialised memory. For many records, slices of a larger block cost a tenth of separate allocations. */
@@ -66,12 +65,12 @@ export type Allocate = (length: number) => Uint8Array;
 const newBytes: Allocate = (length) => new Uint8Array(length);
 
 /** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
-const digestInput = new Uint8Array(73 + DIGEST_BYTES);
+const digestInput = new Uint8Array(73 + HASH_BYTES);
 const digestInputView = new DataView(digestInput.buffer);
 /** The last field of `digestInput`, so that the content digest is written in place. */
 const contentHash = digestInput.subarray(73);
 /** A buffer that {@link digestOf} reuses. */
-const lastDigest = new Uint8Array(DIGEST_BYTES);
+const lastDigest = new Uint8Array(HASH_BYTES);
 
 /** A record before it is signed. */
 export interface UnsignedRecord {
@@ -148,7 +147,7 @@ function saltAt(bytes: Uint8Array): number | null {
   const depth = bytes[1] ?? 0;
   const at = HEADER_BYTES + depth * NODE_BYTES;
   if (depth > MERKLE_DEPTH_MAX || (bytes[0] ?? 0) >= (ERASED | DELETION)) return null;
-  return bytes.length - at >= (isErased(bytes) ? DIGEST_BYTES : SALT_BYTES) ? at : null;
+  return bytes.length - at >= (isErased(bytes) ? HASH_BYTES : SALT_BYTES) ? at : null;
 }
 
 /** The type byte, with the {@link ERASED} bit if it is set. Undefined if there is no record. */
@@ -218,12 +217,12 @@ export function chainedPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
 /** The length of {@link chainedPart}; null if malformed. */
 export function chainedLength(bytes: Uint8Array): number | null {
   const at = saltAt(bytes);
-  return at === null ? null : at + DIGEST_BYTES;
+  return at === null ? null : at + HASH_BYTES;
 }
 
 /** The digest of salt and content, which start at offset `at`. The result is valid until the next call. */
 function contentDigest(sha256: Sha256, bytes: Uint8Array, at: number): Uint8Array {
-  if (isErased(bytes)) return bytes.subarray(at, at + DIGEST_BYTES);
+  if (isErased(bytes)) return bytes.subarray(at, at + HASH_BYTES);
   return sha256(bytes.subarray(at), contentHash);
 }
 
