@@ -70,26 +70,29 @@ export interface StoredFoldState {
   readonly indexed: RowIndex;
 }
 
-/** Opens or creates the view of `origin` (hex) and passes it to `begin`. If that throws, the file is closed. */
+/** Opens or creates the view of `origin` (hex) and passes it to `begin`. If that throws, the file is closed, so that it can be deleted. */
 export function openViewFile<T>(
   folder: string,
   origin: string,
   begin: (db: SqlDatabase, state: StoredFoldState) => T,
 ): T {
-  const existing = closeOnError(sql.open(folder, VIEW_FILE), (db) => {
+  let db = sql.open(folder, VIEW_FILE);
+  try {
     const isNew = isEmpty(db);
     configure(db);
-    const state = isNew ? createViewSchema(db, origin, EMPTY_FOLD_STATE) : storedState(db);
-    if (state?.group === origin) return begin(db, state);
-    db.close();
-    return null;
-  });
-  if (existing !== null) return existing;
-  removeView(folder);
-  return closeOnError(sql.open(folder, VIEW_FILE), (db) => {
-    configure(db);
+    const stored = isNew ? null : storedState(db);
+    if (stored?.group === origin) return begin(db, stored);
+    if (!isNew) {
+      db.close();
+      removeView(folder);
+      db = sql.open(folder, VIEW_FILE);
+      configure(db);
+    }
     return begin(db, createViewSchema(db, origin, EMPTY_FOLD_STATE));
-  });
+  } catch (error) {
+    db.close();
+    throw error;
+  }
 }
 
 /** Creates the tables in an empty database, and returns its initial state. */
@@ -105,16 +108,6 @@ export function createViewSchema(
 /** Deletes the view of a data folder. It must not be open. */
 export function removeView(folder: string): void {
   sql.remove(folder, VIEW_FILE);
-}
-
-/** Closes the database if `begin` throws, so that its file can be deleted. */
-function closeOnError<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
-  try {
-    return begin(db);
-  } catch (error) {
-    db.close();
-    throw error;
-  }
 }
 
 function isEmpty(db: SqlDatabase): boolean {
