@@ -16,16 +16,16 @@ export interface LifecycleOwner {
   readonly stopAsExcluded: () => void;
 }
 
+/** A peer never leaves a state, and can be in several at once. */
+type LifecycleState = 'read-only' | 'stopping' | 'closing' | 'silenced';
+
 export class Lifecycle {
   /** Cancelled when the peer closes. */
   readonly timeouts = new Timeouts();
   readonly #owner: LifecycleOwner;
   readonly #logger: Logger;
   #startError: PeerError | null = null;
-  #isReadOnly = false;
-  #isStopping = false;
-  #isClosing = false;
-  #isSilenced = false;
+  readonly #entered = new Set<LifecycleState>();
   #rollbackPromisedEpoch: Epoch | null = null;
 
   constructor(logger: Logger, owner: LifecycleOwner) {
@@ -35,21 +35,21 @@ export class Lifecycle {
 
   /** The peer was removed from its group, and stays open for reading only. */
   get isReadOnly(): boolean {
-    return this.#isReadOnly;
+    return this.#entered.has('read-only');
   }
 
   /** The peer accepts no new messages from its user. */
   get rejectsCommands(): boolean {
-    return this.#isStopping || this.#isClosing || this.#isReadOnly;
+    return this.#entered.has('stopping') || this.isClosing || this.isReadOnly;
   }
 
   get isClosing(): boolean {
-    return this.#isClosing;
+    return this.#entered.has('closing');
   }
 
   /** The peer is closing, or its store failed during startup. */
   get isClosingOrFailed(): boolean {
-    return this.#isClosing || this.#startError !== null;
+    return this.isClosing || this.#startError !== null;
   }
 
   get startError(): PeerError | null {
@@ -61,23 +61,20 @@ export class Lifecycle {
     return this.#rollbackPromisedEpoch;
   }
 
-  enter(state: 'read-only' | 'stopping' | 'closing' | 'silenced'): void {
-    if (state === 'read-only') this.#isReadOnly = true;
-    else if (state === 'stopping') this.#isStopping = true;
-    else if (state === 'closing') this.#isClosing = true;
-    else this.#isSilenced = true;
+  enter(state: LifecycleState): void {
+    this.#entered.add(state);
     if (state === 'closing') this.timeouts.close();
   }
 
   /** Emits an event. Errors are dropped once the peer is closing, because callers treat the last error as the cause of the close. */
   readonly emit = (event: PeerEvent): void => {
-    if (event.kind === 'error' && this.#isClosing) return;
-    if (!this.#isSilenced) this.#owner.onEvent(event);
+    if (event.kind === 'error' && this.isClosing) return;
+    if (!this.#entered.has('silenced')) this.#owner.onEvent(event);
   };
 
   /** Emits a fatal error and closes the peer. */
   fail(error: PeerError): void {
-    if (this.#isClosing) return;
+    if (this.isClosing) return;
     this.#logger.error('peer-failed', { code: error.code, why: error.message });
     this.emit({ kind: 'error', error });
     this.#owner.close();
@@ -92,7 +89,7 @@ export class Lifecycle {
    * a new id (main/peer/data-folder/rejoin.ts).
    */
   failAsRolledBack(error: PeerError, theirPromise: Epoch | null): void {
-    if (this.#isClosing) return;
+    if (this.isClosing) return;
     this.#rollbackPromisedEpoch = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });
     this.#owner.close();
