@@ -48,6 +48,11 @@ export class CascadingDeletion implements MessageListener {
     this.#deps = deps;
   }
 
+  /** Whether the message is erased, or the user has deleted it. No deletion would ever erase a later addition to it. */
+  async isDeleted(messageId: MessageId): Promise<boolean> {
+    return (await this.#deps.history.isErased(messageId)) || this.hasDeleted(messageId);
+  }
+
   /** Whether the user has deleted the message, even if its record is not erased yet. */
   hasDeleted(messageId: MessageId): boolean {
     return this.#deleted.has(messageId);

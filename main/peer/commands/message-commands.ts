@@ -60,7 +60,7 @@ import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'history' | 'outbox' | 'status'
+  'files' | 'group' | 'outbox' | 'status'
 > {
   readonly cascadingDeletion: CascadingDeletion;
   readonly listIndex: ListIndex;
@@ -178,19 +178,12 @@ export class MessageCommands {
     return checked.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(checked);
   }
 
-  /**
-   * Edits one of the user's messages. A deleted message is rejected, since no
-   * deletion would ever erase the new text.
-   */
+  /** Edits one of the user's messages. */
   async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const [isErased, listState] = await Promise.all([
-      this.#deps.history.isErased(message),
-      this.#deps.listIndex.listStateOf(message),
-    ]);
-    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message))
-      return badCommand(DELETED_REJECTION);
+    const listState = await this.#deps.listIndex.listStateOf(message);
+    if (await this.#deps.cascadingDeletion.isDeleted(message)) return badCommand(DELETED_REJECTION);
     if (listState?.list.isClosed === true) return badCommand(CLOSED_REJECTION);
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
@@ -209,9 +202,7 @@ export class MessageCommands {
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
       return badCommand('not everybody can read previews until messages are final again');
     }
-    const { message } = added;
-    const isErased = await this.#deps.history.isErased(message);
-    if (isErased || this.#deps.cascadingDeletion.hasDeleted(message))
+    if (await this.#deps.cascadingDeletion.isDeleted(added.message))
       return badCommand(DELETED_REJECTION);
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }

@@ -7,6 +7,7 @@ import { decodeReducedPicture, encodeReducedPicture } from '../../../shared/reco
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { Timeouts } from '../../util/clock.ts';
+import { CascadingDeletion } from './cascading-deletion.ts';
 import { ReducedPictures } from './reduced-pictures.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -37,8 +38,10 @@ function adaWith(change: object = {}) {
   };
   const [written, deleted, erased] = [[] as unknown[], new Set<string>(), new Set<string>()];
   const pictures = new ReducedPictures({
-    cascadingDeletion: { hasDeleted: (message) => deleted.has(message) },
-    history: { isErased: async (message) => erased.has(message) },
+    cascadingDeletion: Object.assign(
+      new CascadingDeletion({ history: { isErased: async (message) => erased.has(message) } }),
+      { hasDeleted: (message) => deleted.has(message) },
+    ),
     lifecycle: { rejectsCommands: false, timeouts: new Timeouts() },
     outbox: {
       send: async (_, content) => ok(idOf(written.push(decodeReducedPicture(content)?.message))),

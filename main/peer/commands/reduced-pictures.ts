@@ -20,11 +20,8 @@ const RATE_LIMITS = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_
 /** Maximum number of reduced pictures that wait for the rate limit. Further ones are dropped, and their messages keep only a thumbnail. */
 const WAITING_MAX = 50;
 
-export interface ReducedPicturesDeps extends Pick<
-  ServiceParts,
-  'history' | 'lifecycle' | 'outbox' | 'status'
-> {
-  readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
+export interface ReducedPicturesDeps extends Pick<ServiceParts, 'lifecycle' | 'outbox' | 'status'> {
+  readonly cascadingDeletion: Pick<CascadingDeletion, 'isDeleted'>;
   /** Resolves with whether every device can get a message's file from the file servers. */
   readonly reachesAllDevices: (messageId: MessageId) => Promise<boolean>;
 }
@@ -64,11 +61,9 @@ export class ReducedPictures {
   }
 
   async #write(reduced: ReducedPicture): Promise<void> {
-    const { cascadingDeletion, history, lifecycle, outbox, status } = this.#deps;
+    const { cascadingDeletion, lifecycle, outbox, status } = this.#deps;
     if (lifecycle.rejectsCommands || !isWorthWriting(status.current())) return;
-    // A picture written after its message's deletion would never be erased.
-    if ((await history.isErased(reduced.message)) || cascadingDeletion.hasDeleted(reduced.message))
-      return;
+    if (await cascadingDeletion.isDeleted(reduced.message)) return;
     await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));
   }
 }
