@@ -183,6 +183,15 @@ test('a fork gets a row that names its author', () => {
   ]);
 });
 
+test('a fork by a member whose admission is not final skips no row index', () => {
+  const verdicts = { ...NO_VERDICTS, forks: [{ from: 2, by: ben }] };
+  expect(rowsOf(story([1], [2], says(1, 2, 'Hi')), EMPTY_FOLD_STATE, verdicts)).toMatchObject([
+    { rowIndex: 1, kind: 'founded' },
+    { rowIndex: 2, kind: 'forked', protocolEventsBefore: { droppedVoters: [ada] } },
+    { rowIndex: 3, kind: 'text' },
+  ]);
+});
+
 test('a view that begins in the middle has messages only', () => {
   const log = story([1], says(1, 1, 'old'), [1, 2], says(2, 2, 'new'));
   expect(rowsOf(log.slice(2), foldStateAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);

@@ -126,9 +126,10 @@ function foldEntry(
       return foldMessage(state, entry, hasValidSignature, verdicts);
     case 'voters': {
       const byPerson = withPersonAsAuthor(entry, verdicts);
-      const update = foldVoters(state, byPerson, verdicts);
+      const joinRow = foldVoters(state, byPerson, verdicts);
       const isFork = verdicts.forks.some(({ from }) => from === entry.seq);
-      return isFork ? addRow(state, byPerson, { kind: 'forked' }) : update;
+      const content = isFork ? ({ kind: 'forked' } as const) : joinRow;
+      return content && addRow(state, byPerson, content);
     }
     case 'leader':
       state.protocolEventsAfter = withElection(state.protocolEventsAfter, entry);
@@ -288,7 +289,8 @@ function foldName(
   return payload.name === previousName ? null : addRow(state, entry, { ...payload, previousName });
 }
 
-function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): FoldUpdate | null {
+/** Returns the content of a row for the new members, if any need one. */
+function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): RowContent | null {
   const { people, voters: before } = state;
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before === null) return null;
@@ -304,7 +306,7 @@ function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): 
     const hasOwnName = known?.hasOwnName === true;
     people[key] = { name: hasOwnName ? known.name : name, hasOwnName, wasVoter: true };
   }
-  if (entry.seq === 1) return addRow(state, entry, { kind: 'founded' });
+  if (entry.seq === 1) return { kind: 'founded' };
   const returnedVoters = without(voters, [...before, ...joined]);
   const droppedVoters = without(before, voters);
   const hasOnlyJoins =
@@ -313,8 +315,7 @@ function foldVoters(state: BatchState, entry: PersonEntry, verdicts: Verdicts): 
     const change = { returnedVoters, droppedVoters };
     state.protocolEventsAfter = withVoters(state.protocolEventsAfter, entry.seq, change);
   }
-  if (needJoinRow.length === 0) return null;
-  return addRow(state, entry, { kind: 'joined', people: needJoinRow });
+  return needJoinRow.length === 0 ? null : { kind: 'joined', people: needJoinRow };
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
