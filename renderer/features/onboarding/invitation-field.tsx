@@ -2,26 +2,23 @@
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { isInviteLink } from '../../../shared/invites/link.ts';
-import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
+import type { FormError, InviteLinkInfo } from '../../../shared/ipc/contract.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { isDhtAddress, addressScopeOf } from '../../text/address-scope.ts';
+import { isSiteLink } from '../../text/invite-link.ts';
 import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
 import { InvitedPeople } from './invited-people.tsx';
 import { PrivacyHint } from '../invite/privacy-hint.tsx';
 
-export type InviteParseResult =
-  | { readonly kind: 'none' }
-  | { readonly kind: 'read'; readonly info: InviteLinkInfo }
-  | { readonly kind: 'refused'; readonly message: string };
-
 interface InvitationFieldProps extends FieldsProps {
-  readonly parsed: InviteParseResult;
+  readonly parsed: ReturnType<typeof useParsedInvite>;
   /** The link is valid and was prefilled rather than typed, so only its summary is shown. */
   readonly isPrefilled: boolean;
   /** The card's heading has the summary. */
@@ -30,7 +27,7 @@ interface InvitationFieldProps extends FieldsProps {
 
 export function InvitationField(props: InvitationFieldProps) {
   const { change, errorAt, form, isPrefilled, isSummaryInHeading, parsed } = props;
-  const refused = parsed.kind === 'refused' ? <span>{parsed.message}</span> : undefined;
+  const refused = parsed?.ok === false ? <span>{parsed.error.message}</span> : undefined;
   return (
     <>
       {!isPrefilled && (
@@ -42,10 +39,10 @@ export function InvitationField(props: InvitationFieldProps) {
           onChange={(inviteLink) => change({ inviteLink })}
         />
       )}
-      {parsed.kind === 'read' && !isSummaryInHeading && errorAt('inviteLink') === undefined && (
+      {parsed?.ok === true && !isSummaryInHeading && errorAt('inviteLink') === undefined && (
         <>
-          <InviteSummary invite={parsed.info} hasName={form.name.trim() !== ''} />
-          <InvitedPeople people={parsed.info.people} />
+          <InviteSummary invite={parsed.value} hasName={form.name.trim() !== ''} />
+          <InvitedPeople people={parsed.value.people} />
         </>
       )}
     </>
@@ -53,9 +50,8 @@ export function InvitationField(props: InvitationFieldProps) {
 }
 
 /** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
-export function ReachHint({ parsed }: { readonly parsed: InviteParseResult }) {
-  if (parsed.kind !== 'read') return null;
-  const { seeds, usesMailbox } = parsed.info;
+export function ReachHint({ invite }: { readonly invite: InviteLinkInfo }) {
+  const { seeds, usesMailbox } = invite;
   if (usesMailbox === true) {
     const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
     const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
@@ -71,15 +67,11 @@ export function ReachHint({ parsed }: { readonly parsed: InviteParseResult }) {
  * Warns that a browser peer loaded from a LAN address works only on that LAN, whatever the invite supports. If the link points to
  * the static site and the invite uses the mailbox, it offers to join there instead.
  */
-export function LocalPageHint(props: {
-  readonly link: string;
-  readonly parsed: InviteParseResult;
-}) {
-  const { link, parsed } = props;
-  if (parsed.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
-    return null;
-  const by = sanitizeLine(parsed.info.inviterName);
-  const isOnSite = parsed.info.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
+export function LocalPageHint(props: { readonly link: string; readonly invite: InviteLinkInfo }) {
+  const { invite, link } = props;
+  if (addressScopeOf([`${location.hostname}:80`]) !== 'network') return null;
+  const by = sanitizeLine(invite.inviterName);
+  const isOnSite = invite.usesMailbox === true && isSiteLink(link) && isInviteLink(link);
   return (
     <>
       <p className="start-note">{t.phones.onlyHere(by)}</p>
@@ -129,22 +121,18 @@ function InviteSummary({
   );
 }
 
-/** Parses the link in the field; stale responses are ignored. */
-export function useParsedInvite(link: string): InviteParseResult {
+/** Parses the link in the field; null while that is empty or being read. Stale responses are ignored. */
+export function useParsedInvite(link: string): Result<InviteLinkInfo, FormError> | null {
   const { beginLinking, readInvite } = useActions();
-  const [parsed, setParsed] = useState<InviteParseResult>({ kind: 'none' });
+  const [parsed, setParsed] = useState<Result<InviteLinkInfo, FormError> | null>(null);
   useEffect(() => {
     let current = true;
-    setParsed({ kind: 'none' });
+    setParsed(null);
     if (link === '') return undefined;
     void readInvite({ link }).then((answer) => {
       if (!current) return;
       if (!answer.ok && answer.error.code === 'DEVICE_LINK') void beginLinking({ link });
-      setParsed(
-        answer.ok
-          ? { kind: 'read', info: answer.value }
-          : { kind: 'refused', message: answer.error.message },
-      );
+      setParsed(answer);
     });
     return () => {
       current = false;

@@ -6,15 +6,13 @@ import { LoaderCircle } from 'lucide-react';
 import {
   type ComponentProps,
   type FormEvent,
-  type ReactNode,
   type RefObject,
   useEffect,
   useRef,
   useState,
 } from 'react';
-import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FormError, InviteLinkInfo, StartView } from '../../../shared/ipc/contract.ts';
+import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -24,13 +22,7 @@ import { Field } from '../../ui/field.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
-import {
-  InvitationField,
-  type InviteParseResult,
-  LocalPageHint,
-  ReachHint,
-  useParsedInvite,
-} from './invitation-field.tsx';
+import { InvitationField, LocalPageHint, ReachHint, useParsedInvite } from './invitation-field.tsx';
 import { InvitedHead } from './invited-head.tsx';
 import { StartChoice } from './start-choice.tsx';
 import {
@@ -66,15 +58,18 @@ export function StartCard(props: StartCardProps) {
   const attempt = useAttempt(start.error);
   const { error } = attempt;
   const parsed = useParsedInvite(mode === 'invite' ? form.inviteLink.trim() : '');
+  const invite = parsed?.ok === true ? parsed.value : null;
   const [revealedInvite, setRevealedInvite] = useState('');
   const isUntouched =
     start.inviteLink !== '' &&
     form.inviteLink === start.inviteLink &&
     revealedInvite !== start.inviteLink;
   const isPrefilled =
-    mode === 'invite' && isUntouched && parsed.kind !== 'refused' && error?.field !== 'inviteLink';
+    mode === 'invite' && isUntouched && parsed?.ok !== false && error?.field !== 'inviteLink';
   const head = headOf(start, mode, isPrefilled);
-  const named = isPrefilled && !listens ? namedInviteOf(parsed) : null;
+  const groupName = sanitizeLine(invite?.groupName ?? '');
+  const isSummaryInHeading =
+    isPrefilled && !listens && groupName !== '' && invite?.existingGroup === null;
   const root = useCardFocus(`${mode} ${isPrefilled}`, error);
 
   const fields: FieldsProps = {
@@ -92,7 +87,7 @@ export function StartCard(props: StartCardProps) {
   return (
     <main className="start" ref={root}>
       <div className="start-card">
-        {named === null ? <StartHead {...head} /> : <InvitedHead invite={named} />}
+        {isSummaryInHeading ? <InvitedHead invite={invite} /> : <StartHead {...head} />}
         {error !== null && error.field === null && (
           <div className="field-error" role="alert">
             {error.message}
@@ -109,11 +104,11 @@ export function StartCard(props: StartCardProps) {
               {...fields}
               parsed={parsed}
               isPrefilled={isPrefilled}
-              isSummaryInHeading={named !== null}
+              isSummaryInHeading={isSummaryInHeading}
             />
-            {listens && <ReachHint parsed={parsed} />}
-            <SubmitButton busy={attempt.busy} label={submitLabelFor(mode, parsed)} />
-            {!listens && <LocalPageHint link={form.inviteLink.trim()} parsed={parsed} />}
+            {listens && invite && <ReachHint invite={invite} />}
+            <SubmitButton busy={attempt.busy} mode={mode} groupName={groupName} />
+            {!listens && invite && <LocalPageHint link={form.inviteLink.trim()} invite={invite} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}
@@ -150,20 +145,15 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
   );
 }
 
-/** The invite, if it names a group that the user is not in yet. */
-function namedInviteOf(parsed: InviteParseResult): InviteLinkInfo | null {
-  if (parsed.kind !== 'read') return null;
-  const { info } = parsed;
-  return info.existingGroup === null && sanitizeLine(info.groupName) !== '' ? info : null;
-}
-
-function SubmitButton({
-  busy,
-  label,
-}: {
+/** `groupName` is that of the invite, or empty. */
+function SubmitButton(props: {
   readonly busy: boolean;
-  readonly label: Parts<ReactNode>;
+  readonly mode: StartMode;
+  readonly groupName: string;
 }) {
+  const { busy, groupName, mode } = props;
+  const label =
+    groupName === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{groupName}</bdi>);
   return (
     <Button look="primary" className="start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
@@ -172,12 +162,6 @@ function SubmitButton({
       </span>
     </Button>
   );
-}
-
-/** The submit button's label, which for an invite repeats the group's name. */
-function submitLabelFor(mode: StartMode, parsed: InviteParseResult): Parts<ReactNode> {
-  const name = parsed.kind === 'read' ? sanitizeLine(parsed.info.groupName) : '';
-  return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
 function ModeFields(fields: ComponentProps<typeof InvitationField>) {
