@@ -1,6 +1,6 @@
 /** Advanced fields that most users leave at their defaults: the peer id and the listening address. */
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { useEffect, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Field } from '../../ui/field.tsx';
 import { bindField, type FieldsProps } from './start-form.ts';
@@ -13,24 +13,21 @@ export function AdvancedFields(props: FieldsProps & { readonly version: string }
     (field) => props.errorAt(field) !== undefined,
   );
   // Expand the section if one of its fields has an error.
-  useEffect(() => {
-    if (hasError) setOpen(true);
-  }, [hasError]);
-  const shown = open || hasError;
-  const Icon = shown ? ChevronDown : ChevronRight;
+  if (hasError && !open) setOpen(true);
+  const Icon = open ? ChevronDown : ChevronRight;
   return (
     <>
       <button
         type="button"
         className="start-advanced"
-        aria-expanded={shown}
+        aria-expanded={open}
         aria-controls={panel}
-        onClick={() => setOpen(!shown)}
+        onClick={() => setOpen(!open)}
       >
         <Icon size={16} aria-hidden />
         {t.start.advanced}
       </button>
-      <div className="start-details" id={panel} hidden={!shown}>
+      <div className="start-details" id={panel} hidden={!open}>
         <Field
           label={t.start.id}
           numeric
