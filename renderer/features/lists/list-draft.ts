@@ -27,22 +27,22 @@ export function blankOption(seats: number): OptionDraft {
 export function validateOptions(
   typed: readonly OptionDraft[],
   hasLabels: boolean,
-): Result<readonly NewOption[], string> {
+): Result<readonly NewOption[], { readonly message: string }> {
   const filled = typed
     .map(({ label, seats }) => ({
       label: label.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(),
       seats: seats.normalize('NFKC').trim(),
     }))
     .filter(({ label }) => !hasLabels || label !== '');
-  if (filled.length === 0) return err(t.lists.form.noOptions);
+  if (filled.length === 0) return err({ message: t.lists.form.noOptions });
   if (new Set(filled.map(({ label }) => label)).size < filled.length)
-    return err(t.lists.form.twice);
+    return err({ message: t.lists.form.twice });
   const isNumber = (seats: string): boolean =>
     /^\d+$/.test(seats) && Number(seats) >= 1 && Number(seats) <= SEATS_MAX;
   if (filled.some(({ seats }) => seats !== '' && !isNumber(seats)))
-    return err(t.lists.form.wrongSeats(SEATS_MAX));
+    return err({ message: t.lists.form.wrongSeats(SEATS_MAX) });
   const options = filled.map(({ label, seats }) => ({ label, seats: Number(seats) }));
   return options.every((option) => listOptionProblem(option) === null)
     ? ok(options)
-    : err(t.lists.form.tooLong);
+    : err({ message: t.lists.form.tooLong });
 }

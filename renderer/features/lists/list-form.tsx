@@ -1,7 +1,7 @@
 /** The form for polls, tasks, lists and queues, each with its own defaults, and the form that adds an option. */
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
-import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import {
   type List,
@@ -10,6 +10,8 @@ import {
   LIST_PRESETS,
 } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions } from './list-draft.ts';
@@ -50,10 +52,10 @@ export function ListForm(props: {
     draft.change({ options: isLastUsed ? [...options, { ...next, label: '' }] : options });
   }
 
-  function send(): Promise<SendOutcome> | string {
-    if (text.trim() === '') return form.noQuestion;
+  async function send() {
+    if (text.trim() === '') return err({ message: form.noQuestion });
     const options = validateOptions(typed, hasLabels);
-    if (!options.ok) return options.error;
+    if (!options.ok) return options;
     return sendList({
       text: text.trim(),
       style,
@@ -107,9 +109,9 @@ export function OptionForm(props: {
   );
   const typed = draft.typed.options;
 
-  function send(): Promise<SendOutcome> | string {
+  async function send() {
     const options = validateOptions(typed, true);
-    if (!options.ok) return options.error;
+    if (!options.ok) return options;
     const [option = { label: '', seats: 0 }] = options.value;
     return addOption({ message: props.messageId, ...option });
   }
@@ -216,30 +218,22 @@ function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
 function Form(props: {
   readonly title: string;
   readonly action: string;
-  /** Submits the form, or returns a validation error. */
-  readonly send: () => Promise<SendOutcome> | string;
+  /** Validates and submits the form. */
+  readonly send: () => Promise<Result<unknown, { readonly message: string }>>;
   /** Escape and a click outside keep the draft; submitting and Cancel discard it. */
   readonly draft: Pick<ReturnType<typeof useListDraft>, 'discard' | 'keep'>;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
   const { draft, onClose } = props;
-  const [error, setError] = useState<string | null>(null);
+  const { clear, problem, run } = useCommand();
   const form = useRef<HTMLFormElement>(null);
-  const isSending = useRef(false);
   const mounted = useMounted();
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
 
-  async function submit(): Promise<void> {
-    if (isSending.current) return;
-    isSending.current = true;
-    const sent = await props.send();
-    isSending.current = false;
-    if (typeof sent !== 'string' && sent.ok) draft.discard();
-    if (!mounted.current) return;
-    if (typeof sent === 'string') setError(sent);
-    else if (sent.ok) onClose();
-    else setError(sent.error.message);
+  function onSent(): void {
+    draft.discard();
+    if (mounted.current) onClose();
   }
 
   const closeWith = (how: 'discard' | 'keep') => (): void => {
@@ -253,15 +247,15 @@ function Form(props: {
         ref={form}
         className="dialog-form list-form"
         noValidate
-        onInput={() => setError(null)}
+        onInput={clear}
         onKeyDown={goToNextOption}
         onSubmit={(event) => {
           event.preventDefault();
-          void submit();
+          void run(props.send, onSent);
         }}
       >
         {props.children}
-        <FieldError message={error} />
+        <FieldError message={problem} />
         <div className="dialog-actions">
           <Button onClick={closeWith('discard')}>{t.common.cancel}</Button>
           <Button type="submit" look="primary">

@@ -1,6 +1,7 @@
 /** The admins' switch for whether members may take part from a browser. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
@@ -12,15 +13,15 @@ export function BrowsersToggle() {
   const isAllowed = useChat(({ status }) => status?.browsersForbidden !== true);
   /** The choice that is not final yet. The switch itself shows only the final setting. */
   const [pendingChoice, setPendingChoice] = useState<boolean | null>(null);
-  const [problem, setProblem] = useState<string | null>(null);
+  const { problem, run } = useCommand();
   if (pendingChoice === isAllowed) setPendingChoice(null);
   if (!mayChoose) return null;
 
-  async function choose(wanted: boolean): Promise<void> {
-    const outcome = await allowBrowsers({ isAllowed: wanted });
-    setPendingChoice(outcome.ok ? wanted : null);
-    setProblem(outcome.ok ? null : outcome.error.message);
-  }
+  const choose = (wanted: boolean) =>
+    run(
+      () => allowBrowsers({ isAllowed: wanted }),
+      () => setPendingChoice(wanted),
+    );
 
   return (
     <>

@@ -1,11 +1,12 @@
 /** Rename dialog. A rejection is shown at the field. */
 import { useEffect, useRef, useState } from 'react';
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 
 export function NameDialog(props: {
@@ -20,7 +21,7 @@ export function NameDialog(props: {
 }) {
   const { onClose, onSave } = props;
   const [name, setName] = useState(props.name);
-  const [error, setError] = useState<string | null>(null);
+  const { clear, problem, run } = useCommand();
   const field = useRef<HTMLInputElement>(null);
   const mounted = useMounted();
 
@@ -30,15 +31,8 @@ export function NameDialog(props: {
     field.current?.select();
   }, []);
 
-  async function save(): Promise<void> {
-    if (name.trim() === '') {
-      setError(t.errors.nameMissing);
-      return;
-    }
-    const saved = await onSave(name.trim());
-    if (!mounted.current) return;
-    if (saved.ok) onClose();
-    else setError(saved.error.message);
+  async function save() {
+    return name.trim() === '' ? err({ message: t.errors.nameMissing }) : onSave(name.trim());
   }
 
   return (
@@ -48,18 +42,18 @@ export function NameDialog(props: {
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          void save();
+          void run(save, () => mounted.current && onClose());
         }}
       >
         <Field
           label={props.label}
           hint={props.hint}
           value={name}
-          error={error}
+          error={problem}
           inputRef={field}
           onChange={(next) => {
             setName(next);
-            setError(null);
+            clear();
           }}
         />
         <div className="dialog-actions">
