@@ -5,11 +5,11 @@ import { plainText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import type { PersonKey } from '../model.ts';
 import type { Text } from '../record/contents.ts';
+import type { InfoChange } from '../record/group-info.ts';
 import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
-import { describeInfoChange } from './info-text.ts';
 import { t } from './texts.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
@@ -102,5 +102,21 @@ export function rowAsText(
         formatName(row.previousName) || t.common.somebody,
         formatName(row.name),
       );
+  }
+}
+
+/** “Ann pinned a message”. */
+function describeInfoChange(change: InfoChange, who: string): string {
+  const { rows } = t.groupInfo;
+  switch (change.verb) {
+    case 'pin':
+    case 'unpin':
+      return rows[change.verb](who);
+    case 'describe':
+      return change.text === '' ? rows.removeDescription(who) : rows.describe(who);
+    case 'picture':
+      return change.picture === null ? rows.removePicture(who) : rows.picture(who);
+    case 'restrict':
+      return change.isOn ? rows.restrict(who) : rows.open(who);
   }
 }
