@@ -114,7 +114,9 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, natTraversal));
   return (
     <>
-      {reach === 'here' && isUsable && <LanQrCode link={own.link} />}
+      {reach === 'here' && isUsable && addressScopeOf(seedsIn(own.link)) !== 'computer' && (
+        <LanQrCode link={own.link} />
+      )}
       {reach === 'elsewhere' && own !== null && (
         <NoPhoneInviteNote link={own.link} onHere={onHere} />
       )}

@@ -6,24 +6,15 @@ import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import { addressScopeOf } from '../../text/address-scope.ts';
-import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { isMailLink, isSiteLink } from '../../text/invite-link.ts';
+import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
 
-/** The QR code for phones on the same LAN. */
+/** The QR code for phones on the same LAN. Mounting it starts the web server that serves the browser peer. */
 export function LanQrCode({ link }: { readonly link: string }) {
-  const listens = useChat((state) => state.app.capabilities.listens);
-  return listens && addressScopeOf(seedsIn(link)) !== 'computer' ? (
-    <ServedPageQrCode link={link} />
-  ) : null;
-}
-
-/** Mounting this component starts the web server that serves the browser peer. */
-function ServedPageQrCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const [page, setPage] = useState<Result<string, PeerError> | null>(null);
   // `link` changes whenever this computer's address does, and the URL of the served page then changes too.
