@@ -48,12 +48,7 @@ export function ListCard(props: ListCardProps) {
   }
 
   return (
-    <div
-      className="seats"
-      role="group"
-      aria-label={t.lists.styles[list.style]}
-      data-style={list.style}
-    >
+    <div className="seats" role="group" aria-label={t.lists.styles[list.style]}>
       <ul>
         {list.options.map((option) => (
           <li key={option.number}>

@@ -65,36 +65,37 @@ function Section(props: { readonly name: string; readonly children: ReactNode })
 function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const quorum = statusQuorumOf(status);
   if (quorum.voters.length === 0) return null;
-  const connectedIds = new Set(quorum.connected);
-  const wanted = new Set(quorum.couldHelp);
-  const oneIsEnough = quorum.anyOneOf.length > 0;
+  const { anyOneOf, connected, couldHelp } = quorum;
+  const words = {
+    there: t.protocolPanel.isThere,
+    needed: anyOneOf.length > 0 ? t.protocolPanel.isNeeded : t.protocolPanel.isOneNeeded,
+    absent: t.protocolPanel.isAbsent,
+  };
   return (
     <Section name={t.protocolPanel.quorum}>
-      <ul className="dots" data-quorum={quorum.isQuorum}>
+      <ul className="dots">
         {quorum.voters.map((id) => {
-          const state = connectedIds.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
-          const needed = oneIsEnough ? t.protocolPanel.isNeeded : t.protocolPanel.isOneNeeded;
-          const words = {
-            there: t.protocolPanel.isThere,
-            needed,
-            absent: t.protocolPanel.isAbsent,
-          }[state];
+          const state = connected.includes(id)
+            ? 'there'
+            : couldHelp.includes(id)
+              ? 'needed'
+              : 'absent';
           return (
             <li
               key={id}
               className="dot"
               data-state={state}
-              title={`${nameWithId(status, id)} ${words}`}
+              title={`${nameWithId(status, id)} ${words[state]}`}
             >
               <bdi>{nameOf(status, id)}</bdi>
-              <span className="sr-only"> {words}</span>
+              <span className="sr-only"> {words[state]}</span>
             </li>
           );
         })}
       </ul>
       <p className="details-note">
         {t.protocolPanel.connected(
-          quorum.connected.length,
+          connected.length,
           quorum.voters.length,
           describeNeed(quorum, status),
         )}
@@ -135,7 +136,7 @@ const SHORT_HASH = 10;
 function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<string | null>(null);
-  const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
+  const text = `${status.hash} at #${status.commit}`;
   if (status.commit === 0) return null;
   return (
     <Section name={t.protocolPanel.fingerprint}>
@@ -153,11 +154,7 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
             copied === text ? t.protocolPanel.fingerprintCopied : t.protocolPanel.copyFingerprint
           }
           title={t.common.copy}
-          onClick={() => {
-            void copyText({ text: `${status.hash} at #${status.commit}` }).then((isDone) =>
-              setCopied(isDone ? text : null),
-            );
-          }}
+          onClick={() => void copyText({ text }).then((isDone) => setCopied(isDone ? text : null))}
         />
       </div>
       <p className="details-note">{t.protocolPanel.fingerprintHint}</p>
