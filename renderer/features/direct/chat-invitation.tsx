@@ -17,7 +17,7 @@ import { useToday } from '../../hooks/use-today.ts';
  * A banner that links to the oldest invitation. An invitation's push notification opens the group that both persons share, and a
  * phone does not show the group list beside it.
  */
-export function ChatInvitationScreen() {
+export function ChatInvitationNotice() {
   const { selectGroup } = useActions();
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
   if (invitation === undefined) return null;

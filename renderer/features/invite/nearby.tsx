@@ -78,7 +78,6 @@ export function NearbyGroups(props: {
   );
 }
 
-/** Status of an invite request. */
 function InviteRequestStatus(props: {
   readonly request: NonNullable<NearbyView['outgoingRequest']>;
   readonly onEnd: () => void;

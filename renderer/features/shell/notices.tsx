@@ -8,7 +8,7 @@ import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts'
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import { ChatInvitationScreen } from '../direct/chat-invitation.tsx';
+import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
@@ -63,7 +63,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       <AdmittingNotice />
       <ExpiredMailNotice />
       <LostVoteNotice />
-      <ChatInvitationScreen />
+      <ChatInvitationNotice />
       <TurnedAwayNotice />
       <ListNoticeBanner />
     </>

@@ -73,7 +73,6 @@ function Mark({ finding: { kind } }: { readonly finding: Finding }) {
   return <CircleAlert className="diagnostics-trouble" size={18} aria-hidden />;
 }
 
-/** Technical details. */
 function Details({ words }: { readonly words: string }) {
   if (words === '') return null;
   return (

@@ -171,7 +171,7 @@ export const group = {
 
   /** The group's status. */
   health: {
-    /** `online` includes the user, who alone is not worth a mention. */
+    /** `online` includes the user, and is not shown if it is 1. */
     members: (people: number, online: number) =>
       `${count(people)} ${plural(people, { one: 'member', other: 'members' })}${online > 1 ? `, ${count(online)} online` : ''}`,
     noConnection: 'No connection. Messages go out once Lockstep is open and online.',
