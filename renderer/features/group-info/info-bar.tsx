@@ -28,7 +28,7 @@ export function InfoBar() {
         >
           <Info size={14} aria-hidden />
           <span className="sr-only">{t.groupInfo.description} </span>
-          <PreviewLine className="info-words" text={description} />
+          <PreviewLine className="truncate" text={description} />
         </button>
       )}
       {/* The key remounts the line when a message is pinned, so that it shows the new pin. */}
@@ -65,13 +65,13 @@ function PinnedLine({
       >
         <Pin size={16} aria-hidden />
         <span className="info-pin-head">
-          <span className="info-words">{t.pins.by(by)}</span>
+          <span className="truncate">{t.pins.by(by)}</span>
           {pins.length > 1 && (
             <span className="info-pin-count"> {t.pins.position(at + 1, pins.length)}</span>
           )}
         </span>{' '}
         <PreviewLine
-          className="info-words"
+          className="truncate"
           text={row?.content.kind === 'text' ? messageSummaryOf(row.content) : missing}
         />
       </button>

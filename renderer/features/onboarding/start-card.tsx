@@ -153,7 +153,9 @@ function SubmitButton(props: {
 }) {
   const { busy, groupName, mode } = props;
   const label =
-    groupName === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{groupName}</bdi>);
+    groupName === ''
+      ? [t.start[mode].button]
+      : t.invitation.join(<bdi className="truncate">{groupName}</bdi>);
   return (
     <Button look="primary" className="start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}

@@ -123,7 +123,7 @@ function OptionContent({ item }: { readonly item: PaletteItem }) {
   return (
     <>
       <OptionIcon item={item} />
-      <bdi className="offer-words">{item.label}</bdi>
+      <bdi className="offer-words truncate">{item.label}</bdi>
       {item.kind === 'group' && item.unread > 0 && (
         <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}

@@ -189,7 +189,7 @@ function PersonRow({ person }: { readonly person: Person }) {
       {/* The button's hit area covers the whole row. */}
       <button
         type="button"
-        className="person-name"
+        className="person-name truncate"
         title={isLeader ? t.people.leadsHint : undefined}
         onClick={() => openDialog({ kind: 'person', who: key })}
       >

@@ -87,7 +87,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
               data-state={state}
               title={`${nameWithId(status, id)} ${words[state]}`}
             >
-              <bdi>{nameOf(status, id)}</bdi>
+              <bdi className="truncate">{nameOf(status, id)}</bdi>
               <span className="sr-only"> {words[state]}</span>
             </li>
           );
