@@ -189,22 +189,31 @@ function useJumpOnSending({ atEnd, jump, jumpTarget }: VirtualList): void {
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useScrollRequest({ jump, currentAnchor, jumpToAnchor }: VirtualList): void {
+function useScrollRequest(list: VirtualList): void {
   const scrollRequest = useChat((state) => state.scrollRequest);
-  const followed = useRef<ScrollRequest | null>(null);
   const origin = useRef<ScrollAnchor | 'end' | null>(null);
-  useEffect(() => {
-    if (scrollRequest === followed.current || scrollRequest === null) return;
-    followed.current = scrollRequest;
-    if (scrollRequest.kind === 'row') {
-      if (!scrollRequest.keepsReturnPosition) origin.current = currentAnchor();
-      jumpToAnchor({ rowIndex: scrollRequest.rowIndex, offsetTop: null });
+  const follow = useEffectEvent((request: ScrollRequest) => {
+    if (request.kind === 'row') {
+      if (!request.keepsReturnPosition) origin.current = scrollPositionOf(list);
+      list.jumpToAnchor({ rowIndex: request.rowIndex, offsetTop: null });
       return;
     }
-    if (origin.current === 'end') jump('end');
-    else if (origin.current !== null) jumpToAnchor(origin.current);
+    if (origin.current === 'end') list.jump('end');
+    else if (origin.current !== null) list.jumpToAnchor(origin.current);
     origin.current = null;
-  }, [scrollRequest, jump, currentAnchor, jumpToAnchor]);
+  });
+  useEffect(() => {
+    if (scrollRequest !== null) follow(scrollRequest);
+  }, [scrollRequest]);
+}
+
+/** Null if there are no rows. */
+function scrollPositionOf(list: VirtualList): ScrollAnchor | 'end' | null {
+  if (list.atEnd) return 'end';
+  const top = list.scroller.current?.scrollTop ?? 0;
+  const first = list.virtualizer.getVirtualItems().find(({ end }) => end > top);
+  if (first === undefined) return null;
+  return { rowIndex: list.band.from + first.index, offsetTop: first.start - top };
 }
 
 type VirtualList = ReturnType<typeof useList>;
@@ -226,12 +235,11 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const scroll = useScrollState(total, missed);
-  const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, jumpTarget } =
-    scroll;
+  const { atEnd, band, setAtEnd, setJumping, jumpTarget } = scroll;
   const followsEnd = atEnd && missed === null && jumpTarget === null;
   const rows = useRowVirtualizer({ scroller, conversation, band, followsEnd });
   const { virtualizer } = rows;
-  useLoadedRange(virtualizer, { band, setBand, total, rowCount: conversation.rowCount, jumping });
+  useLoadedRange(virtualizer, scroll, conversation);
   const { trackScroll, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
   function onScroll(): void {
@@ -246,29 +254,7 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
     setAtEnd(false);
   }, [setAtEnd, virtualizer]);
 
-  /** The current scroll position; null if there are no rows. */
-  const currentAnchor = useCallback((): ScrollAnchor | 'end' | null => {
-    if (atEnd) return 'end';
-    const top = scroller.current?.scrollTop ?? 0;
-    const first = virtualizer.getVirtualItems().find(({ end }) => end > top);
-    if (first === undefined) return null;
-    return { rowIndex: band.from + first.index, offsetTop: first.start - top };
-  }, [atEnd, band.from, virtualizer]);
-
-  return {
-    ...rows,
-    band,
-    scroller,
-    atEnd,
-    jumping,
-    jumpTarget,
-    showsEnd,
-    onScroll,
-    jump,
-    leaveEnd,
-    currentAnchor,
-    jumpToAnchor,
-  };
+  return { ...rows, ...scroll, scroller, showsEnd, onScroll, leaveEnd };
 }
 
 type ScrollState = ReturnType<typeof useScrollState>;
@@ -520,16 +506,12 @@ function useRowVirtualizer(options: {
 /** Loads rows near the viewport, and moves the band before the viewport reaches its edge. */
 function useLoadedRange(
   virtualizer: RowVirtualizer,
-  options: {
-    readonly band: Band;
-    readonly setBand: ScrollState['setBand'];
-    readonly total: number;
-    readonly rowCount: RowIndex;
-    readonly jumping: Jump;
-  },
+  { band, jumping, setBand }: ScrollState,
+  conversation: ConversationState,
 ): void {
   const { showRange } = useActions();
-  const { band, jumping, rowCount, setBand, total } = options;
+  const { rowCount } = conversation;
+  const total = totalRowCount(conversation);
   const first = band.from + (virtualizer.range?.startIndex ?? 0);
   const last = band.from + (virtualizer.range?.endIndex ?? 0);
   // The range is stale until a jump has landed.
