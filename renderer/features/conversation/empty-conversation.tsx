@@ -17,15 +17,13 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
  */
 const SYSTEM_ROWS_MAX = 12;
 
-export function EmptyConversation(props: {
-  readonly conversation: ConversationState;
-  readonly onInvite: () => void;
-}) {
+export function EmptyConversation({ conversation }: { readonly conversation: ConversationState }) {
+  const { run } = useActions();
   const hasOthers = useChat(hasOtherMembers);
   const partner = useChat((state) =>
     state.status?.direct === undefined ? null : groupTitle(state),
   );
-  if (!isEmpty(props.conversation)) return null;
+  if (!isEmpty(conversation)) return null;
   if (partner !== null) {
     return (
       <div className="list-empty">
@@ -39,7 +37,7 @@ export function EmptyConversation(props: {
     <div className="list-empty">
       <h2>{texts.title}</h2>
       <p>{texts.body}</p>
-      <Button look={hasOthers ? 'plain' : 'primary'} onClick={props.onInvite}>
+      <Button look={hasOthers ? 'plain' : 'primary'} onClick={() => run('invite')}>
         <UserPlus size={16} aria-hidden />
         {t.invite.title}
       </Button>

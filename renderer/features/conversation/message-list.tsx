@@ -70,7 +70,6 @@ interface MessageListProps {
   readonly selfPerson: PersonKey;
   /** Another screen hides the list. */
   readonly isCovered: boolean;
-  readonly onInvite: () => void;
 }
 
 /**
@@ -139,7 +138,7 @@ function VirtualMessageList(props: MessageListProps) {
         <MessagePopups>
           <VirtualRows list={list} conversation={conversation} selfPerson={props.selfPerson} />
         </MessagePopups>
-        {!isOpening && <EmptyConversation conversation={conversation} onInvite={props.onInvite} />}
+        {!isOpening && <EmptyConversation conversation={conversation} />}
       </div>
       {isOpening && (
         <p className="list-loading" role="status">

@@ -48,7 +48,7 @@ export function ChatWindow(props: {
   const { phase, sides } = props;
   const { closeOverlay, details } = sides;
   const isNarrow = details.isOverlay || sides.isStacked;
-  const { endSearch, run } = useActions();
+  const { endSearch } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
   const isSelecting = useChat((state) => state.selection !== null);
@@ -87,7 +87,6 @@ export function ChatWindow(props: {
             key={`${language} ${showsProtocol} ${hidesElections}`}
             selfPerson={personKeyOf(phase)}
             isCovered={sides.isCovering}
-            onInvite={() => run('invite')}
           />
           {isSelecting && <SelectionBar />}
           {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
