@@ -30,7 +30,6 @@ import {
   boundBand,
   endBand,
   moveBand,
-  startBand,
 } from '../../store/conversation/virtual-range.ts';
 import { isAlone } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -288,7 +287,7 @@ function useScrollState(total: number, missed: RowIndex | null) {
   const jump = useCallback(
     (where: 'start' | 'end') => {
       setJumpTarget(null);
-      setBand(where === 'end' ? endBand(total) : startBand(total));
+      setBand(where === 'end' ? endBand(total) : bandAround(1, total));
       setJumping(where);
       setAtEnd(where === 'end');
     },

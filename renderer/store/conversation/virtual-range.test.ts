@@ -7,7 +7,6 @@ import {
   boundBand,
   endBand,
   moveBand,
-  startBand,
 } from './virtual-range.ts';
 import type { Band } from './virtual-range.ts';
 
@@ -15,12 +14,12 @@ const MILLION = 1_000_000;
 
 test('short conversations are laid out whole', () => {
   const whole = { from: 1, to: null };
-  expect([endBand(0), endBand(500), startBand(500)]).toEqual([whole, whole, whole]);
+  expect([endBand(0), endBand(500), bandAround(1, 500)]).toEqual([whole, whole, whole]);
 });
 
 test('long conversations start with a band at either end', () => {
   expect(endBand(MILLION)).toEqual({ from: MILLION - BAND_SPAN + 1, to: null });
-  expect(startBand(MILLION)).toEqual({ from: 1, to: BAND_SPAN });
+  expect(bandAround(1, MILLION)).toEqual({ from: 1, to: BAND_SPAN });
 });
 
 test('a band is centred on a position in the middle', () => {
@@ -38,7 +37,7 @@ describe.each([
   ['forward', 700],
 ])('scrolling %s through the whole conversation', (_, step) => {
   test('keeps the viewport inside the band, away from edges with more rows beyond them', () => {
-    let band: Band = step < 0 ? endBand(MILLION) : startBand(MILLION);
+    let band: Band = step < 0 ? endBand(MILLION) : bandAround(1, MILLION);
     let first = step < 0 ? MILLION - 20 : 1;
     while (first >= 1 && first <= MILLION - 20) {
       band = moveBand(band, { first, last: first + 20 }, MILLION);

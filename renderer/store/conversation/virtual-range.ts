@@ -21,11 +21,6 @@ export function endBand(count: number): Band {
   return { from: Math.max(1, count - BAND_SPAN + 1), to: null };
 }
 
-/** The band that starts at row 1. */
-export function startBand(count: number): Band {
-  return count <= BAND_SPAN ? { from: 1, to: null } : { from: 1, to: BAND_SPAN };
-}
-
 export function bandAround(position: number, count: number): Band {
   const from = Math.max(1, position - BAND_SPAN / 2);
   return bounded({ from, to: from + BAND_SPAN - 1 }, count);
