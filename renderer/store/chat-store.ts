@@ -18,7 +18,7 @@ import {
   topicFilterOf,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { messageById, rowIndexOf } from './conversation/references.ts';
+import { messageById, pendingIndexOf, rowIndexOf } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
@@ -205,13 +205,12 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
     openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
     goTo: (seq, keepsReturnPosition = false) => ignoreFailure(goTo(seq, keepsReturnPosition)),
     goToMessage: (message, keepsReturnPosition = false) => {
-      const { conversation } = store.getState();
-      const pendingIndex = conversation.foldedPending.rows.findIndex(({ id }) => id === message);
+      const pendingIndex = pendingIndexOf(store.getState().conversation, message);
       const seq = messageById(store.getState(), message)?.seq;
       if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsReturnPosition));
-      if (pendingIndex === -1) return;
+      if (pendingIndex === null) return;
       latestJump += 1;
-      scrollToRow(conversation.rowCount + pendingIndex + 1, keepsReturnPosition);
+      scrollToRow(pendingIndex, keepsReturnPosition);
     },
     goBack: () => {
       latestJump += 1;

@@ -48,19 +48,21 @@ export function messageById(
   { conversation, referencedRows }: Pick<ChatState, 'conversation' | 'referencedRows'>,
   id: MessageId,
 ): ShownMessage | null | undefined {
-  const { foldedPending, rowCount } = conversation;
-  const pending = foldedPending.rows.findIndex((row) => row.id === id);
-  if (pending !== -1) return messageOf(rowAt(conversation, rowCount + pending + 1));
+  const pending = pendingIndexOf(conversation, id);
+  if (pending !== null) return messageOf(rowAt(conversation, pending));
   const row = loadedRow(conversation, id) ?? referencedRows.get(id);
   return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
 }
 
 /** The position of a loaded or pending message; null for others. */
 export function rowIndexOf(conversation: ConversationState, id: MessageId): RowIndex | null {
-  const { foldedPending, rowCount } = conversation;
-  const pending = foldedPending.rows.findIndex((row) => row.id === id);
-  if (pending !== -1) return rowCount + pending + 1;
-  return loadedRow(conversation, id)?.rowIndex ?? null;
+  return pendingIndexOf(conversation, id) ?? loadedRow(conversation, id)?.rowIndex ?? null;
+}
+
+/** The position of a pending message; null for others. */
+export function pendingIndexOf(conversation: ConversationState, id: MessageId): RowIndex | null {
+  const at = conversation.foldedPending.rows.findIndex((row) => row.id === id);
+  return at === -1 ? null : conversation.rowCount + at + 1;
 }
 
 /** The nearest picture or video among the loaded rows, above the message (`step` -1) or below it (1); null if there is none nearby. */

@@ -5,7 +5,7 @@
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState, MessageSelection } from '../chat-state.ts';
-import { messageById, rowIndexOf } from './references.ts';
+import { messageById, pendingIndexOf, rowIndexOf } from './references.ts';
 import { isText, rowsBetween, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
 
@@ -23,10 +23,9 @@ export interface SelectionActions {
 /** The selected messages in conversation order, except those deleted since. */
 export function selectedMessages(state: ChatState): readonly ShownText[] {
   const { selection, conversation } = state;
-  const { foldedPending, seq: last } = conversation;
   // Pending messages sort after final ones.
   const rank = ({ id, seq }: ShownText): number =>
-    seq ?? last + 1 + foldedPending.rows.findIndex((row) => row.id === id);
+    seq ?? conversation.seq + (pendingIndexOf(conversation, id) ?? 0);
   return [...(selection?.messages ?? [])]
     .flatMap((id) => messageById(state, id) ?? [])
     .filter(isText)
