@@ -38,7 +38,6 @@ import {
   withOrder,
   withPendingMessages,
   withRows,
-  withViewport,
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
@@ -186,7 +185,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'rows-loaded':
       return { ...state, conversation: withRows(state.conversation, event.rows) };
     case 'viewport-moved':
-      return { ...state, conversation: withViewport(state.conversation, event.rowIndex) };
+      return { ...state, conversation: { ...state.conversation, viewport: event.rowIndex } };
     case 'selection-changed':
       return applySelection(state, event.selection);
     case 'referenced-loaded':

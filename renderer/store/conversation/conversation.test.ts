@@ -18,7 +18,6 @@ import {
   withRowsUpdate,
   withPendingMessages,
   withRows,
-  withViewport,
 } from './conversation.ts';
 
 /** A conversation of `rowCount` rows, none of them loaded. */
@@ -82,7 +81,7 @@ describe('pending messages', () => {
 });
 
 test('pages far from the viewport and from the end are evicted', () => {
-  let conversation = withViewport(long(200 * PAGE_SIZE), 50 * PAGE_SIZE);
+  let conversation = { ...long(200 * PAGE_SIZE), viewport: 50 * PAGE_SIZE };
   for (let page = 0; page < 200; page += 1) {
     conversation = withRows(conversation, textRows(page * PAGE_SIZE + 1, (page + 1) * PAGE_SIZE));
   }

@@ -156,16 +156,6 @@ export function withOrder(conversation: ConversationState, order: PendingOrder):
   return withPendingReplaced({ ...conversation, order }, orderPending(conversation.pending, order));
 }
 
-/** Records the viewport's position, so that the pages around it are not evicted. */
-export function withViewport(
-  conversation: ConversationState,
-  rowIndex: RowIndex,
-): ConversationState {
-  return rowIndex === conversation.viewport
-    ? conversation
-    : { ...conversation, viewport: rowIndex };
-}
-
 function withPendingReplaced(
   conversation: ConversationState,
   pending: readonly PendingMessage[],

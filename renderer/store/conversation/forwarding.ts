@@ -3,14 +3,7 @@ import type { RowIndex } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
-import {
-  finalRowAt,
-  PAGE_SIZE,
-  pageOf,
-  topicFilterOf,
-  withRows,
-  withViewport,
-} from './conversation.ts';
+import { finalRowAt, PAGE_SIZE, pageOf, topicFilterOf, withRows } from './conversation.ts';
 import { forwardDialogFor, rowIndexOf } from './references.ts';
 import { isText, rowAt, totalRowCount, type ShownRow, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
@@ -42,7 +35,7 @@ async function albumOf(
     if (rowIndex <= conversation.rowCount && finalRowAt(conversation, rowIndex) === undefined) {
       const from = pageOf(rowIndex) * PAGE_SIZE + 1;
       const rows = await loadRows({ from, limit: PAGE_SIZE, ...topicFilterOf(conversation) });
-      conversation = withRows(withViewport(conversation, rowIndex), rows);
+      conversation = withRows({ ...conversation, viewport: rowIndex }, rows);
     }
     return rowAt(conversation, rowIndex);
   }

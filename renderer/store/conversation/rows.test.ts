@@ -19,7 +19,6 @@ import {
   PAGE_SIZE,
   PAGES_MAX,
   withRows,
-  withViewport,
 } from './conversation.ts';
 import {
   continuesAuthorRun,
@@ -142,7 +141,7 @@ describe('the latest timestamp above a row', () => {
     const pages = Array.from({ length: PAGES_MAX + 5 }, (_, page) =>
       textRow(1_000 + page * PAGE_SIZE),
     );
-    const later = withRows(withViewport({ ...conversation, rowCount: 9_000 }, 5_000), pages);
+    const later = withRows({ ...conversation, rowCount: 9_000, viewport: 5_000 }, pages);
     expect(finalRowAt(later, 2)).toBeUndefined();
     const range = { from: 900, to: 900, until: Infinity };
     expect(latestTimestampsAbove(later, range)).toEqual([at(3).writtenAt]);
