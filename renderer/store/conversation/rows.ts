@@ -232,12 +232,7 @@ function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
   if (!isMessageRow(row))
     return { kind: 'system', id, seq, writtenAt, protocolEventsBefore, content: row };
   const finalList = stored.kind === 'text' ? stored.list : undefined;
-  return toShownMessage(row, {
-    state: 'final',
-    seq,
-    protocolEventsBefore,
-    ...(finalList && { finalList }),
-  });
+  return toShownMessage(row, { state: 'final', seq, protocolEventsBefore, finalList });
 }
 
 function toShownMessage(
@@ -245,16 +240,7 @@ function toShownMessage(
   progress: Pick<ShownMessage, 'state' | 'seq' | 'protocolEventsBefore' | 'finalList'>,
 ): ShownMessage {
   const { arrivedAt, author, id, writtenAt, topic } = content;
-  return {
-    kind: 'message',
-    id,
-    author,
-    writtenAt,
-    content,
-    ...(topic !== undefined && { topic }),
-    ...(arrivedAt !== undefined && { arrivedAt }),
-    ...progress,
-  };
+  return { kind: 'message', id, author, writtenAt, content, topic, arrivedAt, ...progress };
 }
 
 /**
