@@ -48,12 +48,13 @@ const CONNECT_GRACE_MS = 1_000;
 
 const DEFAULTS = { composerHint: '', progress: null, displayDelayMs: TRANSIENT_MS };
 
-/** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
-type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
+/** A {@link GroupHealth} that may omit its headline and the fields of {@link DEFAULTS}. */
+type HealthCase = Pick<GroupHealth, 'kind' | 'tone' | 'label' | 'detail'> & Partial<GroupHealth>;
 
 /** `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. */
 export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): GroupHealth {
-  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen) };
+  const connections = describeConnections(status, partnerSeen);
+  const health = { ...DEFAULTS, headline: connections.label, ...connections };
   const direct = health.tone === 'alarm' ? null : describeChatWithoutPartner(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
@@ -105,7 +106,7 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (status.synchronising || statusQuorumOf(status).isQuorum)
     return { ...busy, kind: 'electing', headline: t.health.electing };
   // Others are online, but no quorum.
-  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.health.few };
+  return { kind: 'few', tone: 'calm', label, detail: t.health.few };
 }
 
 function diverged(): HealthCase {
@@ -136,7 +137,6 @@ function alone(label: string, offline: readonly Person[]): HealthCase {
     kind: 'alone',
     tone: 'waiting',
     label,
-    headline: label,
     detail,
     composerHint: detail,
     displayDelayMs: CONNECT_GRACE_MS,
@@ -146,7 +146,7 @@ function alone(label: string, offline: readonly Person[]): HealthCase {
 function catchingUp(progress: Progress): HealthCase {
   const label = t.conversation.earlierLoading(Math.floor((progress.at / progress.target) * 100));
   const detail = t.health.keepWriting;
-  return { kind: 'catching-up', tone: 'busy', label, headline: label, detail, progress };
+  return { kind: 'catching-up', tone: 'busy', label, detail, progress };
 }
 
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
@@ -155,14 +155,8 @@ function established(status: PeerStatus, label: string, others: readonly Person[
   const texts = t.health.established;
   const whoLeads = leader === null ? texts.nobody : texts.other(nameOf(status, leader));
   const leaderText = leader === id ? texts.you : whoLeads;
-  return {
-    kind: 'established',
-    tone: 'calm',
-    label,
-    headline: label,
-    detail: isOnlyMember ? texts.onlyYou : leaderText,
-    displayDelayMs: 0,
-  };
+  const detail = isOnlyMember ? texts.onlyYou : leaderText;
+  return { kind: 'established', tone: 'calm', label, detail, displayDelayMs: 0 };
 }
 
 /**
