@@ -8,7 +8,7 @@ import type { Text } from '../record/contents.ts';
 import type { InfoChange } from '../record/group-info.ts';
 import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
-import type { Row } from '../view/row.ts';
+import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
 import { t } from './texts.ts';
 
@@ -67,7 +67,7 @@ export function describeListNotification(event: SeatEvent, question: string): st
  * adapts a name from the row to the output format.
  */
 export function rowAsText(
-  row: Row,
+  row: Row | MessageRowContent,
   nameOf: (who: PersonKey) => string,
   formatName: (name: string) => string = (name) => name,
 ): string {

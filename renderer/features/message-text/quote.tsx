@@ -3,14 +3,13 @@ import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useEffectEvent, useMemo } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
+import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import { messageById } from '../../store/conversation/references.ts';
 import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import './quote.css';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function Quote(props: {
   readonly id: MessageId;
@@ -80,20 +79,9 @@ export function useTextMessage(
 function QuotedText({ message }: { readonly message: ShownMessage | null | undefined }) {
   const status = useChat((state) => state.status);
   const className = 'quote-text truncate';
-  if (message?.content.kind === 'text') {
-    return <PreviewLine className={className} text={messageSummaryOf(message.content)} />;
-  }
-  return <bdi className={className}>{describeMissing(status, message)}</bdi>;
-}
-
-/** Placeholder for a quoted message that has no text to show. */
-function describeMissing(
-  status: PeerStatus | null,
-  message: ShownMessage | null | undefined,
-): string {
-  if (message === undefined) return '…';
-  if (message === null) return t.message.notHere;
-  if (message.content.kind === 'hidden')
-    return t.rows.hidden(authorName(status, message.content.by));
-  return message.content.kind === 'erased' ? t.rows.erased : t.rows.unknown;
+  if (!message)
+    return <bdi className={className}>{message === null ? t.message.notHere : '…'}</bdi>;
+  const text = rowAsText(message.content, (who) => authorName(status, who));
+  if (isText(message)) return <PreviewLine className={className} text={text} />;
+  return <bdi className={className}>{text}</bdi>;
 }

@@ -1,7 +1,7 @@
 /** Formats conversation rows as plain text for the clipboard, with authors and times. Pure. */
 import { plainText } from '../../../shared/markup/plain-text.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf, resultLines } from '../../../shared/i18n/row-text.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { messageSummaryOf, resultLines, rowAsText } from '../../../shared/i18n/row-text.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
 import type { ShownMessage, ShownRow } from './rows.ts';
 import { authorName } from '../selectors.ts';
@@ -33,9 +33,8 @@ export function transcriptOf(
 }
 
 function textOf({ content }: ShownMessage, status: PeerStatus | null): string {
-  if (content.kind === 'hidden') return t.rows.hidden(authorName(status, content.by));
-  if (content.kind !== 'text') return t.rows[content.kind];
-  const result =
-    content.list === undefined ? [] : resultLines(content.list, (who) => authorName(status, who));
+  const nameOf = (who: PersonKey): string => authorName(status, who);
+  if (content.kind !== 'text') return rowAsText(content, nameOf);
+  const result = content.list === undefined ? [] : resultLines(content.list, nameOf);
   return [plainText(messageSummaryOf(content)), ...result].join('\n');
 }
