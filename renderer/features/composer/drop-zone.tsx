@@ -8,6 +8,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
+import { isFormField } from '../../hooks/input-method.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -33,7 +34,7 @@ export function DropZone() {
     const transfer = event.dataTransfer;
     if (transfer === null || isOwnDrag.current) return;
     const hasFiles = transfer.types.includes('Files');
-    if (!hasFiles && isField(event.target)) return;
+    if (!hasFiles && isFormField(event.target)) return;
     event.preventDefault();
     transfer.dropEffect = acceptsFiles ? 'copy' : 'none';
     if (hasFiles) setDrag({ listedGroup: groupAt(event.target) });
@@ -48,7 +49,7 @@ export function DropZone() {
     if (transfer === null || isOwnDrag.current) return;
     if (isImageUrlOnly(transfer)) showWarning(t.files.onlyAddress);
     if (!transfer.types.includes('Files')) {
-      if (!isField(event.target)) insertDroppedText(event, transfer.getData('text/plain'));
+      if (!isFormField(event.target)) insertDroppedText(event, transfer.getData('text/plain'));
       return;
     }
     event.preventDefault();
@@ -113,10 +114,6 @@ function insertDroppedText(event: DragEvent, text: string): void {
   event.preventDefault();
   const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
   if (text !== '') insertAtCursor(field, text);
-}
-
-function isField(target: EventTarget | null): boolean {
-  return target instanceof Element && target.matches('input, textarea');
 }
 
 function groupAt(target: EventTarget | null): GroupRef | null {

@@ -6,6 +6,7 @@ import type { RefObject } from 'react';
 import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
+import { isFormField } from '../../hooks/input-method.ts';
 import type { IpcRequests } from '../../store/requests.ts';
 import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
 import { totalRowCount, rowsBetween, withPendingChanges } from '../../store/conversation/rows.ts';
@@ -34,9 +35,8 @@ export function useCopying(
   }
 
   useListener(document, 'copy', (event) => {
-    const span = isInField(event)
-      ? null
-      : selectedRowRange(list.current, totalRowCount(conversation));
+    if (isFormField(event.target)) return;
+    const span = selectedRowRange(list.current, totalRowCount(conversation));
     if (span === null) return;
     event.preventDefault();
     const rows = rowsBetween(conversation, span);
@@ -50,10 +50,6 @@ export function useCopying(
     if (list.current === null || selection?.containsNode(list.current) !== true) return;
     if (document.querySelector('dialog[open]') === null) selection.selectAllChildren(list.current);
   });
-}
-
-function isInField({ target }: ClipboardEvent): boolean {
-  return target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
 }
 
 /** Loads all rows of a span. Returns null if some are unavailable or their text exceeds the copy limit. */
