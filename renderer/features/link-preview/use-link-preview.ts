@@ -10,8 +10,7 @@ import {
   isPreviewableUrl,
   type LinkPreview,
 } from '../../../shared/record/link-preview.ts';
-import { useMounted } from '../../hooks/use-mounted.ts';
-import { createThumbnail } from '../../store/files/thumbnail.ts';
+import { NO_THUMBNAIL, thumbnailOf } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { storedText } from '../../../shared/markup/typed-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
@@ -42,7 +41,6 @@ export function useLinkPreview(text: string, isPossible: boolean): DraftPreview 
     ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,
   );
   const [last, setLast] = useState<PreviewRequest | null>(null);
-  const mounted = useMounted();
   const address = useMemo(
     () => (isOn && isPossible ? firstAddressIn(text) : undefined),
     [isOn, isPossible, text],
@@ -55,9 +53,8 @@ export function useLinkPreview(text: string, isPossible: boolean): DraftPreview 
     const preview = fetched && {
       ...fetched,
       address: url,
-      picture: await thumbnailOf(fetched.picture),
+      picture: await reEncode(fetched.picture),
     };
-    if (!mounted.current) return;
     const answer: PreviewRequest =
       preview === null ? { kind: 'none', address: url } : { kind: 'ready', address: url, preview };
     // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.
@@ -83,17 +80,7 @@ function firstAddressIn(text: string): string | undefined {
   );
 }
 
-/** Re-encodes the site's image as a thumbnail, so that only its pixels are sent. */
-async function thumbnailOf(bytes: Uint8Array): Promise<Uint8Array> {
-  const nothing = new Uint8Array(0);
-  if (bytes.length === 0) return nothing;
-  try {
-    const picture = await createImageBitmap(new Blob([bytes as Uint8Array<ArrayBuffer>]));
-    const small = await createThumbnail(picture);
-    picture.close();
-    return small;
-  } catch {
-    // The image is corrupt; keep the rest of the preview.
-    return nothing;
-  }
+/** Re-encodes the site's image as a thumbnail, so that only its pixels are sent. A missing or corrupt image is left out. */
+function reEncode(image: Uint8Array): Promise<Uint8Array> {
+  return thumbnailOf(new Blob([image as Uint8Array<ArrayBuffer>])).catch(() => NO_THUMBNAIL);
 }

@@ -3,7 +3,7 @@ import type { ProbedMedia } from '../../../shared/files/probe.ts';
 import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import type { AttachmentMetadata } from './file-metadata.ts';
 import { releasePlayer } from './player-source.ts';
-import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
+import { NO_THUMBNAIL, thumbnailOf } from './thumbnail.ts';
 
 /** Time of the thumbnail frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
@@ -35,10 +35,7 @@ export async function probePlayableMedia(
     if (Math.max(width, height) > PIXELS_MAX) return FILE;
     player.currentTime = Math.min(FRAME_AT, duration / 2);
     await nextEvent(player, 'seeked');
-    const frame = await createImageBitmap(player);
-    const thumbnail = await createThumbnail(frame);
-    frame.close();
-    return { media: 'video', width, height, thumbnail };
+    return { media: 'video', width, height, thumbnail: await thumbnailOf(player) };
   } catch {
     return undecoded ?? FILE;
   } finally {

@@ -28,6 +28,12 @@ export async function createThumbnail(picture: ImageBitmap): Promise<Uint8Array>
   return (await encodeWithin(picture, THUMBNAIL_TRIES, THUMBNAIL_BYTES_MAX)) ?? NO_THUMBNAIL;
 }
 
+/** The thumbnail of an encoded picture, or of a video's current frame. Rejects if it can't be decoded. */
+export async function thumbnailOf(source: ImageBitmapSource): Promise<Uint8Array> {
+  const picture = await createImageBitmap(source);
+  return createThumbnail(picture).finally(() => picture.close());
+}
+
 /** The size limit for the reduced picture of one of `count` pictures that are sent together. */
 export function reducedBytesMax(count: number): number {
   return count > FULL_SIZED_MAX ? ALBUM_BYTES_MAX : REDUCED_BYTES_MAX;
