@@ -57,8 +57,8 @@ const TITLE_LENGTH_MAX = 32;
 /** The composer of one topic. `hint` says why new messages stay on this device; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
   const files = useDraftAttachments();
-  const waiting = files.filter(({ uploadedBytes }) => uploadedBytes === null);
-  const compose = useCompose(waiting.length > 0);
+  const hasFiles = files.some(({ sending }) => sending === null);
+  const compose = useCompose(hasFiles);
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const completion = useCompletion(field, compose.text);
@@ -141,10 +141,10 @@ export function Composer({ hint }: { readonly hint: string }) {
             )}
           </PopoverButton>
         )}
-        {records && text === '' && waiting.length === 0 && draftTarget?.kind !== 'edit' ? (
+        {records && text === '' && !hasFiles && draftTarget?.kind !== 'edit' ? (
           <VoiceButton start={setRecording} />
         ) : (
-          <SendButton isReady={text.trim() !== '' || waiting.length > 0} />
+          <SendButton isReady={text.trim() !== '' || hasFiles} />
         )}
       </div>
       <FormatBar field={field} text={text} />

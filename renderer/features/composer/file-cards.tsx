@@ -23,11 +23,11 @@ export function useDraftAttachments(): readonly DraftAttachment[] {
 }
 
 export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
-  const waiting = files.filter(({ uploadedBytes }) => uploadedBytes === null);
-  const sending = files.filter(({ uploadedBytes }) => uploadedBytes !== null);
+  const waiting = files.filter(({ sending }) => sending === null);
+  const outgoing = files.filter(({ sending }) => sending !== null);
   return (
     <>
-      {sending.length > 0 && <SendingFiles files={sending} />}
+      {outgoing.length > 0 && <SendingFiles files={outgoing} />}
       {waiting.length > 0 && (
         <>
           <CardList files={waiting} />
@@ -117,7 +117,7 @@ function TooLargeNote() {
 function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { detachFile } = useActions();
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
-  const isSending = files.some(({ uploadedBytes }) => uploadedBytes !== null);
+  const isSending = files.some(({ sending }) => sending !== null);
   const lost = files.find(({ isLost }) => isLost);
   return (
     <li className="file-card" data-lost={lost !== undefined}>
@@ -142,7 +142,7 @@ function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) 
 }
 
 function FileCard({ attachment }: { readonly attachment: DraftAttachment }) {
-  const { fileMetadata, file, id, isLost, uploadedBytes } = attachment;
+  const { fileMetadata, file, id, isLost, sending, uploadedBytes } = attachment;
   const { detachFile } = useActions();
   return (
     <li
@@ -152,7 +152,7 @@ function FileCard({ attachment }: { readonly attachment: DraftAttachment }) {
       title={isLost ? t.files.unreadable(sanitizeLine(file.name)) : file.name}
     >
       <CardBody {...attachment} />
-      {uploadedBytes !== null && (
+      {sending !== null && (
         <progress
           aria-label={t.files.sending(file.name)}
           max={Math.max(1, file.size)}

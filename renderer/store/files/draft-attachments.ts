@@ -23,9 +23,9 @@ export interface DraftAttachment extends DraftScope {
   readonly fileMetadata: AttachmentMetadata | null;
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
-  /** `sending` and `uploadedBytes` are null until the user sends the file. */
+  /** Null until the user sends the file. */
   readonly sending: PendingSend | null;
-  readonly uploadedBytes: number | null;
+  readonly uploadedBytes: number;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
   /** A voice recording, of which no other copy exists. */
@@ -121,7 +121,7 @@ export class DraftAttachments {
     if (!isDraftShown(state, scope) || !hasMailbox(state, scope.group)) return;
     const shown = state.draftAttachments.filter((file) => isDraftShown(state, file));
     // The size limit depends on the batch's file count, which is unknown for a batch that is already uploading.
-    if (shown.some(({ uploadedBytes }) => uploadedBytes !== null)) return;
+    if (shown.some(({ sending }) => sending !== null)) return;
     for (const { fileMetadata, file, id, isUnchanged } of shown) {
       if (fileMetadata?.media === 'picture' && !isUnchanged && this.#metadataById.has(id))
         await reducedPictureOf(file, shown.length);
@@ -156,7 +156,7 @@ export class DraftAttachments {
         fileMetadata: recordingMetadata(name, Uint8Array.from(wave)),
       });
     }
-    if (sending !== undefined) restored = { ...restored, sending, uploadedBytes: 0 };
+    if (sending !== undefined) restored = { ...restored, sending };
     this.#storage.adopt(restored, stored);
     this.#add([restored]);
     return restored;
@@ -199,7 +199,7 @@ export class DraftAttachments {
   readonly setSendUnchanged = (isUnchanged: boolean): void => {
     const state = this.#store.getState();
     this.#change((file) =>
-      isDraftShown(state, file) && file.uploadedBytes === null ? { ...file, isUnchanged } : file,
+      isDraftShown(state, file) && file.sending === null ? { ...file, isUnchanged } : file,
     );
   };
 
@@ -224,7 +224,7 @@ export class DraftAttachments {
     const group = state.app.selected;
     if (group === null) return Promise.resolve(caption.text);
     const files = state.draftAttachments.filter(
-      (file) => isDraftShown(state, file) && file.uploadedBytes === null,
+      (file) => isDraftShown(state, file) && file.sending === null,
     );
     return this.#sender.send(draftScopeIn(state, group), files, caption);
   };
@@ -243,7 +243,7 @@ export class DraftAttachments {
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...scope, file, fileMetadata: null, sending: null, uploadedBytes: null, ...flags };
+    return { id, ...scope, file, fileMetadata: null, sending: null, uploadedBytes: 0, ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {

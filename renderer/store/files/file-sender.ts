@@ -93,7 +93,7 @@ export class FileSender {
       };
       return { ...file, sending: { ...shared, ...perFile } };
     });
-    for (const { id, sending } of batch) this.#deps.update(id, { sending, uploadedBytes: 0 });
+    for (const { id, sending } of batch) this.#deps.update(id, { sending });
     return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...topicArg }, false));
   }
 
@@ -149,7 +149,7 @@ export class FileSender {
       if (typeof sent === 'string' || !sent.ok) {
         if (performance.now() < this.#unloadingUntil) return '';
         store.showWarning(typeof sent === 'string' ? sent : sent.error.message);
-        for (const { id } of batch) update(id, { sending: null, uploadedBytes: null });
+        for (const { id } of batch) update(id, { sending: null, uploadedBytes: 0 });
         return caption.text;
       }
       detach(file.id);
