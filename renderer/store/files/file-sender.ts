@@ -4,8 +4,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PendingSend } from '../../../shared/ipc/draft-files.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
-import type { MessageId, PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { IpcRequests } from '../requests.ts';
@@ -143,12 +143,12 @@ export class FileSender {
       const sending = { ...file.sending, ...caption };
       const sent = await this.#sendOne({ ...file, sending }, isResumed).catch(() => {
         update(file.id, { isLost: true });
-        return t.files.unreadable(sanitizeLine(file.file.name));
+        return err({ message: t.files.unreadable(sanitizeLine(file.file.name)) });
       });
       if (sent === null) continue;
-      if (typeof sent === 'string' || !sent.ok) {
+      if (!sent.ok) {
         if (performance.now() < this.#unloadingUntil) return '';
-        store.showWarning(typeof sent === 'string' ? sent : sent.error.message);
+        store.showWarning(sent.error.message);
         for (const { id } of batch) update(id, { sending: null, uploadedBytes: 0 });
         return caption.text;
       }
@@ -161,17 +161,18 @@ export class FileSender {
     return outcome.ok ? '' : caption.text;
   }
 
-  /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
+  /** Uploads and sends one file. Returns null if the user removed it meanwhile. */
   async #sendOne(
     { file, group, id, isUnchanged, sending }: OutgoingFile,
     isResumed: boolean,
-  ): Promise<Result<MessageId, PeerError> | string | null> {
+  ): Promise<Result<MessageId, { readonly message: string }> | null> {
     const { metadataOf, requests, update } = this.#deps;
     const { at: pressedAt, batchSize, wasProbed, ...message } = sending;
     const probed = await metadataOf(id);
     if (probed === undefined) return null;
     // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
-    if (!wasProbed && probed.metadata === 'kept') return t.files.heldBack(sanitizeLine(file.name));
+    if (!wasProbed && probed.metadata === 'kept')
+      return err({ message: t.files.heldBack(sanitizeLine(file.name)) });
     const { metadata: _, ...fileMetadata } =
       isUnchanged && probed.media === 'picture' ? plainFileMetadata(file) : probed;
     const body = isUnchanged ? file : await bodyOf(file);
