@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
-import { LEVELS_PER_SECOND, Recording } from '../media/audio/recording.ts';
+import { LEVELS_PER_SECOND, recordVoice } from '../media/audio/recording.ts';
 import { onBeforeUnload } from '../../store/before-unload.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
@@ -94,15 +94,15 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
   const group = useChat(({ app }) => app.selected) ?? '';
   const topic = useChat(({ conversation }) => conversation.topic);
   const [levels, setLevels] = useState<readonly number[]>([]);
-  const recording = useRef<Recording | null>(null);
+  const recording = useRef<AbortController | null>(null);
   const outcome = useRef<Outcome>({ kind: 'kept' });
   const end = useRef(onEnd);
   useEffect(() => {
     // Pause playback, which the microphone would pick up.
     setActivePlayer(null);
-    const started = new Recording(setLevels);
+    const started = new AbortController();
     recording.current = started;
-    const handled = started.ended.then((ended) => {
+    const handled = recordVoice(started.signal, setLevels).then((ended) => {
       end.current();
       if (!ended.ok) actions.showWarning(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
@@ -114,18 +114,18 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
       else actions.setDiscardedRecording(recorded);
     });
     const stopBeforeUnload = onBeforeUnload(() => {
-      started.stop();
+      started.abort();
       return handled.then(actions.untilFilesStored);
     });
     return () => {
       stopBeforeUnload();
-      started.stop();
+      started.abort();
     };
   }, [actions, group, topic]);
   const finish = (decision: Outcome): void => {
     // The first decision wins: the mouse may be released after Escape.
     if (outcome.current.kind === 'kept') outcome.current = decision;
-    recording.current?.stop();
+    recording.current?.abort();
   };
   const send = (): void => {
     finish({ kind: 'sent', replyTo });

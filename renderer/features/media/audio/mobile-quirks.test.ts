@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { probePlayableMedia } from '../../../store/files/media-metadata.ts';
 import { setActivePlayer } from './player.ts';
-import { Recording } from './recording.ts';
+import { recordVoice } from './recording.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -37,10 +37,11 @@ test('the recorder stops before its track, or WebKit drops the recording', async
       stop = () => calls.push('recorder') && this.dispatchEvent(new Event('stop'));
     },
   );
-  const recording = new Recording(vi.fn());
+  const stop = new AbortController();
+  const ended = recordVoice(stop.signal, vi.fn());
   await expect.poll(() => calls).toEqual(['start']);
-  recording.stop();
-  await recording.ended;
+  stop.abort();
+  await ended;
   expect(calls).toEqual(['start', 'recorder', 'track']);
 });
 

@@ -23,73 +23,62 @@ const BITRATE = 32_000;
 /** Window for the peak level, in samples: a sixth of a second. */
 const PEAK_WINDOW_SAMPLES = 8192;
 
-export class Recording {
-  /** Resolves when recording is stopped or the microphone is lost; null for an empty recording. */
-  readonly ended: Promise<Result<RecordedAudio | null, MicrophoneProblem>>;
-  readonly #onLevels: (levels: readonly number[]) => void;
-  /** Peak level of each tenth of a second, 0 to 1. */
-  #levels: readonly number[] = [];
-  #track: MediaStreamTrack | null = null;
-  #recorder: MediaRecorder | null = null;
-  #isOver = false;
-
-  /** Starts recording as soon as the microphone is available. */
-  constructor(onLevels: (levels: readonly number[]) => void) {
-    this.#onLevels = onLevels;
-    this.ended = this.#record();
-  }
-
-  stop(): void {
-    this.#isOver = true;
-    // Stop the recorder before the track: WebKit drops the recording if its track ends first.
-    this.#recorder?.stop();
-    this.#track?.stop();
-  }
-
-  async #record(): Promise<Result<RecordedAudio | null, MicrophoneProblem>> {
-    try {
-      const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
-      this.#track = microphone.getAudioTracks()[0] ?? null;
-      // The user stopped before the microphone opened.
-      if (this.#isOver) {
-        this.#track?.stop();
-        return ok(null);
-      }
-      const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
-      this.#recorder = new MediaRecorder(microphone, { mimeType, audioBitsPerSecond: BITRATE });
-      const stopReporting = this.#reportLevels(microphone);
-      const sound = await recordUntilStopped(this.#recorder, mimeType).finally(stopReporting);
-      if (sound.size === 0) return ok(null);
-      const m4a = t.voice.name(formatForName(Date.now()));
-      const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
-      const fileMetadata = recordingMetadata(name, await drawWaveform(this.#levels));
-      return ok({ file: new File([sound], name, { type: sound.type }), fileMetadata });
-    } catch (error) {
-      this.#track?.stop();
-      return err(problemOf(error));
+/**
+ * Records from when the microphone is available until `stop` is aborted or the microphone is lost. Resolves to null for an empty
+ * recording. `onLevels` gets the peak level of each tenth of a second so far, 0 to 1.
+ */
+export async function recordVoice(
+  stop: AbortSignal,
+  onLevels: (levels: readonly number[]) => void,
+): Promise<Result<RecordedAudio | null, MicrophoneProblem>> {
+  let track: MediaStreamTrack | undefined;
+  try {
+    const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
+    [track] = microphone.getAudioTracks();
+    if (stop.aborted) {
+      track?.stop();
+      return ok(null);
     }
+    const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
+    const recorder = new MediaRecorder(microphone, { mimeType, audioBitsPerSecond: BITRATE });
+    stop.addEventListener('abort', () => {
+      // Stop the recorder before the track: WebKit drops the recording if its track ends first.
+      recorder.stop();
+      track?.stop();
+    });
+    const levels: number[] = [];
+    const stopMeasuring = measureLevels(microphone, levels, () => onLevels([...levels]));
+    const sound = await recordUntilStopped(recorder, mimeType).finally(stopMeasuring);
+    if (sound.size === 0) return ok(null);
+    const m4a = t.voice.name(formatForName(Date.now()));
+    const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
+    const fileMetadata = recordingMetadata(name, await drawWaveform(levels));
+    return ok({ file: new File([sound], name, { type: sound.type }), fileMetadata });
+  } catch (error) {
+    track?.stop();
+    return err(problemOf(error));
   }
+}
 
-  /** Reports levels until the returned function is called. */
-  #reportLevels(microphone: MediaStream): () => void {
-    const context = new AudioContext();
-    const analyser = new AnalyserNode(context, { fftSize: PEAK_WINDOW_SAMPLES });
-    context.createMediaStreamSource(microphone).connect(analyser);
-    const samples = new Float32Array(PEAK_WINDOW_SAMPLES);
-    const begin = performance.now();
-    const timer = setInterval(() => {
-      analyser.getFloatTimeDomainData(samples);
-      const level = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
-      // Timers are throttled in a hidden window, so several levels may be due.
-      const due = ((performance.now() - begin) / 1_000) * LEVELS_PER_SECOND - this.#levels.length;
-      this.#levels = [...this.#levels, ...Array.from({ length: due }, () => Math.min(1, level))];
-      this.#onLevels(this.#levels);
-    }, 1_000 / LEVELS_PER_SECOND);
-    return () => {
-      clearInterval(timer);
-      void context.close();
-    };
-  }
+/** Appends to `levels` until the returned function is called. */
+function measureLevels(microphone: MediaStream, levels: number[], onAdded: () => void): () => void {
+  const context = new AudioContext();
+  const analyser = new AnalyserNode(context, { fftSize: PEAK_WINDOW_SAMPLES });
+  context.createMediaStreamSource(microphone).connect(analyser);
+  const samples = new Float32Array(PEAK_WINDOW_SAMPLES);
+  const begin = performance.now();
+  const timer = setInterval(() => {
+    analyser.getFloatTimeDomainData(samples);
+    const level = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
+    // Timers are throttled in a hidden window, so several levels may be due.
+    const due = Math.floor(((performance.now() - begin) / 1_000) * LEVELS_PER_SECOND);
+    while (levels.length < due) levels.push(Math.min(1, level));
+    onAdded();
+  }, 1_000 / LEVELS_PER_SECOND);
+  return () => {
+    clearInterval(timer);
+    void context.close();
+  };
 }
 
 /** Records until the recorder is stopped or its stream ends. */
