@@ -71,7 +71,6 @@ export type DialogState =
       readonly group: GroupRef;
     };
 
-/** The content of a message to forward. */
 export interface ForwardedMessage {
   readonly text: string;
   /** The message whose file is forwarded too; null without a file. */
@@ -154,7 +153,6 @@ export interface ChatState {
   readonly deliveries: readonly MailDelivery[];
   /** Persons whose keys the user has verified on this computer, by comparing the safety number. */
   readonly verifiedKeys: readonly PersonKey[];
-  /** The group's bookmarked messages. */
   readonly bookmarks: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
   /** The user's messages that were written while no other member was online. Cleared as soon as a member connects. */

@@ -47,7 +47,6 @@ export function topicFor(
   return topic === undefined ? {} : { topic };
 }
 
-/** Identifies a draft by group and topic. */
 export interface DraftScope {
   readonly group: GroupRef;
   /** Missing for the view of all topics. */
@@ -79,7 +78,7 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
   );
 }
 
-/** Whether the user may change something of `creator`: that person and admins may. */
+/** Whether the user may change a list, topic or message. Its creator and admins may. */
 export function mayManage(status: PeerStatus | null, creator: string): boolean {
   return canSendToGroup(status) && (isSelfPerson(status, creator) || isAdmin(status));
 }

@@ -5,7 +5,6 @@ import type { NatTraversalState } from '../../shared/status/peer.ts';
 /** Where a peer can be reached from: this computer only, the local network, or the internet. */
 export type AddressScope = 'computer' | 'network' | 'everywhere';
 
-/** Loopback hosts. */
 const LOOPBACK = /^(?:127\.|localhost$|\[::1\]$)/;
 
 /**

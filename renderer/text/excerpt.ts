@@ -2,7 +2,6 @@
 import { truncateToLength } from '../../shared/markup/truncate.ts';
 import type { HighlightRange } from '../../shared/view/search-text.ts';
 
-/** A segment of a snippet, matching or not. */
 export interface ExcerptSegment {
   readonly text: string;
   readonly isMarked: boolean;

@@ -1,7 +1,6 @@
 /** Converts keyboard events to the chord notation of shared/ui-commands.ts, and chords to display labels. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 
-/** The relevant fields of a keyboard event. */
 export type KeyPress = Pick<
   KeyboardEvent,
   'altKey' | 'code' | 'ctrlKey' | 'key' | 'metaKey' | 'shiftKey'

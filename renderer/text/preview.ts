@@ -13,7 +13,6 @@ const LENGTH = 300;
 /** A possible mention. The group list does not know each group's members, so it cannot be sure. */
 const MENTION = /@([\p{L}\p{M}\p{N}_-]+)/gu;
 
-/** A segment of a preview. */
 export interface PreviewPart {
   readonly text: string;
   /** Text direction, if it may differ from that of the surrounding text; `auto` follows the first letter. */

@@ -3,7 +3,6 @@ import type { Attachment } from '../../../shared/files/attachment.ts';
 import { isSameMonth } from '../../text/month.ts';
 import type { AnyHit } from '../search/new-hits.ts';
 
-/** A message with a file. */
 export type GalleryFile = AnyHit['row'] & { readonly kind: 'text'; readonly file: Attachment };
 
 export type GalleryLine =

@@ -39,7 +39,6 @@ export type Completion =
 /** Queries this short (`:lol`, `:30`) may be meant literally. */
 const SMILEY_MAX = 3;
 
-/** Maximum number of suggestions. */
 const SUGGESTIONS_MAX = 30;
 
 /** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */

@@ -16,7 +16,6 @@ import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files
 import { insertAtCursor } from '../../ui/insert-text.ts';
 import './drop-zone.css';
 
-/** Position of a drag over the window. */
 interface DragPosition {
   /** The group list entry under the pointer; null elsewhere. */
   readonly listedGroup: GroupRef | null;

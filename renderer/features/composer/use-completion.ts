@@ -81,7 +81,6 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   };
 }
 
-/** Lazily loads the emoji data. */
 function useEmojis(areWanted: boolean): readonly NamedEmoji[] {
   const [emojis, setEmojis] = useState<readonly NamedEmoji[]>([]);
   useEffect(() => {

@@ -37,7 +37,6 @@ export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed
 interface VoiceRecorderProps {
   /** The mouse button is still down on the microphone button. */
   readonly isHeld: boolean;
-  /** The message being replied to. */
   readonly replyTo: MessageId | null;
   readonly onEnd: () => void;
 }

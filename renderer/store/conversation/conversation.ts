@@ -53,7 +53,6 @@ export const EMPTY_CONVERSATION: ConversationState = {
   viewport: 0,
 };
 
-/** Builds the conversation from a snapshot. */
 export function conversationFromSnapshot(
   { rows, ...view }: ConversationRows,
   pending: readonly PendingMessage[],

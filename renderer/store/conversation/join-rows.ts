@@ -5,7 +5,7 @@ import { dayOf } from '../../text/dates.ts';
 import { type ConversationState, finalRowAt } from './conversation.ts';
 
 /**
- * Collapses three or more consecutive join rows of one day. Returns everybody who joined for the last row, an empty array for the earlier
+ * Collapses three or more consecutive join rows of one day. Returns all new members for the last row, an empty array for the earlier
  * rows, and null for a row that is not collapsed.
  */
 export function collapsedJoinsAt(

@@ -8,7 +8,6 @@ import type { MessageId } from '../../../shared/model.ts';
  */
 type UrlFlag = 'large' | 'moving' | 'avatar';
 
-/** The URL of a message's file. */
 export function attachmentUrl(
   group: GroupRef | null,
   messageId: MessageId,

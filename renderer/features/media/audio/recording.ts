@@ -14,7 +14,6 @@ interface RecordedAudio {
 /** Why recording failed: permission denied, no microphone, or a microphone that does not work. */
 export type MicrophoneProblem = 'refused' | 'missing' | 'silent';
 
-/** Rate of level reports. */
 export const LEVELS_PER_SECOND = 10;
 /** In order of preference. Chromium writes a duration only into MP4; older Safaris lack Opus, and Firefox lacks MP4. */
 const MIME_TYPES = ['audio/mp4;codecs=opus', 'audio/mp4', 'audio/ogg;codecs=opus'];
