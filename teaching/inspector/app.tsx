@@ -14,7 +14,6 @@ import type { SetConnectionCondition } from '../views/connections.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
 import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
-import { usePeerSnapshots } from '../views/use-snapshots.ts';
 import { CheckBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
 import { checkResultAt } from '../../shared/trace/timeline.ts';
@@ -34,7 +33,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
   const diagramOptions = useDiagramOptions();
   const { nameOf } = timeline;
-  const snapshots = usePeerSnapshots(timeline, at);
   const isLab = view.kind === 'lab';
   // An action takes effect in the present, so jump there if the user is viewing the past.
   const act = useCallback(
@@ -63,7 +61,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
   // A recording's later events are already known.
   const isPast = at < timeline.until;
   // Only the logs of traced peers are known.
-  const isTraced = (_: unknown, index: number): boolean => timeline.lanes[index]?.isTraced === true;
+  const tracedLanes = timeline.lanes.filter(({ isTraced }) => isTraced);
   return (
     <div className="page">
       <header className="top">
@@ -84,7 +82,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
         {...timelineProps}
         picked={picked}
         diagramOptions={diagramOptions}
-        snapshots={snapshots}
         actions={actions}
         onPick={live.pick}
         // A frame between real peers cannot be dropped; dragging only selects it.
@@ -95,11 +92,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
         ) : (
           <FrameExplanation frame={explained} nameOf={nameOf} />
         )}
-        <LogRows
-          lanes={timeline.lanes.filter(isTraced)}
-          snapshots={snapshots.filter(isTraced)}
-          nameOf={nameOf}
-        />
+        <LogRows lanes={tracedLanes} at={at} nameOf={nameOf} />
       </DiagramPane>
       <aside className="side">
         {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}

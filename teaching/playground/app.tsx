@@ -21,7 +21,6 @@ import { LogRows } from '../views/logs.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
 import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
-import { usePeerSnapshots } from '../views/use-snapshots.ts';
 
 /**
  * Phones in either orientation, and tablets in portrait. An on-screen keyboard reduces only the height, and must not
@@ -45,7 +44,6 @@ function Page() {
   const { timeline, at, run, picked, isPlaying, isRecorded } = state;
   const explained = explainedFrame(state);
   const diagramOptions = useDiagramOptions();
-  const snapshots = usePeerSnapshots(timeline, at);
   const simulated = useMemo(() => simulatedPeerActions(session), [session]);
   const actions = isRecorded ? null : simulated;
   usePlaybackLoop(isPlaying, session.tick);
@@ -64,8 +62,7 @@ function Page() {
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isCircleView = wanted ?? run.lesson !== null;
   useReadingSpeed(isPhone || isCircleView);
-  if (isPhone)
-    return <PhonePage diagramOptions={diagramOptions} snapshots={snapshots} actions={actions} />;
+  if (isPhone) return <PhonePage diagramOptions={diagramOptions} actions={actions} />;
   const Pane = isCircleView ? CirclePane : DiagramPane;
   return (
     <div className="page">
@@ -73,7 +70,6 @@ function Page() {
       <Pane
         {...timelineProps}
         diagramOptions={diagramOptions}
-        snapshots={snapshots}
         actions={actions}
         picked={picked}
         onPick={session.pick}
@@ -81,7 +77,7 @@ function Page() {
         before={<ViewPicker isCircleView={isCircleView} onChoose={setWanted} />}
       >
         <FrameCaption />
-        <LogRows lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
+        <LogRows lanes={timeline.lanes} at={at} nameOf={timeline.nameOf} />
       </Pane>
       <aside className="side">
         {isRecorded && (

@@ -7,13 +7,13 @@ import { PeerCircle } from '../views/circle.tsx';
 import type { PaneProps } from '../views/stage.tsx';
 
 export function CirclePane(props: PaneProps) {
-  const { before, children, actions, snapshots } = props;
+  const { before, children, actions } = props;
   const [peer, setPeer] = useState<PeerId | null>(null);
   return (
     <main className="stage">
       <div className="diagram-bar">{before}</div>
       <PeerCircle {...props} onPeer={setPeer} />
-      <PeerSheets snapshots={snapshots} actions={actions} open={peer} onOpen={setPeer} />
+      <PeerSheets actions={actions} open={peer} onOpen={setPeer} />
       {children}
     </main>
   );

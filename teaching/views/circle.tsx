@@ -13,7 +13,12 @@ import {
   snapshotEntries,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
-import type { TracedFrame, Lane, TraceTimeline } from '../../shared/trace/timeline.ts';
+import {
+  type TracedFrame,
+  type Lane,
+  type TraceTimeline,
+  snapshotAt,
+} from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { frameProgress } from './diagram/arrows.tsx';
 import { type CirclePosition, circlePositions, circleDetailLevel } from './circle-layout.ts';
@@ -28,14 +33,12 @@ const LINGER_MS = 25;
 
 interface PeerCircleProps extends TimelineProps {
   readonly picked: number | null;
-  /** The peers' snapshots at the playhead. */
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly onPick: (frame: number) => void;
   readonly onPeer: (peer: PeerId) => void;
 }
 
 export function PeerCircle(props: PeerCircleProps) {
-  const { at, snapshots, onPeer, onPick, picked, timeline, since } = props;
+  const { at, onPeer, onPick, picked, timeline, since } = props;
   const { lanes, nameOf } = timeline;
   const section = useRef<HTMLElement>(null);
   const size = useSize(section);
@@ -77,16 +80,16 @@ export function PeerCircle(props: PeerCircleProps) {
     >
       <div className="circle-scaled" style={{ width, height, scale }}>
         <svg width={width} height={height} aria-hidden>
-          <ConnectionLines lanes={lanes} snapshots={snapshots} placeOf={placeOf} />
+          <ConnectionLines lanes={lanes} at={at} placeOf={placeOf} />
           {frames
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
             .map(dotOf)}
         </svg>
-        {lanes.map((lane, index) => (
+        {lanes.map((lane) => (
           <Peer
             key={lane.id}
             lane={lane}
-            snapshot={snapshots[index]}
+            snapshot={snapshotAt(lane, at)}
             colour={colours.get(lane.key) ?? 0}
             place={placeOf(lane.id)}
             width={width}
@@ -116,13 +119,13 @@ function framesAt(timeline: TraceTimeline, since: number, at: number): readonly 
 /** A line between each pair of connected peers. */
 function ConnectionLines(props: {
   readonly lanes: readonly Lane[];
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
+  readonly at: number;
   readonly placeOf: (peer: PeerId) => CirclePosition;
 }) {
-  const { lanes, snapshots, placeOf } = props;
-  const up = lanes.flatMap(({ id }, index) => {
-    const snapshot = snapshots[index];
-    return snapshot === undefined || snapshot.doing === 'gone' ? [] : [{ id, side: snapshot.side }];
+  const { lanes, at, placeOf } = props;
+  const up = lanes.flatMap((lane) => {
+    const { doing = 'gone', side } = snapshotAt(lane, at) ?? {};
+    return doing === 'gone' ? [] : [{ id: lane.id, side }];
   });
   return up.flatMap((peer, index) =>
     up

@@ -2,15 +2,16 @@
 import './log-columns.css';
 import { useLayoutEffect, useRef } from 'react';
 import type { TracedPendingMessage } from '../../shared/trace/peer-snapshot.ts';
+import { snapshotAt } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
 import { extentOf, LogCell, type LogsProps } from './logs.tsx';
 
 /** Older entries are reached by seeking back. */
 const SHOWN = 30;
 
-export function LogColumns({ lanes, snapshots, nameOf }: LogsProps) {
+export function LogColumns({ lanes, at, nameOf }: LogsProps) {
   const end = useRef<HTMLTableRowElement>(null);
-  const { last, waiting } = extentOf(snapshots);
+  const { last, waiting } = extentOf(lanes, at);
   const first = Math.max(1, last - SHOWN + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
   useLayoutEffect(() => {
@@ -30,15 +31,15 @@ export function LogColumns({ lanes, snapshots, nameOf }: LogsProps) {
       <tbody>
         {numbers.map((seq) => (
           <tr key={seq}>
-            {snapshots.map((snapshot, index) => (
-              <LogCell key={lanes[index]?.id} snapshot={snapshot} seq={seq} nameOf={nameOf} />
+            {lanes.map((lane) => (
+              <LogCell key={lane.id} snapshot={snapshotAt(lane, at)} seq={seq} nameOf={nameOf} />
             ))}
           </tr>
         ))}
         {Array.from({ length: waiting }, (_, place) => (
           <tr key={`waiting ${place}`}>
-            {snapshots.map((snapshot, index) => (
-              <Waiting key={lanes[index]?.id} message={snapshot?.waiting[place]} />
+            {lanes.map((lane) => (
+              <Waiting key={lane.id} message={snapshotAt(lane, at)?.waiting[place]} />
             ))}
           </tr>
         ))}

@@ -3,14 +3,14 @@
  * entries have a solid border, so divergence is visible at a glance.
  */
 import './logs.css';
-import { type CSSProperties, memo, useRef } from 'react';
+import { type CSSProperties, useRef } from 'react';
 import {
   type PeerSnapshot,
   lastSeqOf,
   snapshotEntriesBetween,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
-import type { Lane } from '../../shared/trace/timeline.ts';
+import { type Lane, snapshotAt } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { useSize } from './use-size.ts';
 
@@ -24,20 +24,20 @@ const WAITING_SHOWN = 40;
 
 export interface LogsProps {
   readonly lanes: readonly Lane[];
-  /** One snapshot per lane, in the same order. */
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
+  /** The playhead. */
+  readonly at: number;
   readonly nameOf: NameOf;
 }
 
-export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProps) {
+export function LogRows({ lanes, at, nameOf }: LogsProps) {
   const section = useRef<HTMLDivElement>(null);
   const { width } = useSize(section);
-  const { last, waiting } = extentOf(snapshots);
+  const { last, waiting } = extentOf(lanes, at);
   const columns = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
   const first = Math.max(1, last - columns + Math.min(waiting, columns - 1) + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const rows = lanes.map((lane, index) => {
-    const snapshot = snapshots[index];
+  const rows = lanes.map((lane) => {
+    const snapshot = snapshotAt(lane, at);
     if (snapshot === undefined) return null;
     const { waiting, doing } = snapshot;
     return (
@@ -73,11 +73,11 @@ export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProp
       </p>
     </section>
   );
-});
+}
 
 /** The highest number in any of the logs, and the most pending messages at any peer. */
-export function extentOf(snapshots: LogsProps['snapshots']): { last: number; waiting: number } {
-  const present = snapshots.filter((snapshot) => snapshot !== undefined);
+export function extentOf(lanes: readonly Lane[], at: number): { last: number; waiting: number } {
+  const present = lanes.flatMap((lane) => snapshotAt(lane, at) ?? []);
   return {
     last: Math.max(0, ...present.map(({ log }) => lastSeqOf(log))),
     waiting: Math.max(0, ...present.map(({ waiting }) => waiting.length)),

@@ -1,7 +1,7 @@
 /** The main pane in diagram view: the diagram with its lane heads, and the content below it. */
 import type { ReactNode } from 'react';
 import { coloursOf } from '../../renderer/store/colours.ts';
-import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
+import { snapshotAt } from '../../shared/trace/timeline.ts';
 import { DiagramBar } from './diagram/diagram-bar.tsx';
 import { FramesAsText } from './frames-as-text.tsx';
 import { type PeerActions, LaneHead, laneHeadSize } from './diagram/lane-head.tsx';
@@ -11,8 +11,6 @@ import type { DiagramProps } from './diagram/scene.ts';
 
 export interface PaneProps extends Omit<DiagramProps, 'filter' | 'zoom'> {
   readonly diagramOptions: DiagramOptions;
-  /** The peers' snapshots at the playhead. */
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
   /** Null in read-only views. */
   readonly actions: PeerActions | null;
   /** Content at the start of the diagram's toolbar. */
@@ -21,9 +19,9 @@ export interface PaneProps extends Omit<DiagramProps, 'filter' | 'zoom'> {
 }
 
 export function DiagramPane(props: PaneProps) {
-  const { before, children, diagramOptions, actions, snapshots, ...timelineProps } = props;
+  const { before, children, diagramOptions, actions, ...timelineProps } = props;
   const { filter, isText, zoom } = diagramOptions;
-  const { timeline } = timelineProps;
+  const { at, timeline } = timelineProps;
   const colours = coloursOf(timeline.lanes.map(({ key }) => key));
   return (
     <main className="stage">
@@ -34,10 +32,10 @@ export function DiagramPane(props: PaneProps) {
         {...timelineProps}
         filter={filter}
         zoom={zoom}
-        head={(lane, index, laneWidth) => (
+        head={(lane, laneWidth) => (
           <LaneHead
             lane={lane}
-            snapshot={snapshots[index]}
+            snapshot={snapshotAt(lane, at)}
             colour={colours.get(lane.key) ?? 0}
             nameOf={timeline.nameOf}
             size={laneHeadSize(laneWidth)}

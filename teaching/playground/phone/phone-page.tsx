@@ -32,8 +32,8 @@ const PARTS = {
 
 type Part = keyof typeof PARTS;
 
-export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 'snapshots'>) {
-  const { actions, diagramOptions, snapshots } = props;
+export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) {
+  const { actions, diagramOptions } = props;
   const session = usePlaygroundSession();
   const { at, isPlaying, isRecorded, picked, timeline, run } = usePlaygroundState();
   const timelineProps = { timeline, since: run.since, at, picked, onPick: session.pick };
@@ -59,7 +59,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 
       </header>
       <main className="phone-main">
         <Tabs.Panel className="phone-part phone-peers" value="peers">
-          <PeerCircle {...timelineProps} snapshots={snapshots} onPeer={setPeer} />
+          <PeerCircle {...timelineProps} onPeer={setPeer} />
           <PhoneGuide />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="lesson">
@@ -81,7 +81,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 
           <FrameCaption />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
-          <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
+          <LogColumns lanes={timeline.lanes} at={at} nameOf={timeline.nameOf} />
           <CheckBadge checkResult={checkResultAt(timeline, at)} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
@@ -103,7 +103,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 
           })}
         </Tabs.List>
       </nav>
-      <PeerSheets snapshots={snapshots} actions={actions} open={peer} onOpen={setPeer} />
+      <PeerSheets actions={actions} open={peer} onOpen={setPeer} />
       <MoreSheet isOpen={isMoreOpen} onClose={() => setIsMoreOpen(false)} />
     </Tabs.Root>
   );

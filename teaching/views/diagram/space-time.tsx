@@ -35,7 +35,7 @@ const CHARACTER_WIDTH = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props extends DiagramProps {
   readonly isPhone?: boolean;
-  readonly head: (lane: Lane, index: number, laneWidth: number) => ReactNode;
+  readonly head: (lane: Lane, laneWidth: number) => ReactNode;
 }
 
 export function SpaceTimeDiagram(props: Props) {
@@ -84,7 +84,7 @@ export function SpaceTimeDiagram(props: Props) {
       <div className="heads">
         {lanes.map((lane, index) => (
           <div key={lane.id} className="head" style={{ left: xs[index] }}>
-            {head(lane, index, laneWidth)}
+            {head(lane, laneWidth)}
           </div>
         ))}
       </div>
