@@ -18,7 +18,6 @@ import { CheckBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
 import { checkResultAt } from '../../shared/trace/timeline.ts';
 import { LabCard } from './lab-card.tsx';
-import { labPeerActions } from './lab-actions.ts';
 import type { InspectorSession } from './live.ts';
 
 interface Props {
@@ -42,10 +41,11 @@ export function InspectorApp({ bridge, live, view }: Props) {
     },
     [bridge, live],
   );
-  const actions = useMemo(
-    () => (isLab ? labPeerActions(act, view.canPause) : null),
-    [act, isLab, view],
-  );
+  const actions = useMemo(() => {
+    let said = 0;
+    const suggestText = (): string => texts.phrases[said++ % texts.phrases.length] ?? '';
+    return isLab ? { act, canPause: view.canPause, suggestText } : null;
+  }, [act, isLab, view]);
   const isRecording = view.kind === 'recording';
   usePlaybackLoop(isRecording && isFollowing, live.tick);
   const treat: SetConnectionCondition = (from, to, how) => act({ kind: 'treat', from, to, how });

@@ -1,19 +1,37 @@
 /** The faults that the user can inject into a peer, simulated or real, and the actions that end them. */
-import { Play, Power, Snowflake, Unplug } from 'lucide-react';
+import { type LucideIcon, Play, Power, Snowflake, Unplug } from 'lucide-react';
+import type { LabAction } from '../../shared/ipc/inspector.ts';
+import type { PeerId } from '../../shared/model.ts';
 import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
+import type { Lane } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
-import type { PeerAction } from './diagram/lane-head.tsx';
+
+/** Carries out the user's actions on a view's peers. */
+export interface PeerActions {
+  readonly act: (action: Extract<LabAction, { peer: PeerId }>) => void;
+  readonly canPause: boolean;
+  /** A suggested text for the next message. */
+  readonly suggestText: () => string;
+}
+
+/** The button for one action. */
+export interface PeerAction {
+  readonly word: string;
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly isOn?: boolean;
+  readonly perform: () => void;
+}
 
 /** The actions that fit the peer's state. `cross` moves it to the other side of the network partition. */
 export function peerActionsFor(
-  name: string,
+  { id: peer, name }: Lane,
   snapshot: PeerSnapshot | undefined,
-  act: (kind: 'start' | 'kill' | 'pause' | 'resume' | 'cross') => void,
-  canPause = true,
+  { act, canPause }: PeerActions,
 ): readonly PeerAction[] {
   const { acts } = texts;
   if (snapshot === undefined || snapshot.doing === 'gone') {
-    const perform = (): void => act('start');
+    const perform = (): void => act({ kind: 'start', peer });
     return [{ word: acts.start, label: texts.start(name), icon: Play, perform }];
   }
   const isFrozen = snapshot.doing === 'frozen';
@@ -22,21 +40,21 @@ export function peerActionsFor(
     word: acts.crash,
     label: texts.crash(name),
     icon: Power,
-    perform: () => act('kill'),
+    perform: () => act({ kind: 'kill', peer }),
   };
   const pause: PeerAction = {
     word: isFrozen ? acts.thaw : acts.freeze,
     label: isFrozen ? texts.thaw(name) : texts.freeze(name),
     icon: Snowflake,
     isOn: isFrozen,
-    perform: () => act(isFrozen ? 'resume' : 'pause'),
+    perform: () => act({ kind: isFrozen ? 'resume' : 'pause', peer }),
   };
   const cross: PeerAction = {
     word: isPartitioned ? acts.reconnect : acts.cutOff,
     label: isPartitioned ? texts.reconnect(name) : texts.cutOff(name),
     icon: Unplug,
     isOn: isPartitioned,
-    perform: () => act('cross'),
+    perform: () => act({ kind: 'cross', peer }),
   };
   return canPause ? [kill, pause, cross] : [kill, cross];
 }

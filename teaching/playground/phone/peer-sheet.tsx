@@ -4,8 +4,9 @@ import { Button } from '../../../renderer/ui/button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
 import { type Lane, snapshotAt } from '../../../shared/trace/timeline.ts';
 import { texts } from '../../i18n/index.ts';
-import { type PeerActions, activityText, canPeerSend } from '../../views/diagram/lane-head.tsx';
+import { activityText, canPeerSend } from '../../views/diagram/lane-head.tsx';
 import { PeerMessageForm } from '../../views/message-form.tsx';
+import { type PeerActions, peerActionsFor } from '../../views/peer-actions.ts';
 import { usePeerDraft } from '../../views/use-draft.ts';
 import { usePlaygroundState } from '../use-view.ts';
 import { BottomSheet } from './sheet.tsx';
@@ -50,7 +51,7 @@ function PeerSheet(props: {
           draft={draft}
           canSend={canPeerSend(snapshot)}
           onSay={(text) => {
-            actions.say(lane, text);
+            actions.act({ kind: 'say', peer: lane.id, text });
             onClose();
           }}
         />
@@ -60,7 +61,7 @@ function PeerSheet(props: {
           <MessageSquare aria-hidden /> {texts.say(lane.name)}
         </Button>
       )}
-      {actions.actionsFor(lane, snapshot).map(({ icon: Icon, label, perform }) => (
+      {peerActionsFor(lane, snapshot, actions).map(({ icon: Icon, label, perform }) => (
         <Button
           key={label}
           onClick={() => {

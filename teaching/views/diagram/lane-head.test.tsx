@@ -3,7 +3,8 @@ import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT } from '../../../shared/trace/peer-snapshot.ts';
-import { type PeerActions, LaneHead } from './lane-head.tsx';
+import type { PeerActions } from '../peer-actions.ts';
+import { LaneHead } from './lane-head.tsx';
 
 afterEach(cleanup);
 
@@ -21,8 +22,8 @@ const lane = {
 function showHead() {
   const said: string[] = [];
   const actions: PeerActions = {
-    actionsFor: () => [],
-    say: (_, text) => void said.push(text),
+    act: ({ text }) => void said.push(text),
+    canPause: true,
     suggestText: () => 'hello',
   };
   const draw = (doing: PeerSnapshot['doing'], at: number) => (

@@ -1,31 +1,14 @@
 /** The head of a lane: the peer's name, its status, and buttons for its actions. */
 import './lane-head.css';
-import { type LucideIcon, MessageSquare } from 'lucide-react';
+import { MessageSquare } from 'lucide-react';
 import { memo } from 'react';
 import { Avatar } from '../../../renderer/ui/avatar.tsx';
 import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../../i18n/index.ts';
 import { PeerMessageForm } from '../message-form.tsx';
+import { type PeerAction, type PeerActions, peerActionsFor } from '../peer-actions.ts';
 import { usePeerDraft } from '../use-draft.ts';
-
-/** An action that the user can apply to a peer. */
-export interface PeerAction {
-  readonly word: string;
-  readonly label: string;
-  readonly icon: LucideIcon;
-  readonly isOn?: boolean;
-  readonly perform: () => void;
-}
-
-/** The actions that a view offers on its peers. */
-export interface PeerActions {
-  /** The actions available for a peer in this state. */
-  readonly actionsFor: (lane: Lane, snapshot: PeerSnapshot | undefined) => readonly PeerAction[];
-  readonly say: (lane: Lane, text: string) => void;
-  /** A suggested text for the next message. */
-  readonly suggestText: () => string;
-}
 
 interface Props {
   readonly lane: Lane;
@@ -83,7 +66,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
               icon: MessageSquare,
               perform: draft.begin,
             })}
-          {actions.actionsFor(lane, snapshot).map(buttonFor)}
+          {peerActionsFor(lane, snapshot, actions).map(buttonFor)}
         </div>
       )}
       {actions !== null && draft.text !== null && (
@@ -91,7 +74,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
           name={lane.name}
           draft={draft}
           canSend={canPeerSend(snapshot)}
-          onSay={(text) => actions.say(lane, text)}
+          onSay={(text) => actions.act({ kind: 'say', peer: lane.id, text })}
         />
       )}
     </div>
