@@ -1,6 +1,6 @@
 /** The playground's root: diagram and logs, the tour and narrative beside them, playback controls below. */
 import './app.css';
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { FrameCaption, explainedFrame } from './caption.tsx';
@@ -11,9 +11,8 @@ import { PlaygroundHeader } from './header.tsx';
 import { LessonCard } from './lesson-card.tsx';
 import { CirclePane, ViewPicker } from './people-stage.tsx';
 import { PhonePage } from './phone/phone-page.tsx';
-import type { PlaygroundSession } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { PlaygroundContext, usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 import { usePlaybackKeys } from './use-keys.ts';
 import { useReadingSpeed } from './use-reading-speed.ts';
 import { usePlaybackLoop } from './use-playing.ts';
@@ -28,24 +27,18 @@ import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
  */
 const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (min-height: 640px)';
 
-export function PlaygroundApp({ session }: { readonly session: PlaygroundSession }) {
+export function PlaygroundApp() {
   const language = useStore(session.store, (state) => state.language);
-  return (
-    <PlaygroundContext value={session}>
-      {/* Changing the language remounts the page. */}
-      <Page key={language} />
-    </PlaygroundContext>
-  );
+  // Changing the language remounts the page.
+  return <Page key={language} />;
 }
 
 function Page() {
-  const session = usePlaygroundSession();
   const state = usePlaygroundState();
   const { timeline, at, run, picked, isPlaying, isRecorded } = state;
   const explained = explainedFrame(state);
   const diagramOptions = useDiagramOptions();
-  const simulated = useMemo(() => simulatedPeerActions(session), [session]);
-  const actions = isRecorded ? null : simulated;
+  const actions = isRecorded ? null : simulatedPeerActions;
   usePlaybackLoop(isPlaying, session.tick);
   const timelineProps = { timeline, since: run.since, at };
   const lose = isRecorded ? null : session.lose;

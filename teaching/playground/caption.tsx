@@ -3,7 +3,7 @@ import { Button } from '../../renderer/ui/button.tsx';
 import type { TracedFrame } from '../../shared/trace/timeline.ts';
 import type { PlaygroundState } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
 
 /** The selected frame, or else the last one delivered. In an idle group only a selected frame is explained. */
@@ -14,7 +14,6 @@ export function explainedFrame(state: PlaygroundState): TracedFrame | undefined 
 }
 
 export function FrameCaption() {
-  const session = usePlaygroundSession();
   const state = usePlaygroundState();
   const { at, isIdle, isRecorded, picked, timeline } = state;
   const frame = explainedFrame(state);

@@ -5,10 +5,9 @@ import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { PlayButtons, TimeSlider } from './player-controls.tsx';
 import { SPEEDS } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 
 export function PlaybackControls() {
-  const session = usePlaygroundSession();
   const { at, end, run } = usePlaygroundState();
   return (
     <footer className="controls">
@@ -21,7 +20,6 @@ export function PlaybackControls() {
 
 /** Step forward, step back and undo. */
 export function StepButtons() {
-  const session = usePlaygroundSession();
   const { isPlaying, undoStack } = usePlaygroundState();
   return (
     <>
@@ -46,7 +44,6 @@ export function StepButtons() {
 }
 
 export function SpeedPicker() {
-  const session = usePlaygroundSession();
   const { speed } = usePlaygroundState();
   return (
     <select

@@ -3,12 +3,11 @@ import { Button } from '../../renderer/ui/button.tsx';
 import { freeRun } from './run/session.ts';
 import { PLAYGROUND_PEERS_MAX } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 
 const SIZES = Array.from({ length: PLAYGROUND_PEERS_MAX }, (_, index) => index + 1);
 
 export function FreePlayCard() {
-  const session = usePlaygroundSession();
   const { run, timeline } = usePlaygroundState();
   const isFull = timeline.lanes.length >= PLAYGROUND_PEERS_MAX;
   const { free } = texts;

@@ -9,7 +9,7 @@ import type { Language } from '../../shared/i18n/texts.ts';
 import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
 import { teachingLanguage, texts } from '../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 import { CheckBadge } from '../views/verdict.tsx';
 
 const LANGUAGES: readonly Language[] = ['en', 'de'];
@@ -30,7 +30,6 @@ export function PlaygroundHeader() {
 
 /** Switches between the tour and free play. */
 export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
-  const session = usePlaygroundSession();
   const { isRecorded, run } = usePlaygroundState();
   const isTour = run.lesson !== null;
   const show = (next: PlaygroundRun): void => {
@@ -50,7 +49,6 @@ export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
 }
 
 export function PlaygroundLanguagePicker() {
-  const session = usePlaygroundSession();
   return (
     <select
       aria-label={texts.language}

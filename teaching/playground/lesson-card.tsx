@@ -6,7 +6,7 @@ import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { type Lesson, type LessonAction, nextTryIndex, tour } from './tour.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 
 export function LessonCard() {
   const lesson = useLesson();
@@ -51,7 +51,6 @@ export function TryButton(props: {
   readonly isNext: boolean;
 }) {
   const { attempt, isNext, words } = props;
-  const session = usePlaygroundSession();
   const state = usePlaygroundState();
   const isPossible = attempt.kind === 'do' || frameToDrop(attempt, state) !== undefined;
   return (
@@ -67,7 +66,6 @@ export function TryButton(props: {
 
 /** Progress through the tour, with previous and next buttons. */
 export function LessonSteps() {
-  const session = usePlaygroundSession();
   const { run } = usePlaygroundState();
   const lessons = tour();
   const index = lessons.findIndex(({ id }) => id === run.lesson);

@@ -8,14 +8,13 @@ import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
+import { session, usePlaygroundState } from './page-session.ts';
 
 /** How long a notice stays. */
 const NOTICE_MS = 6_000;
 
 /** `onShared` is called once the user has chosen an option. */
 export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
-  const session = usePlaygroundSession();
   const { isRecorded } = usePlaygroundState();
   const file = useRef<HTMLInputElement>(null);
   const [notice, setNotice] = useState('');

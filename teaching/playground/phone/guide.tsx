@@ -11,7 +11,7 @@ import { TryButton, useLesson } from '../lesson-card.tsx';
 import { type PlaygroundState, freeRun, lessonRun } from '../run/session.ts';
 import { texts } from '../../i18n/index.ts';
 import { nextTryIndex, tour } from '../tour.ts';
-import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
+import { session, usePlaygroundState } from '../page-session.ts';
 
 /** The number of narrative sentences that fit below the circle. */
 const SENTENCES = 3;
@@ -68,7 +68,6 @@ function Card(props: {
 
 /** The lesson's question and answer, with a button for the next lesson. */
 function Question(props: { readonly question: string; readonly answer: string }) {
-  const session = usePlaygroundSession();
   const lessons = tour();
   const place = lessons.findIndex(({ id }) => id === session.store.getState().run.lesson);
   const next = lessons[place + 1];

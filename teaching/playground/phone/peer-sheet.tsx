@@ -8,7 +8,7 @@ import { activityText, canPeerSend } from '../../views/diagram/lane-head.tsx';
 import { PeerMessageForm } from '../../views/message-form.tsx';
 import { type PeerActions, peerActionsFor } from '../../views/peer-actions.ts';
 import { usePeerDraft } from '../../views/use-draft.ts';
-import { usePlaygroundState } from '../use-view.ts';
+import { usePlaygroundState } from '../page-session.ts';
 import { BottomSheet } from './sheet.tsx';
 
 /** One sheet per peer, so that each keeps its draft; at most one is open. */

@@ -11,7 +11,7 @@ import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
 import { texts } from '../../i18n/index.ts';
-import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
+import { session, usePlaygroundState } from '../page-session.ts';
 import { PeerCircle } from '../../views/circle.tsx';
 import { LogColumns } from '../../views/log-columns.tsx';
 import { SideTabs } from '../../views/side-tabs.tsx';
@@ -34,7 +34,6 @@ type Part = keyof typeof PARTS;
 
 export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) {
   const { actions, diagramOptions } = props;
-  const session = usePlaygroundSession();
   const { at, isPlaying, isRecorded, picked, timeline, run } = usePlaygroundState();
   const timelineProps = { timeline, since: run.since, at, picked, onPick: session.pick };
   const [part, setPart] = useState<Part>('peers');

@@ -1,0 +1,13 @@
+/** The page's only session, and a hook for its state. */
+import { useStore } from 'zustand';
+import { setTeachingLanguage } from '../i18n/index.ts';
+import { PlaygroundSession, type PlaygroundState, lessonRun } from './run/session.ts';
+
+// Set first, because a lesson's sample messages are localised.
+setTeachingLanguage(navigator.language.startsWith('de') ? 'de' : 'en');
+
+export const session = new PlaygroundSession(lessonRun('bully'));
+
+export function usePlaygroundState(): PlaygroundState {
+  return useStore(session.store);
+}
