@@ -1,9 +1,12 @@
 /** Explains one frame in a sentence, followed by its available actions. */
 import './caption.css';
 import type { ReactNode } from 'react';
-import type { TracedFrame, TraceTimeline } from '../../shared/trace/timeline.ts';
+import {
+  type TracedFrame,
+  type TraceTimeline,
+  partitionPoint,
+} from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { framesBetween } from './frames-between.ts';
 
 export function FrameExplanation(props: {
   readonly frame: TracedFrame;
@@ -30,8 +33,9 @@ export function lastArrived(
   at: number,
 ): TracedFrame | undefined {
   let last: TracedFrame | undefined;
-  for (const frame of framesBetween(frames, since, at)) {
-    if (last !== undefined && frame.sentAt < at - 1_000) break;
+  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as TracedFrame;
+    if (frame.sentAt < since || (last !== undefined && frame.sentAt < at - 1_000)) break;
     const { end, isQuiet } = frame;
     if (isQuiet || end === null || end.at > at) continue;
     if (last === undefined || end.at > (last.end?.at ?? 0)) last = frame;

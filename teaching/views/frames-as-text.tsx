@@ -1,11 +1,10 @@
 /** The newest frames as a table: the diagram's text alternative, for screen readers and worksheets. */
 import './frames-as-text.css';
-import type { TracedFrame, TraceTimeline } from '../../shared/trace/timeline.ts';
+import type { TracedFrame } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
 import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
 import type { TimelineProps } from './timeline-props.ts';
-import { framesBetween } from './frames-between.ts';
 
 /** The number of frames listed. The user seeks back for older ones. */
 const ROWS = 200;
@@ -14,10 +13,11 @@ interface Props extends TimelineProps {
   readonly filter: FrameFilter;
 }
 
-export function FramesAsText(props: Props) {
-  const { timeline, since, at } = props;
+export function FramesAsText({ timeline, since, at, filter }: Props) {
   const { nameOf } = timeline;
   const { columns, fates } = texts;
+  const frames = timeline.framesSent(since, at);
+  const rows = frames.filter((frame) => isFrameShown(frame, filter)).slice(-ROWS);
   return (
     <section
       className="frames-as-text"
@@ -26,7 +26,7 @@ export function FramesAsText(props: Props) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={0}
     >
-      <p>{texts.frameCounts(...countsOf(timeline, since, at))}</p>
+      <p>{texts.frameCounts(...countsOf(frames))}</p>
       <table>
         <thead>
           <tr>
@@ -38,7 +38,7 @@ export function FramesAsText(props: Props) {
           </tr>
         </thead>
         <tbody>
-          {newest(props).map((frame) => {
+          {rows.toReversed().map((frame) => {
             const { number, sentAt, from, to, content, end } = frame;
             const fate = end !== null && end.at <= at ? end.fate : 'under-way';
             return (
@@ -57,19 +57,9 @@ export function FramesAsText(props: Props) {
   );
 }
 
-/** The newest first. */
-function newest({ timeline: { frames }, since, at, filter }: Props): TracedFrame[] {
-  const rows: TracedFrame[] = [];
-  for (const frame of framesBetween(frames, since, at)) {
-    if (rows.length === ROWS) break;
-    if (isFrameShown(frame, filter)) rows.push(frame);
-  }
-  return rows;
-}
-
 /** Counts the frames with new information: those about elections, and those about messages. */
-function countsOf(timeline: TraceTimeline, since: number, at: number): readonly [number, number] {
-  const seen = timeline.framesSent(since, at).filter(({ isQuiet }) => !isQuiet);
+function countsOf(frames: readonly TracedFrame[]): readonly [number, number] {
+  const seen = frames.filter(({ isQuiet }) => !isQuiet);
   const elections = seen.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   return [elections, seen.length - elections];
 }
