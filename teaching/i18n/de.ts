@@ -244,19 +244,6 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       const says = quote(frameLabel(item.content, nameOf));
       return `Du nimmst eine Nachricht weg: ${says} von ${nameOf(item.from)} kommt bei ${nameOf(item.to)} nie an.`;
     }
-    default:
-      return tellElection(item, nameOf);
-  }
-}
-
-type OfElection = Extract<
-  NarrativeItem,
-  { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
->;
-
-function tellElection(item: OfElection, nameOf: NameOf): string {
-  const name = 'peer' in item ? nameOf(item.peer) : '';
-  switch (item.kind) {
     case 'stood': {
       const { asked, first, others } = candidatesOf(item.bids);
       const asks = `${nameOf(first)} fragt ${people(asked, nameOf)}: Darf ich leiten?`;

@@ -239,19 +239,6 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       const says = quote(frameLabel(item.content, nameOf));
       return `You take a message away: ${nameOf(item.to)} never hears ${says} from ${nameOf(item.from)}.`;
     }
-    default:
-      return tellElection(item, nameOf);
-  }
-}
-
-type OfElection = Extract<
-  NarrativeItem,
-  { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
->;
-
-function tellElection(item: OfElection, nameOf: NameOf): string {
-  const name = 'peer' in item ? nameOf(item.peer) : '';
-  switch (item.kind) {
     case 'stood': {
       const { asked, first, others } = candidatesOf(item.bids);
       const asks = `${nameOf(first)} asks ${people(asked, nameOf)}: may I lead?`;
