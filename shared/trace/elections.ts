@@ -24,7 +24,7 @@ export interface TracedElection {
 
 /** Accumulates the parts of an election in progress. */
 interface OpenElection {
-  causes: NarrativeItem[];
+  readonly causes: NarrativeItem[];
   stoodAt: number | null;
   readonly stood: Set<PeerId>;
   readonly heldBack: Set<PeerId>;
@@ -45,29 +45,17 @@ export function electionsIn(
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
     // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
-    if (isSame) open = mergedElection(elections.pop() as TracedElection, open);
-    const cause = causeOf(open.causes);
+    const earlier = isSame ? elections.pop() : undefined;
+    const cause = earlier?.cause ?? causeOf(open.causes);
     const { at } = item;
-    const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
+    const from = earlier?.from ?? Math.min(cause?.at ?? at, open.stoodAt ?? at);
     const waited = trace.journeys.filter((journey) => hasWaited(journey, at));
-    const [stood, heldBack] = [[...open.stood], [...open.heldBack]];
+    const stood = [...new Set([...(earlier?.stood ?? []), ...open.stood])];
+    const heldBack = [...new Set([...(earlier?.heldBack ?? []), ...open.heldBack])];
     elections.push({ from, at, cause, stood, heldBack, ...end, waited });
     open = emptyElection();
   }
   return elections;
-}
-
-/** Merges later events into an election that had only produced a provisional leader. */
-function mergedElection(
-  { cause, heldBack, from, stood }: TracedElection,
-  more: OpenElection,
-): OpenElection {
-  return {
-    causes: cause === null ? [] : [cause],
-    stoodAt: from,
-    stood: new Set([...stood, ...more.stood]),
-    heldBack: new Set([...heldBack, ...more.heldBack]),
-  };
 }
 
 function emptyElection(): OpenElection {
