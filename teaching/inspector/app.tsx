@@ -16,7 +16,6 @@ import { DiagramPane } from '../views/stage.tsx';
 import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
 import { CheckBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
-import { checkResultAt } from '../../shared/trace/timeline.ts';
 import { LabCard } from './lab-card.tsx';
 import type { InspectorSession } from './live.ts';
 
@@ -66,7 +65,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
     <div className="page">
       <header className="top">
         <h1>{view.title}</h1>
-        <CheckBadge checkResult={checkResultAt(timeline, at)} />
+        <CheckBadge timeline={timeline} at={at} />
         <div className="top-end">
           {!isRecording && (
             <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />

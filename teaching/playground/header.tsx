@@ -4,7 +4,6 @@ import { Moon, Sun } from 'lucide-react';
 import { useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
-import { checkResultAt } from '../../shared/trace/timeline.ts';
 import type { Language } from '../../shared/i18n/texts.ts';
 import { type PlaygroundRun, freeRun, lessonRun } from './run/session.ts';
 import { ShareButtons } from './share-buttons.tsx';
@@ -20,7 +19,7 @@ export function PlaygroundHeader() {
     <header className="top">
       <h1>{texts.title}</h1>
       <ModePicker />
-      <CheckBadge checkResult={checkResultAt(timeline, at)} />
+      <CheckBadge timeline={timeline} at={at} />
       <ShareButtons />
       <PlaygroundLanguagePicker />
       <ThemeButton />

@@ -1,14 +1,12 @@
 /** Shows the invariant checkers' verdict, with message counts. */
-import { memo } from 'react';
-import type { CheckResult } from '../../shared/trace/events.ts';
+import { type TraceTimeline, checkResultAt } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
 
 /** Renders nothing without a verdict: no checkers run for a real group. */
-export const CheckBadge = memo(function Verdict(props: {
-  readonly checkResult: CheckResult | undefined;
-}) {
-  if (props.checkResult === undefined) return null;
-  const { broken, final, open } = props.checkResult;
+export function CheckBadge(props: { readonly timeline: TraceTimeline; readonly at: number }) {
+  const result = checkResultAt(props.timeline, props.at);
+  if (result === undefined) return null;
+  const { broken, final, open } = result;
   const { verdict } = texts;
   return (
     <p className="verdict" role="status" data-well={broken === null} title={broken ?? undefined}>
@@ -16,4 +14,4 @@ export const CheckBadge = memo(function Verdict(props: {
       {verdict.counts(final, open)}
     </p>
   );
-});
+}

@@ -5,7 +5,6 @@ import { ArrowRightLeft, BookOpen, ListOrdered, Menu, MessagesSquare, Users } fr
 import { useEffect, useState } from 'react';
 import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
-import { checkResultAt } from '../../../shared/trace/timeline.ts';
 import { FrameCaption } from '../caption.tsx';
 import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
@@ -81,7 +80,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
           <LogColumns lanes={timeline.lanes} at={at} nameOf={timeline.nameOf} />
-          <CheckBadge checkResult={checkResultAt(timeline, at)} />
+          <CheckBadge timeline={timeline} at={at} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
           <SideTabs {...timelineProps} onGo={session.go} />
