@@ -3,7 +3,7 @@ import { releaseFileUrl, DOWNLOAD_PLATFORMS } from '../release-files.ts';
 import type { SiteTexts } from '../i18n/en.ts';
 import type { PageProps } from './page-frame.tsx';
 
-export function Downloads({ build, texts }: Omit<PageProps, 'place'>) {
+export function Downloads({ build, texts }: PageProps) {
   const { releases, version } = build;
   const { files, sources, unsure, whichMacs } = texts.downloads;
   if (releases === null) {

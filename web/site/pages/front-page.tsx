@@ -2,17 +2,17 @@
 import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
 import { START_GROUP_FRAGMENT } from '../../../shared/invites/site.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type PageProps, relativeSiteRoot } from './page-frame.tsx';
+import { PageFrame, type PageProps } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
 /** In the order of the reasons. */
 const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRound];
 
-export function FrontPage({ build, place, texts }: PageProps) {
+export function FrontPage(page: PageProps) {
+  const { build, siteRoot, texts } = page;
   const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
-  const siteRoot = relativeSiteRoot(place);
   return (
-    <PageFrame build={build} place={place} texts={texts} title={title}>
+    <PageFrame {...page} title={title}>
       <main>
         <section className="hero">
           <h1>{title}</h1>
@@ -22,7 +22,7 @@ export function FrontPage({ build, place, texts }: PageProps) {
           </a>
           <p className="lead">{words}</p>
           <p className="only-phone">{texts.downloads.phone}</p>
-          <Downloads build={build} texts={texts} />
+          <Downloads {...page} />
           {build.startsGroups && (
             <p>
               <a className="button" href={`${siteRoot}app/${START_GROUP_FRAGMENT}`}>
@@ -37,7 +37,7 @@ export function FrontPage({ build, place, texts }: PageProps) {
             </p>
           )}
         </section>
-        <WindowPicture place={place} texts={texts} />
+        <WindowPicture {...page} />
         <ul className="reasons">
           {reasons.map(([reason, why], index) => {
             const Icon = ICONS[index] ?? Lock;

@@ -15,14 +15,15 @@ const PAGES = [
 /** HTML keyed by folder: `` and `de/`, `join/` and `de/join/`. */
 export function pagesOf(build: SiteBuild): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
-  for (const [path, Page] of PAGES) {
-    const otherLanguagePath = `de/${path}`;
-    for (const [place, texts] of [
-      [{ path, otherLanguagePath }, siteEnglish],
-      [{ path: otherLanguagePath, otherLanguagePath: path }, siteGerman],
+  for (const [english, Page] of PAGES) {
+    const german = `de/${english}`;
+    for (const [path, otherLanguagePath, texts] of [
+      [english, german, siteEnglish],
+      [german, english, siteGerman],
     ] as const) {
-      const page = renderToStaticMarkup(<Page build={build} place={place} texts={texts} />);
-      pages.set(place.path, `<!doctype html>${page}`);
+      const siteRoot = '../'.repeat(path.split('/').length - 1) || './';
+      const props = { build, otherLanguagePath, siteRoot, texts };
+      pages.set(path, `<!doctype html>${renderToStaticMarkup(<Page {...props} />)}`);
     }
   }
   return pages;

@@ -3,13 +3,13 @@
  * the invitation in the URL fragment. Without JavaScript it explains how to paste the message.
  */
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type PageProps, relativeSiteRoot } from './page-frame.tsx';
+import { PageFrame, type PageProps } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
-export function InvitationPage({ build, place, texts }: PageProps) {
-  const t = texts.invitation;
+export function InvitationPage(page: PageProps) {
+  const t = page.texts.invitation;
   return (
-    <PageFrame build={build} place={place} texts={texts} title={t.title}>
+    <PageFrame {...page} title={t.title}>
       <main className="invitation">
         <div id="invited">
           <span id="face" className="face" aria-hidden hidden />
@@ -41,7 +41,7 @@ export function InvitationPage({ build, place, texts }: PageProps) {
             {t.expiredWords}
           </p>
         </div>
-        <BrowserOffer place={place} texts={texts} />
+        <BrowserOffer {...page} />
         <section id="on-phone" className="card" hidden>
           <h2>{t.phone}</h2>
           <p>{t.phoneWords}</p>
@@ -53,7 +53,7 @@ export function InvitationPage({ build, place, texts }: PageProps) {
         <ol id="steps" className="steps card">
           <li>
             <h2>{t.get}</h2>
-            <Downloads build={build} texts={texts} />
+            <Downloads {...page} />
           </li>
           <li className="with-script">
             <h2>{t.open}</h2>
@@ -79,16 +79,16 @@ export function InvitationPage({ build, place, texts }: PageProps) {
             <p>{t.byHand}</p>
           </li>
         </ol>
-        <WindowPicture place={place} texts={texts} />
+        <WindowPicture {...page} />
       </main>
     </PageFrame>
   );
 }
 
 /** Hidden unless the invitation names mailbox relays. */
-function BrowserOffer({ place, texts }: Omit<PageProps, 'build'>) {
+function BrowserOffer({ siteRoot, texts }: PageProps) {
   const t = texts.invitation;
-  const chatUrl = `${relativeSiteRoot(place)}app/`;
+  const chatUrl = `${siteRoot}app/`;
   return (
     <form id="in-browser" className="card" data-chat={chatUrl} hidden>
       <div id="on-iphone" hidden>

@@ -4,24 +4,19 @@ import type { SiteTexts } from '../i18n/en.ts';
 import type { SiteBuild } from '../build.ts';
 import { sourceRepositoryUrl } from '../release-files.ts';
 
-interface PageLocation {
-  /** Relative to the site's root, like `de/join/`. */
-  readonly path: string;
-  /** The same page in the other language. */
-  readonly otherLanguagePath: string;
-}
-
 export interface PageProps {
   readonly build: SiteBuild;
-  readonly place: PageLocation;
+  /** The relative URL of the site's root. */
+  readonly siteRoot: string;
+  /** The same page in the other language, relative to the site's root. */
+  readonly otherLanguagePath: string;
   readonly texts: SiteTexts;
 }
 
 export function PageFrame(
   props: PageProps & { readonly title: string; readonly children: ReactNode },
 ) {
-  const { build, place, texts, title } = props;
-  const siteRoot = relativeSiteRoot(place);
+  const { build, otherLanguagePath, siteRoot, texts, title } = props;
   const sources = sourceRepositoryUrl(build.releases);
   const isGerman = texts.language === 'de';
   const otherLanguage = isGerman ? 'en' : 'de';
@@ -41,7 +36,7 @@ export function PageFrame(
         <meta property="og:site_name" content="Lockstep" />
         {build.site !== null && <meta property="og:image" content={`${build.site}/icon.png`} />}
         <link rel="icon" href={`${siteRoot}icon.png`} />
-        <link rel="alternate" hrefLang={otherLanguage} href={siteRoot + place.otherLanguagePath} />
+        <link rel="alternate" hrefLang={otherLanguage} href={siteRoot + otherLanguagePath} />
         <style dangerouslySetInnerHTML={{ __html: build.style }} />
         <script dangerouslySetInnerHTML={{ __html: build.script }} />
       </head>
@@ -60,7 +55,7 @@ export function PageFrame(
             <a
               id="other-language"
               lang={otherLanguage}
-              href={`${siteRoot}${place.otherLanguagePath}${isGerman ? '?en' : ''}`}
+              href={`${siteRoot}${otherLanguagePath}${isGerman ? '?en' : ''}`}
             >
               {texts.other}
             </a>
@@ -70,9 +65,4 @@ export function PageFrame(
       </body>
     </html>
   );
-}
-
-/** The relative URL of the site's root. */
-export function relativeSiteRoot({ path }: PageLocation): string {
-  return '../'.repeat(path.split('/').length - 1) || './';
 }

@@ -1,8 +1,7 @@
 /** A screenshot of the app in the visitor's colour scheme. */
-import { type PageProps, relativeSiteRoot } from './page-frame.tsx';
+import type { PageProps } from './page-frame.tsx';
 
-export function WindowPicture({ place, texts }: Omit<PageProps, 'build'>) {
-  const siteRoot = relativeSiteRoot(place);
+export function WindowPicture({ siteRoot, texts }: PageProps) {
   return (
     <figure className="window">
       <figcaption>{texts.front.example}</figcaption>
