@@ -56,40 +56,35 @@ export class InspectorWindows {
     const open = this.#options.manager.get(group);
     if (open?.phase.kind !== 'open') return;
     const { id } = open.phase.self;
-    this.#show(
-      group,
-      () => ({
-        view: { kind: 'inspector', title: open.card().name, recording: null },
-        watched: [id],
-        reorderDelayMs: () => (open.traceSharing.isShared ? REMOTE_REORDER_DELAY_MS : 0),
-        begin: (listener) => open.traceSharing.setTraceListener(listener),
-        pause: () => open.traceSharing.setTraceListener(null),
-        act: () => undefined,
-        end: async () => open.traceSharing.setTraceListener(null),
-      }),
-      messageId,
-    );
+    const content: InspectorContent = {
+      view: { kind: 'inspector', title: open.card().name, recording: null },
+      watched: [id],
+      reorderDelayMs: () => (open.traceSharing.isShared ? REMOTE_REORDER_DELAY_MS : 0),
+      begin: (listener) => open.traceSharing.setTraceListener(listener),
+      pause: () => open.traceSharing.setTraceListener(null),
+      act: () => undefined,
+      end: async () => open.traceSharing.setTraceListener(null),
+    };
+    this.#show(group, content, messageId);
   }
 
   /** Starts the lab, or focuses it if it is running. */
   openLab(): void {
     const { labFolder, logger, startProcess } = this.#options;
-    this.#show(null, () => {
-      let lab: Lab | null = null;
-      return {
-        view: { kind: 'lab', title: t.inspector.lab, recording: null },
-        watched: LAB_IDS,
-        reorderDelayMs: () => LAB_REORDER_DELAY_MS,
-        begin: (listener) => {
-          lab = new Lab(labFolder, startProcess, listener);
-          lab.begin().catch((error: Error) => logger.error('lab-failed', { why: error.message }));
-        },
-        act: (request) => {
-          const act = decodeLabAction(request);
-          if (act !== null) lab?.act(act);
-        },
-        end: async () => lab?.end(),
-      };
+    let lab: Lab | null = null;
+    this.#show(null, {
+      view: { kind: 'lab', title: t.inspector.lab, recording: null },
+      watched: LAB_IDS,
+      reorderDelayMs: () => LAB_REORDER_DELAY_MS,
+      begin: (listener) => {
+        lab = new Lab(labFolder, startProcess, listener);
+        lab.begin().catch((error: Error) => logger.error('lab-failed', { why: error.message }));
+      },
+      act: (request) => {
+        const act = decodeLabAction(request);
+        if (act !== null) lab?.act(act);
+      },
+      end: async () => lab?.end(),
     });
   }
 
@@ -116,18 +111,14 @@ export class InspectorWindows {
     this.#open({ ...content, end: () => Promise.resolve() }, null);
   }
 
-  #show(
-    key: GroupRef | null,
-    content: () => InspectorContent,
-    messageId: MessageId | null = null,
-  ): void {
+  #show(key: GroupRef | null, content: InspectorContent, messageId: MessageId | null = null): void {
     const open = this.#windows.get(key);
     if (open !== undefined) {
       focusWindow(open);
       if (messageId !== null) open.webContents.send(INSPECTOR_CHANNELS.message, messageId);
       return;
     }
-    const window = this.#open(content(), messageId);
+    const window = this.#open(content, messageId);
     this.#windows.set(key, window);
     window.once('closed', () => this.#windows.delete(key));
   }
