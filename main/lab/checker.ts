@@ -91,10 +91,8 @@ interface ProcessCursor {
   readonly claims: Map<number, string>;
 }
 
-/** Reports a violation. */
 type ReportFault = (what: string) => void;
 
-/** Message counts. */
 export interface CheckerCounts {
   readonly sent: number;
   readonly accepted: number;
@@ -131,7 +129,6 @@ export class HistoryChecker {
   #accepted = 0;
   #final = 0;
   #doubled = 0;
-  #end = 0;
 
   /** Registers a message that is about to be sent to a peer, with its text as `ref`. */
   sent(peer: number, text: string): void {
@@ -199,7 +196,8 @@ export class HistoryChecker {
 
   /** Sequence number of the last entry reported as final. */
   get end(): number {
-    return this.#end;
+    // The history has no gaps, and starts at 1.
+    return this.#canonical.size;
   }
 
   /** Checks all output since the last call and returns the violations. */
@@ -310,7 +308,7 @@ export class HistoryChecker {
   #addEntry(entry: ObservedFinal, fault: ReportFault): void {
     this.#afterGap.set(entry.seq, entry);
     for (;;) {
-      const next = this.#afterGap.get(this.#end + 1);
+      const next = this.#afterGap.get(this.end + 1);
       if (next === undefined) return;
       this.#afterGap.delete(next.seq);
       this.#extend(next, fault);
@@ -320,14 +318,14 @@ export class HistoryChecker {
   /** The range of entries that no process has reported although later ones were; null if there is no gap. */
   get gap(): { readonly from: number; readonly to: number } | null {
     if (this.#afterGap.size === 0) return null;
-    return { from: this.#end + 1, to: Math.min(...this.#afterGap.keys()) - 1 };
+    return { from: this.end + 1, to: Math.min(...this.#afterGap.keys()) - 1 };
   }
 
   /** Fills a gap with entries read from a peer's disk. */
   learn(entries: readonly ObservedFinal[]): readonly string[] {
     const faults: string[] = [];
     for (const entry of entries) {
-      if (entry.seq > this.#end) this.#addEntry(entry, (what) => faults.push(what));
+      if (entry.seq > this.end) this.#addEntry(entry, (what) => faults.push(what));
     }
     return faults;
   }
@@ -369,7 +367,6 @@ export class HistoryChecker {
       this.#onFinalMessage(entry, fault);
     this.#canonical.set(entry.seq, entry);
     this.#seqs.set(entry.message, entry.seq);
-    this.#end = entry.seq;
     this.#open.delete(entry.message);
   }
 

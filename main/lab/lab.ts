@@ -86,7 +86,7 @@ export class Lab {
   readonly #listener: LabTraceListener;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
-  /** All members of the group, running or not. */
+  /** All members of the group, running or not. They join in ascending order. */
   readonly #members = new Set<PeerId>();
   readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
@@ -111,7 +111,7 @@ export class Lab {
     this.#listener = listener;
     this.#scenarios = new Scenarios({
       act: (act) => this.act(act),
-      members: () => [...this.#members].toSorted((a, b) => a - b),
+      members: () => [...this.#members],
       isUp: (peer) => this.#running.has(peer),
       nameOf,
       nameOfKey: (key) => nameOf(this.#ids.get(key) ?? 0),
@@ -161,10 +161,11 @@ export class Lab {
         this.#split(partitioned);
         break;
       }
-      default: {
-        const running = this.#running.get(act.peer);
-        if (running !== undefined) this.#actOn(act, running);
-      }
+      case 'say':
+        this.#command(act.peer, { cmd: 'send', text: act.text, ref: act.text });
+        break;
+      default:
+        this.#signal(act.peer, act.kind);
     }
   }
 
@@ -184,14 +185,12 @@ export class Lab {
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  #actOn(act: Exclude<LabAction, { kind: 'play' | 'join' | 'treat' }>, running: Running): void {
-    const { peer } = act;
+  #signal(peer: PeerId, kind: 'kill' | 'pause' | 'resume'): void {
+    const running = this.#running.get(peer);
+    if (running === undefined) return;
     // Read before the signal: on a busy computer the other peers react to it before this process runs again.
     const at = monotonicNow();
-    switch (act.kind) {
-      case 'say':
-        this.#command(peer, { cmd: 'send', text: act.text, ref: act.text });
-        break;
+    switch (kind) {
       case 'kill':
         if (running.isKilled || !sendSignal(running.process, 'SIGKILL')) break;
         running.isKilled = true;
@@ -207,8 +206,6 @@ export class Lab {
         running.isPaused = false;
         this.#emit({ at, peer, kind: 'thaws' });
         sendSignal(running.process, 'SIGCONT');
-        break;
-      default:
         break;
     }
   }
@@ -272,7 +269,6 @@ export class Lab {
     void this.#network?.down(id);
   }
 
-  /** Handles one line of a peer's output. */
   #handleLine(id: PeerId, line: LabOutputLine, output: LabProcessOutput): void {
     if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
       this.#scenarios.onListLine(id, line);
@@ -377,7 +373,7 @@ export class Lab {
   #split(partitioned: ReadonlySet<PeerId>): void {
     this.#partitioned = partitioned;
     this.#network?.split(partitioned);
-    const ids = [...this.#members].toSorted((a, b) => a - b);
+    const ids = [...this.#members];
     const both = [
       ids.filter((id) => !partitioned.has(id)),
       ids.filter((id) => partitioned.has(id)),

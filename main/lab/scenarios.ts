@@ -59,7 +59,6 @@ export class Scenarios {
     this.#host = host;
   }
 
-  /** Records a peer's trace event. */
   onTraceEvent(id: PeerId, fact: ReportedTraceEvent): void {
     switch (fact.kind) {
       case 'stands':
@@ -84,13 +83,12 @@ export class Scenarios {
     }
   }
 
-  /** Records a peer's output line, if it concerns the seat race's list. */
+  /** Passes a peer's output line to the seat race, if one is running. */
   onListLine(id: PeerId, line: ListOutputLine): void {
     this.#race?.track(id, line);
     this.checkAwaited();
   }
 
-  /** Records that a peer's process has exited. */
   onExit(id: PeerId): void {
     this.#statuses.delete(id);
     this.#placed.delete(id);
