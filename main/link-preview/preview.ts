@@ -73,21 +73,15 @@ async function fetchPicture(
 /**
  * Returns the original bytes, because the renderer re-encodes the picture. Null if it is not a picture or is too large.
  */
-async function readPicture(page: WebPage): Promise<Uint8Array | null> {
-  const bytes = await readBody(page);
-  if (bytes === null) return null;
-  const size = sniffMedia(bytes.subarray(0, HEAD_BYTES))?.size ?? null;
-  return size !== null && size.width * size.height <= DRAWN_PIXELS_MAX ? bytes : null;
-}
-
-/** Reads the whole body; null if it is too large. */
-async function readBody({ body }: WebPage): Promise<Uint8Array | null> {
+async function readPicture({ body }: WebPage): Promise<Uint8Array | null> {
   const parts: Uint8Array[] = [];
-  let bytes = 0;
+  let length = 0;
   for await (const part of body) {
-    bytes += part.length;
-    if (bytes > PICTURE_BYTES_MAX) return null;
+    length += part.length;
+    if (length > PICTURE_BYTES_MAX) return null;
     parts.push(part);
   }
-  return Buffer.concat(parts);
+  const bytes = Buffer.concat(parts);
+  const size = sniffMedia(bytes.subarray(0, HEAD_BYTES))?.size ?? null;
+  return size !== null && size.width * size.height <= DRAWN_PIXELS_MAX ? bytes : null;
 }
