@@ -43,7 +43,7 @@ export async function importParcel(
   tree: FileTree,
   { parcel, until }: OfferedParcel,
 ): Promise<boolean> {
-  if (Object.keys(tree.documents(DATA)).length > 0) return true;
+  if (tree.hasDocuments(DATA)) return true;
   const unpacked = Date.now() <= until ? await unpackParcel(parcel) : null;
   if (unpacked === null) return false;
   for (const [folder, records] of Object.entries(unpacked.directories)) {

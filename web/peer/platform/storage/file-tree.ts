@@ -79,13 +79,9 @@ export class FileTree {
     );
   }
 
-  /** The values of all documents below a folder, by path. */
-  documents(root: string): Record<string, unknown> {
-    return Object.fromEntries(
-      this.#subtree(root).flatMap(([path, node]) =>
-        node.kind === 'document' ? [[path, node.value]] : [],
-      ),
-    );
+  /** Whether there is a document anywhere below a folder. */
+  hasDocuments(root: string): boolean {
+    return this.#subtree(root).some(([, node]) => node.kind === 'document');
   }
 
   list(folder: string): FolderEntry[] {
