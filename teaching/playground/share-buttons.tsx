@@ -82,13 +82,19 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   );
 }
 
-/** Loads the run in the URL fragment, on mount and whenever the fragment changes. */
+/** The buttons are mounted anew when the language or the layout changes, which must not discard the user's later actions. */
+let hasReadUrl = false;
+
+/** Loads the run in the URL fragment, on the first mount and whenever the fragment changes. */
 function useRunInUrl(show: (shared: SharedRun | null) => void): void {
   const read = (): void => {
+    hasReadUrl = true;
     if (location.hash.length > 1) show(runFromHash(location.hash));
   };
   const onMount = useEffectEvent(read);
-  useEffect(() => onMount(), []);
+  useEffect(() => {
+    if (!hasReadUrl) onMount();
+  }, []);
   useListener(window, 'hashchange', read);
 }
 
