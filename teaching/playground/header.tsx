@@ -66,16 +66,17 @@ export function PlaygroundLanguagePicker() {
 /** A projector may need a different theme than the computer's. */
 export function ThemeButton() {
   const isSystemDark = useMediaQuery('(prefers-color-scheme: dark)');
-  const [chosen, setChosen] = useState<boolean | null>(null);
-  const isDark = chosen ?? isSystemDark;
+  const { dataset } = document.documentElement;
+  const [chosen, setChosen] = useState(dataset['theme']);
+  const isDark = chosen === undefined ? isSystemDark : chosen === 'dark';
   return (
     <IconButton
       label={isDark ? texts.theme.light : texts.theme.dark}
       size={24}
       Icon={isDark ? Sun : Moon}
       onClick={() => {
-        document.documentElement.dataset['theme'] = isDark ? 'light' : 'dark';
-        setChosen(!isDark);
+        dataset['theme'] = isDark ? 'light' : 'dark';
+        setChosen(dataset['theme']);
       }}
     />
   );
