@@ -24,12 +24,10 @@ type WithoutTimeAndPeer<Event> = Event extends unknown ? Omit<Event, 'at' | 'pee
 /** An input to a peer, or one of its decisions. */
 export type PeerTraceEvent = WithoutTimeAndPeer<Extract<TraceEvent, { peer: PeerId }>>;
 
-/** One log entry. */
 export type TracedEntry = EventOf<'logs'>['cells'][number];
 
 export type TracedEntryContent = TracedEntry['content'];
 
-/** A chat message. */
 export type TracedMessage = EventOf<'waits'>['words'][number];
 
 /** A protocol frame, reduced to the fields that the views show. */
@@ -46,10 +44,8 @@ export type ConnectionCondition = EventOf<'treats'>['how'];
 
 export type CheckResult = Omit<EventOf<'judged'>, 'at' | 'kind'>;
 
-/** A member of the group. */
 export type TracedMember = Extract<ReportedTraceEvent, { kind: 'knows' }>['members'][number];
 
-/** Receives trace events as they occur. */
 export type TraceListener = (event: TraceEvent) => void;
 
 /** Placeholder texts for membership records. Views replace them with localised descriptions. */

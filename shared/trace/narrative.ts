@@ -13,7 +13,6 @@ import type {
 } from './events.ts';
 import { type PeerSnapshot, snapshotEntriesBetween, snapshotEntries } from './peer-snapshot.ts';
 
-/** A message and its number. */
 export interface NumberedMessage {
   readonly seq: Seq;
   readonly text: string;

@@ -18,7 +18,7 @@ export function PlaybackControls() {
   );
 }
 
-/** Step forward, step back and undo. */
+/** The playback buttons: to the start, step, play and undo. */
 export function StepButtons() {
   const { isPlaying, undoStack } = usePlaygroundState();
   return (

@@ -11,7 +11,6 @@ export interface PeerDraft {
   readonly end: () => void;
 }
 
-/** `suggestText` supplies the suggested text. */
 export function usePeerDraft(suggestText: () => string): PeerDraft {
   const [isOpen, setIsOpen] = useState(false);
   const [text, setText] = useState<string | null>(null);

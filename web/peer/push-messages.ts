@@ -23,9 +23,8 @@ export type NotificationMessage =
     }
   | { readonly kind: 'group-read'; readonly group: GroupRef }
   /**
-   * Events that call for a new VAPID key: the keys of former members, revoked invites, the end of the invite
-   * with which a group was joined, and groups that were left. The page
-   * rotates a key that predates any of them.
+   * Events that call for a new VAPID key: the keys of former members, revoked invites, the end of the invite with which a group was
+   * joined, and groups that were left. The page rotates a key that predates any of them.
    */
   | { readonly kind: 'removals'; readonly removals: readonly string[] };
 

@@ -8,7 +8,6 @@ import { TraceCollector } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { monotonicNow } from '../../util/clock.ts';
 
-/** A source of trace events. */
 export interface TraceSource {
   /** The peers that emit events. */
   readonly watched: readonly PeerId[];

@@ -35,7 +35,6 @@ const FILES_ORIGIN = `${SCHEME}://files`;
 
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 
-/** URL of the inspector's page. */
 export const INSPECTOR_URL = `${PAGE_ORIGIN}/inspector.html`;
 
 /** The renderer's only worker: the HEIC decoder. */

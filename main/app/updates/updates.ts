@@ -25,7 +25,6 @@ export interface UpdatesOptions {
   readonly quit: () => void;
   /** Relaunches the current version after it exits. */
   readonly restart: () => void;
-  /** Called when an update was found. */
   readonly onAvailable: () => void;
   readonly logger: Logger;
 }

@@ -11,7 +11,7 @@ const GAP_MAX = 46;
 /** Zoom factors. Below 1 there is no room for labels. */
 export const ZOOMS: readonly number[] = [0.25, 0.5, 1, 2, 4];
 
-/** A compressed idle period, with the time omitted there. */
+/** An idle period that the axis compresses. `y` is its middle. */
 export interface AxisFold {
   readonly from: number;
   readonly to: number;

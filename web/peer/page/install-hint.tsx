@@ -1,5 +1,5 @@
 /**
- * The offer to put the page on the Home Screen: a note after the user's first message, until they answer it or leave the chat,
+ * The offer to put the page on the Home Screen: a hint after the user's first message, until they answer it or leave the chat,
  * and an item in the conversation's menu. An iPhone has icon-hints.tsx in place of this hint.
  */
 import { SquarePlus } from 'lucide-react';

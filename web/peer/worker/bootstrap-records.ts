@@ -1,6 +1,6 @@
 /**
  * Persists the records that hold the group's relays and the members' mail keys, next to the membership. If the log is
- * only in memory, each start would otherwise lack them, and a browser peer on the static site could reach nobody.
+ * only in memory, each start would otherwise lack them, and a browser peer on the static site could reach no member.
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { writeDetached } from '../../../main/peer/data-folder/detached-file.ts';

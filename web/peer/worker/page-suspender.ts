@@ -7,7 +7,7 @@ import type { SuspendablePeers } from '../../../main/groups/peer-handle/suspenda
  * a busy page is checked again; milliseconds.
  */
 export const GRACE_MS = 10_000;
-/** The longest wait for work that may never finish, such as a file that nobody fetches, milliseconds. */
+/** The longest wait for work that may never finish, such as a file that no member fetches, milliseconds. */
 export const UNFINISHED_MS_MAX = 10 * 60_000;
 
 /** Why a group must run in a hidden page. `unfinished` delays suspension by up to {@link UNFINISHED_MS_MAX}, `needed` without limit. */
