@@ -641,6 +641,21 @@ test('a message from a slow clock gets the corrected time and keeps a valid sign
   expect(again.rows()[1]).not.toHaveProperty('mayBeForged');
 });
 
+test('a search by date finds a message on the day that its row shows', async () => {
+  const sentAt = new Date('2026-05-01T12:00').getTime();
+  const said = story([1, 2], { ...says(1, 2, 'from a slow clock'), sentAt });
+  let final = 1;
+  const clocks = { now: Infinity, ahead: { [keyOf(2)]: -7 * 24 * 3_600_000 } };
+  const reader = new Reader(newFolder(), () => said.slice(0, final), clocks);
+  await reader.read(final);
+  final = 2;
+  await reader.read(final);
+  for (const query of ['2026-05-08', 'after:2026-05-08', 'slow after:2026-05-08'])
+    expect(reader.texts(query), query).toEqual(['from a slow clock']);
+  expect(reader.texts('before:2026-05-08')).toEqual([]);
+  reader.follower.close();
+});
+
 test('a text that its author has not signed is marked', async () => {
   const folder = newFolder();
   const told = story([1], ada.says('mine'), says(2, 1, 'not mine'));

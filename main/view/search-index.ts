@@ -4,7 +4,6 @@ import type { TopicView } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import { containsUrl } from '../../shared/record/link-preview.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
-import type { FoldUpdate } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import {
   searchableTextOf,
@@ -25,6 +24,7 @@ import {
   type StoredRow,
   textOf,
   attachmentsInBody,
+  WRITTEN_AT,
 } from './stored-row.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
@@ -130,15 +130,9 @@ export class SearchIndex {
     return words;
   }
 
-  addDays(updates: readonly FoldUpdate[]): void {
-    const days = new Map<number, [first: RowIndex, last: RowIndex]>();
-    for (const update of updates) {
-      if (update.kind !== 'added') continue;
-      const { rowIndex, writtenAt } = update.row;
-      const [first] = days.get(dayOf(writtenAt)) ?? [rowIndex];
-      days.set(dayOf(writtenAt), [first, rowIndex]);
-    }
-    for (const [day, rowIndexes] of days) this.#sql.noteDay.run(day, ...rowIndexes);
+  /** Adds the rows behind this index to the index of days. */
+  addDaysAfter(rowIndex: RowIndex): void {
+    this.#sql.addDays.run(rowIndex);
   }
 }
 
@@ -188,8 +182,9 @@ const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@
 
 function prepare(db: SqlDatabase) {
   return {
-    noteDay: db.prepare(
-      `INSERT INTO days (day, first, last) VALUES (?, ?, ?)
+    addDays: db.prepare(
+      `INSERT INTO days (day, first, last)
+       SELECT CAST(${WRITTEN_AT} / ${DAY_MS} AS INTEGER), min(place), max(place) FROM rows WHERE place > ? GROUP BY 1
        ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
     ),
     // A range of row indexes that covers all rows written between two days, and possibly others.
@@ -201,14 +196,14 @@ function prepare(db: SqlDatabase) {
     written: db
       .prepare(
         `SELECT ${COLUMNS} FROM rows
-       WHERE kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
+       WHERE kind = 0 AND place BETWEEN ? AND ? AND ${WRITTEN_AT} >= ? AND ${WRITTEN_AT} < ? AND ${IS_SEARCHED}
        ORDER BY place DESC LIMIT ?`,
       )
       .raw(),
     rowIndexFrom: db
       .prepare(
         `SELECT place FROM rows
-         WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND sent_at BETWEEN ? AND ?
+         WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND ${WRITTEN_AT} BETWEEN ? AND ?
          ORDER BY place LIMIT 1`,
       )
       .pluck(),
@@ -216,7 +211,7 @@ function prepare(db: SqlDatabase) {
     withWords: db
       .prepare(
         `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
-         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
+         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND ${WRITTEN_AT} >= ? AND ${WRITTEN_AT} < ? AND ${IS_SEARCHED}
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),

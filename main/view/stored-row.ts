@@ -91,6 +91,9 @@ const MORE_NAMES = {
   writtenAt: 'sentAt',
 } as const;
 
+/** SQL for a row's `writtenAt`. The column `sent_at` has the time that the author signed. */
+export const WRITTEN_AT = `coalesce(more ->> '${MORE_NAMES.writtenAt}', sent_at)`;
+
 /** The stored keys of a `ProtocolSummary`. */
 export const SUMMARY_NAMES = { droppedVoters: 'away', returnedVoters: 'back' } as const;
 

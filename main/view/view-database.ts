@@ -158,7 +158,7 @@ export class ViewDatabase {
     );
     this.#tables.hidden.applyAfter(view.rowCount);
     this.#tables.search.flush();
-    this.#tables.search.addDays(updates);
+    this.#tables.search.addDaysAfter(view.rowCount);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#countWritten(updates.length);
     return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
