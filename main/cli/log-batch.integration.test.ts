@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { deserialize } from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../shared/util/assert.ts';
+import { writeDetached } from '../peer/data-folder/detached-file.ts';
 import { GroupState } from '../peer/group/group-state.ts';
 import {
   finalAt,
   joinPeer,
+  linkPeer,
   SILENT,
   startPeer,
   temporaryFolder,
@@ -61,4 +63,21 @@ test('a running peer exports its pending messages as a closed one does', async (
   server.close();
   await peer.close();
   expect(whileRunning).toBe(await exported());
+});
+
+test('the export of a closed folder ignores the pending deletion of a retired device', async () => {
+  const laptop = await startPeer(2);
+  const phone = await linkPeer(1, laptop.peer);
+  const message = await finalAt(phone.peer, laptop.peer.messages.sendText({ text: 'at nine' }));
+  await laptop.peer.close();
+  const deletion = valueOf(await phone.peer.messages.deleteMessage({ message }));
+  const record = await phone.peer.history.find(deletion);
+  await phone.peer.close();
+  const { data, peer } = await startPeer(2, { data: laptop.data });
+  await finalAt(peer, peer.devices.retire({ device: record.author, force: true }));
+  await peer.stop();
+  await writeDetached(data, [record]);
+  const path = join(temporaryFolder(), 'chat.txt');
+  expect(await exportAs([path, '--data', data])).toMatchObject({ code: 0 });
+  expect(readFileSync(path, 'utf8')).toContain('at nine');
 });

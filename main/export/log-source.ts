@@ -8,17 +8,19 @@ import {
   firstDeviceOf,
   type PeerInfo,
   type MemberDevice,
-  type PeerKey,
   type PersonKey,
   type Seq,
-  signerOf,
   type TopicView,
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import { ProfileDirectory } from '../../shared/record/profile-directory.ts';
-import type { DecodedMessage } from '../../shared/record/payload.ts';
+import {
+  type DecodedMessage,
+  decodedMessageOf,
+  type SignatureCheck,
+} from '../../shared/record/payload.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Verdicts, Roster } from '../../shared/record/roster/roster.ts';
@@ -41,11 +43,9 @@ export interface ExportableLog {
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /**
-   * The pending messages. A chat message without a valid signature is flagged as unsigned. Any other record has no effect if it is
-   * unsigned, or if it requires admin rights and its author is not in `admins`.
-   */
-  readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly DecodedMessage[];
+  /** The pending messages as a running peer has decoded them, or as they lie on disk. */
+  readonly pending?: readonly DecodedMessage[];
+  readonly storedPending?: readonly Message[];
   /** The data folder, which has the pictures. */
   readonly folder?: string;
 }
@@ -54,7 +54,7 @@ export interface ExportableLog {
 export async function sourceOfLog(
   exportable: ExportableLog,
 ): Promise<{ readonly source: ExportSource; readonly close: () => void }> {
-  const { commit, folder, group, pending = () => [], readEntries } = exportable;
+  const { commit, folder, group, pending, readEntries, storedPending = [] } = exportable;
   const directory = new DirectoryFromLog(group);
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
@@ -81,7 +81,7 @@ export async function sourceOfLog(
     view.abandon();
     throw error;
   }
-  const pendingMessages = directory.applyPending(pending(directory.admins));
+  const pendingMessages = directory.applyPending(pending ?? directory.decodePending(storedPending));
   const { groupName, info, names, topics } = directory;
   const pictures = folder === undefined ? new Map() : directory.picturesIn(folder);
   const title = groupName === '' ? t.common.newGroup : groupName;
@@ -91,6 +91,7 @@ export async function sourceOfLog(
 
 /** The group's members, names, topics, pins and pictures, derived from the final entries. */
 class DirectoryFromLog {
+  readonly #hasValidSignature: SignatureCheck;
   readonly #profiles: ProfileDirectory;
   readonly #roster: Roster;
   readonly #topics: TopicDirectory;
@@ -106,6 +107,7 @@ class DirectoryFromLog {
     this.#info = new GroupInfo(hasValidSignature);
     const checks = { hasValidSignature, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isDirectChatRoots(roots));
+    this.#hasValidSignature = hasValidSignature;
   }
 
   track(entry: Entry): void {
@@ -130,30 +132,32 @@ class DirectoryFromLog {
     return this.#roster.verdictsFrom(seq);
   }
 
+  /** Decodes pending messages as a running peer would. Call it after the last final entry. */
+  decodePending(messages: readonly Message[]): readonly DecodedMessage[] {
+    const roster = this.#roster;
+    for (const message of messages) roster.applyPending(message);
+    const isTrusted: SignatureCheck = (message) =>
+      this.#hasValidSignature(message) && roster.permits(message);
+    return messages.map((message) => decodedMessageOf(message, null, isTrusted, roster.personOf));
+  }
+
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
   applyPending(pending: readonly DecodedMessage[]): readonly PendingMessage[] {
     const topicAssignments: TopicAssignments = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((decoded) => {
-      // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
-      const device = signerOf(decoded);
-      const key = this.#roster.personOf(decoded.author);
-      const message = { ...decoded, author: key, device, writtenAt: decoded.sentAt };
-      const { payload } = message;
+      const message = { ...decoded, writtenAt: decoded.sentAt };
+      const { author, payload } = message;
       const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
       const topic = topicOf(topicAssignments, message, assigned);
       if (payload.kind === 'member-name') {
-        this.#pendingNames.set(key, payload.name);
-        const first = firstDeviceOf(key);
+        this.#pendingNames.set(author, payload.name);
+        const first = firstDeviceOf(author);
         if (!this.#members.has(first))
           this.#members.set(first, { id: 0, key: first, name: '', address: '' });
       }
       this.#info.trackDecoded(message, this.#roster);
       return topic === undefined ? message : { ...message, topic };
     });
-  }
-
-  get admins(): ReadonlySet<PeerKey> {
-    return this.#roster.admins;
   }
 
   get topics(): readonly TopicView[] {

@@ -5,9 +5,6 @@
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { setAppLanguage } from '../../../shared/i18n/texts.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
-import { decodedMessageOf } from '../../../shared/record/payload.ts';
-import { needsAdmin } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
@@ -15,7 +12,6 @@ import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { uncommittedOnDisk } from '../../peer/group/history.ts';
 import { readDetached } from '../../peer/data-folder/detached-file.ts';
 import { describeStale } from '../../peer/data-folder/stale-folder.ts';
-import { RecordVerifier } from '../../peer/record/verification.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
@@ -85,11 +81,10 @@ async function logOfRunningPeer(folder: string): Promise<Result<OpenLog, string>
   if (!first.ok) return first;
   const roots = first.value && decodeRoots(Buffer.from(first.value.roots, 'base64'));
   if (first.value === null || roots === null) return err('This peer has not found its group yet.');
-  const pending = decodePendingMessages(first.value);
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
-    pending: () => pending,
+    pending: decodePendingMessages(first.value),
     readEntries: async (from) => {
       const part = await queryControlSocket(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
@@ -114,22 +109,16 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     return err('This peer has not found its group yet.');
   }
   const { commitIndex: commit } = durable;
-  const signatures = new RecordVerifier(groupOf(roots).origin);
   const detached = await readDetached(folder);
   const idsInLog = new Set(await store.findIds(detached.map(({ id }) => id)));
-  const messages = [
+  const storedPending = [
     ...uncommittedOnDisk(durable),
     ...detached.filter(({ id }) => !idsInLog.has(id)),
   ];
   return ok({
     group: groupOf(roots),
     commit,
-    pending: (admins) => {
-      const isTrusted = (message: Message): boolean =>
-        signatures.isSignedByAuthor(message) &&
-        (!needsAdmin(message.body) || admins.has(message.author));
-      return messages.map((message) => decodedMessageOf(message, null, isTrusted));
-    },
+    storedPending,
     ...(metadata?.stale && { stale: metadata.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),

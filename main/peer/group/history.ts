@@ -3,13 +3,7 @@ import { type MessageId, type PersonKey, type Seq } from '../../../shared/model.
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { type DecodedMessage, decodedMessageOf } from '../../../shared/record/payload.ts';
-import { LIST_PICK } from '../../../shared/record/record-types.ts';
-import {
-  isErased,
-  isServerChoice,
-  needsAdmin,
-  recordTypeOf,
-} from '../../../shared/record/record.ts';
+import { isErased } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import {
@@ -54,14 +48,7 @@ export class History {
   readonly isTrusted = (message: Message): boolean =>
     this.hasValidSignature(message) && this.isPermitted(message);
 
-  /** Whether the roster lets the author write this record now. Some records need an admin, and a pick needs a member. */
-  readonly isPermitted = ({ author, body }: Message): boolean => {
-    const roster = this.#deps.group.roster;
-    if (roster.isRetired(author)) return false;
-    if (recordTypeOf(body) === LIST_PICK) return roster.isAuthorised(author);
-    if (isServerChoice(body)) return roster.mayChooseServers(author);
-    return !needsAdmin(body) || roster.admins.has(author);
-  };
+  readonly isPermitted = (message: Message): boolean => this.#deps.group.roster.permits(message);
 
   /** The admin who has hidden a committed message; null if it is visible. */
   hiderOf(messageId: MessageId): PersonKey | null {

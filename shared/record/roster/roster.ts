@@ -21,7 +21,7 @@ import { Departures } from './departures.ts';
 import type { DirectTerms } from '../direct.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
-import { hasTrait, RETIREMENT } from '../record-types.ts';
+import { hasTrait, LIST_PICK, RETIREMENT } from '../record-types.ts';
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
 import {
   type AdmissionProblem,
@@ -339,6 +339,14 @@ export class Roster {
 
   get mayBecomeDirect(): boolean {
     return this.#current.mayBecomeDirect;
+  }
+
+  /** Whether a pending record may take effect. Some records need an admin, a pick needs a member, and none may come from a retired device. */
+  permits({ author, body }: Message): boolean {
+    if (this.isRetired(author)) return false;
+    if (recordTypeOf(body) === LIST_PICK) return this.isAuthorised(author);
+    if (isServerChoice(body)) return this.mayChooseServers(author);
+    return !needsAdmin(body) || this.admins.has(author);
   }
 
   /** Admins may choose the mailbox's relays. A direct chat has no admin, so there both members may. */
