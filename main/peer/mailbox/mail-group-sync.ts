@@ -31,7 +31,7 @@ export class MailGroupSync {
   }
 
   /** Once after each start, catches up with the user's records that became durable or final after the state was last saved. */
-  async recoverOwnRecords(isCancelled: () => boolean): Promise<void> {
+  async recoverOwnRecords(closed: AbortSignal): Promise<void> {
     const { group, history, runner } = this.#deps;
     const { replica } = runner;
     if (this.#hasRecovered || replica === null) return;
@@ -43,7 +43,7 @@ export class MailGroupSync {
     // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
     let from = 1;
     for (const record of data.own.slice()) {
-      if (isCancelled() || replica.pendingMessage(record.id) !== undefined) return;
+      if (closed.aborted || replica.pendingMessage(record.id) !== undefined) return;
       if (record.seq === null)
         for await (const entries of history.all({ message: record.id }, commitIndex, from))
           for (const entry of entries) machine.deliveries.trackCommitted(entry);

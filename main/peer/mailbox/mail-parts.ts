@@ -74,6 +74,8 @@ export interface MailContext {
 }
 
 interface MailPartsOwner {
+  /** Aborted when the running mailbox closes, which withdraws the waiting refusals and previews. */
+  readonly closed: AbortSignal;
   /** Schedules a refresh of the running mailbox. */
   readonly wake: () => void;
   /** The inbox is full, and must not wait for the next refresh. */
@@ -83,6 +85,7 @@ interface MailPartsOwner {
 
 interface CommonDeps
   extends RunningMailboxDeps, Pick<MailContext, 'relays' | 'mailStore' | 'topology'> {
+  readonly closed: AbortSignal;
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
 }
@@ -112,13 +115,13 @@ export interface MailParts extends AdmissionParts {
 export function assembleMail(
   deps: RunningMailboxDeps,
   context: MailContext,
-  { joiner, onInboxFull, wake }: MailPartsOwner,
+  { closed, joiner, onInboxFull, wake }: MailPartsOwner,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
   const { onChange, relays, pushSender, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
-  const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
+  const common: CommonDeps = { ...deps, closed, keys, relays, sealer, mailStore, topology };
 
   const pushSubscriptions = new PushSubscriptionStore(common);
   const composer = new LetterComposer(common);

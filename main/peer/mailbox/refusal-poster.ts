@@ -4,13 +4,13 @@ import type { MailTopology } from './mail-topology.ts';
 import { postStamped, type StampedPostDeps } from './stamped-post.ts';
 
 export interface RefusalPosterDeps extends StampedPostDeps {
+  readonly closed: AbortSignal;
   readonly keys: Pick<MailIdentity, 'signer'>;
   readonly topology: Pick<MailTopology, 'relays'>;
 }
 
 export class RefusalPoster {
   readonly #deps: RefusalPosterDeps;
-  readonly #abort = new AbortController();
   #posting: Promise<unknown> = Promise.resolve();
 
   constructor(deps: RefusalPosterDeps) {
@@ -22,7 +22,7 @@ export class RefusalPoster {
     const posting = postStamped(this.#deps, {
       relays: topology.relays,
       priority: () => 'receipt',
-      signal: this.#abort.signal,
+      signal: this.#deps.closed,
       build: () => Promise.resolve({ signer: keys.signer, tag, content }),
     });
     this.#posting = this.#posting.then(() => posting);
@@ -30,9 +30,5 @@ export class RefusalPoster {
 
   async flush(): Promise<void> {
     await this.#posting;
-  }
-
-  close(): void {
-    this.#abort.abort();
   }
 }

@@ -23,19 +23,20 @@ export class RunningMailbox {
   readonly #context: MailContext;
   readonly #parts: MailParts;
   readonly #alarm = new Alarm(() => void this.#refresh());
+  readonly #abort = new AbortController();
   #joiner: MailJoiner | null = null;
   /** The monotonic deadline for the relays to serve their stored mail, before it is applied anyway; null while no backlog is awaited. */
   #collectUntil: number | null = monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   #refreshing: Promise<void> = Promise.resolve();
   /** The user's read marks of pending messages as last seen, in JSON, to detect a change. */
   #pendingReads: string | undefined;
-  #isClosed = false;
 
   constructor(deps: RunningMailboxDeps, context: MailContext) {
     this.#deps = deps;
     this.#context = context;
     this.#pendingReads = JSON.stringify(deps.readReceipts.own.pending);
     this.#parts = assembleMail(deps, context, {
+      closed: this.#abort.signal,
       wake: () => this.wake(),
       onInboxFull: () => void this.#refresh(true),
       joiner: () => this.#joiner,
@@ -63,7 +64,7 @@ export class RunningMailbox {
 
   /** The group or the relays may have changed. */
   wake(): void {
-    if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
+    if (!this.#abort.signal.aborted) this.#alarm.set(monotonicNow() + REFRESH_MS);
   }
 
   /**
@@ -120,13 +121,11 @@ export class RunningMailbox {
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
+    this.#abort.abort();
     this.#alarm.clear();
     this.#joiner?.close();
     this.transfers.close();
     this.#parts.poster.close();
-    this.#parts.refusalPoster.close();
-    this.#parts.previewPoster.close();
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#parts.feed.close();
@@ -157,7 +156,7 @@ export class RunningMailbox {
 
   #refresh(isForced = false): Promise<void> {
     this.#refreshing = this.#refreshing.then(() =>
-      this.#isClosed ? undefined : this.#refreshNow(isForced),
+      this.#abort.signal.aborted ? undefined : this.#refreshNow(isForced),
     );
     return this.#refreshing;
   }
@@ -173,9 +172,9 @@ export class RunningMailbox {
       return;
     }
     this.#collectUntil = null;
-    await this.#parts.groupSync.recoverOwnRecords(() => this.#isClosed);
+    await this.#parts.groupSync.recoverOwnRecords(this.#abort.signal);
     await this.#parts.inbox.applyBatch();
-    if (this.#isClosed) return;
+    if (this.#abort.signal.aborted) return;
     this.#afterBatch();
     if (this.#deps.runner.replica === null) return;
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
@@ -211,7 +210,7 @@ export class RunningMailbox {
     }
     bans.trackBrowserBan();
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);
-    if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
+    if (admitAt !== null && !this.#abort.signal.aborted) this.#alarm.set(admitAt);
     refusals.post();
     transfers.wake();
     poster.wake();

@@ -26,6 +26,7 @@ const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
   extends ComposePreviewDeps, Pick<ServiceParts, 'identity'> {
+  readonly closed: AbortSignal;
   readonly joinPushes: Pick<JoinPushes, 'cacheKey' | 'make'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
@@ -36,7 +37,6 @@ type DerivableInvite = InviteState & { readonly nonce: Uint8Array };
 
 export class InvitePreviewPoster {
   readonly #deps: InvitePreviewPosterDeps;
-  readonly #abort = new AbortController();
   #updating: Promise<void> = Promise.resolve();
   #isUpdateQueued = false;
   #checked = { cacheKey: '', at: -Infinity };
@@ -65,12 +65,8 @@ export class InvitePreviewPoster {
     this.#isUpdateQueued = true;
     return (this.#updating = this.#updating.then(() => {
       this.#isUpdateQueued = false;
-      return this.#abort.signal.aborted ? undefined : this.#update();
+      return this.#deps.closed.aborted ? undefined : this.#update();
     }));
-  }
-
-  close(): void {
-    this.#abort.abort();
   }
 
   get #ownInvites(): readonly DerivableInvite[] {
@@ -142,7 +138,7 @@ export class InvitePreviewPoster {
     const result = await relays.post({
       relays: topology.relays,
       priority: () => 'receipt',
-      signal: this.#abort.signal,
+      signal: this.#deps.closed,
       build: () =>
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
