@@ -9,9 +9,8 @@ test.each([
   (offset, count) => {
     const errors = [];
     const refusalPoster = new BrowserBanMail({
-      group: { knownGroup: {}, learners: {} },
-      groupId: () => new Uint8Array(16),
-      isLearner: true,
+      group: { id: new Uint8Array(16), knownGroup: {}, learners: {} },
+      network: { isLearner: true },
       lifecycle: { emit: (event) => errors.push(event) },
       refusalPoster: {
         post: (tag, content) =>

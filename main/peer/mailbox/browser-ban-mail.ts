@@ -9,6 +9,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { GroupState } from '../group/group-state.ts';
+import type { PeerNetwork } from '../group/network.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
@@ -35,9 +36,7 @@ function timeOf({ content, createdAt }: RelayEvent): number {
 
 export interface BrowserBanMailDeps {
   readonly group: GroupState;
-  /** The id of the group that this peer is in, or wants to join. */
-  readonly groupId: () => Uint8Array | null;
-  readonly isLearner: boolean;
+  readonly network: Pick<PeerNetwork, 'isLearner'>;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly refusalPoster: Pick<RefusalPoster, 'post'>;
   readonly topology: MailTopology;
@@ -58,8 +57,8 @@ export class BrowserBanMail {
 
   /** The tags to subscribe to. */
   tags(): readonly string[] {
-    const id = this.#deps.groupId();
-    return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
+    const { group, network } = this.#deps;
+    return network.isLearner && group.id !== null ? [banTagOf(group.id)] : [];
   }
 
   /** Returns false if the event is not ban mail. */
@@ -106,14 +105,13 @@ export class BrowserBanMail {
   }
 
   post(): void {
-    const { groupId, refusalPoster, mailStore } = this.#deps;
-    const id = groupId();
-    if (id === null || monotonicNow() - this.#postedAt < BAN_MAIL_INTERVAL_MS) return;
+    const { group, refusalPoster, mailStore } = this.#deps;
+    if (group.id === null || monotonicNow() - this.#postedAt < BAN_MAIL_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
     // Put the time into the content, because in a burst of posts the event's timestamp runs ahead and can't be compared with `sentAt`.
     const w = new ByteWriter();
     w.u53(Math.max(wallNow(), mailStore.data.clock));
     w.bytes(secureRandomBytes(BAN_MAIL_BYTES - w.length));
-    refusalPoster.post(banTagOf(id), w.take());
+    refusalPoster.post(banTagOf(group.id), w.take());
   }
 }

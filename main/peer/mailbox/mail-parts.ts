@@ -201,15 +201,9 @@ function assembleAdmission(
   pushSender: MailPushSender,
   pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
-  const { group, network, topology } = common;
   const refusalPoster = new RefusalPoster(common);
-  const bans = new BrowserBanMail({
-    ...common,
-    refusalPoster,
-    groupId: () => group.id,
-    isLearner: network.isLearner,
-  });
-  const refusals = new JoinRefusalMail({ group, refusalPoster, topology });
+  const bans = new BrowserBanMail({ ...common, refusalPoster });
+  const refusals = new JoinRefusalMail({ ...common, refusalPoster });
   const admitter = new MailAdmitter({
     ...common,
     onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
@@ -219,7 +213,7 @@ function assembleAdmission(
     onBrowserBanned: () => bans.post(),
     onTurnedAway: (request) => {
       refusals.add(request.admission);
-      group.turnedAway.track(request.admission, request.keys.member.name);
+      common.group.turnedAway.track(request.admission, request.keys.member.name);
     },
   });
   const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: pushSender.joinPushes });
