@@ -100,11 +100,12 @@ export class LetterApplier {
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
     const { forkAnnouncements, group, mailStore } = this.#deps;
-    if (group.knownGroup !== null && bytesEqual(letter.groupId, group.knownGroup.id)) return true;
+    const { knownGroup } = group;
+    if (knownGroup === null) return false;
+    if (bytesEqual(letter.groupId, knownGroup.id)) return true;
     if (
-      group.knownGroup !== null &&
       letter.fork.length > 0 &&
-      group.knownGroup.forkEvidence.refusalIfForked(letter.groupId) === null
+      knownGroup.forkEvidence.refusalIfForked(letter.groupId) === null
     ) {
       mailStore.saveForkEvidence(letter.fork);
       forkAnnouncements.receive(letter.fork);
@@ -128,8 +129,7 @@ export class LetterApplier {
    * letter's entries, which must form a hash chain.
    */
   #isIntact(letter: Letter): boolean {
-    const { group } = this.#deps;
-    if (group.knownGroup === null || !recordsIn(letter).every(group.isIntact)) return false;
+    if (!recordsIn(letter).every(this.#deps.group.isIntact)) return false;
     return letter.segment === null || this.#entries.addSegment(letter.segment);
   }
 
@@ -177,7 +177,7 @@ export class LetterApplier {
     const trusted = (segment === null ? [] : checkpoints).filter(
       ({ by }) => runner.replica?.trustsCheckpointBy(by) === true,
     );
-    const finalSeq = Math.max(this.#deps.runner.commitIndex, ...trusted.map(({ seq }) => seq));
+    const finalSeq = Math.max(runner.commitIndex, ...trusted.map(({ seq }) => seq));
     const isNewest = mailStore.machine.onLetter(letter, events, finalSeq, now());
     if (segment !== null) this.#advanceCoveredTo(segment, finalSeq);
     onLetter(letter, isNewest, postedAt);
@@ -185,15 +185,12 @@ export class LetterApplier {
 
   /** Skips a gap that is too long for a refill, and the segments that continue from it: this peer stops asking for them by mail. */
   #advanceCoveredTo({ entries, prev }: LogSegment, finalSeq: Seq): void {
-    const { data } = this.#deps.mailStore;
-    const commit = this.#deps.runner.commitIndex;
-    const isFollowing = data.coveredTo > commit && prev.seq <= data.coveredTo;
+    const { mailStore, runner } = this.#deps;
+    const { coveredTo } = mailStore.data;
+    const isFollowing = coveredTo > runner.commitIndex && prev.seq <= coveredTo;
     const end = Math.min(prev.seq + entries.length, finalSeq);
-    if (
-      isFollowing ||
-      Math.min(prev.seq, end) - Math.max(commit, data.coveredTo) > REFILL_ENTRIES_MAX
-    )
-      this.#deps.mailStore.skipGapTo(end);
+    const gap = Math.min(prev.seq, end) - Math.max(runner.commitIndex, coveredTo);
+    if (isFollowing || gap > REFILL_ENTRIES_MAX) mailStore.skipGapTo(end);
   }
 
   /** The valid CHECKPOINT records among these. */
@@ -241,8 +238,7 @@ export class LetterApplier {
     const { group, runner } = this.#deps;
     const mayStartLog = by === group.knownGroup?.roots.founder || this.#welcomeSigners.has(by);
     return (
-      (this.#deps.runner.commitIndex > 0 || mayStartLog) &&
-      runner.replica?.trustsCheckpointBy(by) === true
+      (runner.commitIndex > 0 || mayStartLog) && runner.replica?.trustsCheckpointBy(by) === true
     );
   }
 
@@ -270,16 +266,14 @@ export class LetterApplier {
 
   /** Gives the letters' records to the replica. Entries that no checkpoint has made final count as pending. */
   #applyRecords(letters: readonly Letter[]): void {
-    const { detachedMessages, group } = this.#deps;
-    const commit = this.#deps.runner.commitIndex;
+    const { detachedMessages, group, runner } = this.#deps;
+    const commit = runner.commitIndex;
     const isValidAndUncommitted = (record: Message | Entry): boolean =>
       (!('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
-    const [partial, whole] = [true, false].map((isPartial) =>
-      letters
-        .filter(({ welcome }) => (welcome?.hasHistory === false) === isPartial)
-        .flatMap(recordsIn)
-        .filter(isValidAndUncommitted),
-    ) as [Message[], Message[]];
+    const recordsOf = (some: readonly Letter[]): readonly Message[] =>
+      some.flatMap(recordsIn).filter(isValidAndUncommitted);
+    const partial = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory === false));
+    const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false));
     // Store the records of a welcome without the history as detached: they must keep their order, even where a predecessor is missing.
     if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
     if (whole.length > 0) this.#feedReplica({ kind: 'messages', messages: this.#ordered(whole) });
