@@ -24,7 +24,6 @@ import type {
   PendingClaim,
   MailPushSender,
   MailPushSenderOwner,
-  MailPushState,
 } from '../mailbox/mail-push-sender.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
@@ -68,9 +67,7 @@ export interface DirectPush {
 export class PushSender implements MailPushSender {
   readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
-  readonly #mail: MailPushState;
-  readonly #isPageHidden: () => boolean;
-  readonly #wakeMailbox: () => void;
+  readonly #owner: MailPushSenderOwner;
   readonly #records: PushRecordTracker;
   readonly #subscribers: PushRecipients;
   readonly #scheduler: PushScheduler;
@@ -81,13 +78,10 @@ export class PushSender implements MailPushSender {
   #isPolling = false;
 
   constructor(deps: PushSenderDeps, owner: MailPushSenderOwner) {
-    const { isActive, isPageHidden, mail, topology, wake } = owner;
+    const { isActive, mail, topology } = owner;
     const { identity, logger, transport } = deps;
-    const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;
-    this.#mail = mail;
-    this.#isPageHidden = isPageHidden;
-    this.#wakeMailbox = wake;
+    this.#owner = owner;
     this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
     this.#subscribers = new PushRecipients({
@@ -95,7 +89,7 @@ export class PushSender implements MailPushSender {
       mail,
       records: this.#records,
       topology,
-      sealer,
+      sealer: new Sealer(mailIdentityOf(identity)),
     });
     this.joinPushes = createJoinPushes({
       ...deps,
@@ -151,7 +145,7 @@ export class PushSender implements MailPushSender {
   /** Handles the replica's new records, to notify the browser peers whose push subscription only computers have. */
   handleReplicaRecords(records: readonly Message[]): void {
     const sealed = [...this.#deps.directories.push.all].filter(
-      ([key]) => !(key in this.#mail.subscriptions),
+      ([key]) => !(key in this.#owner.mail.subscriptions),
     );
     if (!this.canPush || sealed.length === 0) return;
     // A message that one of these computers wrote before this peer started is skipped: its author has already sent the push.
@@ -174,7 +168,7 @@ export class PushSender implements MailPushSender {
   notifyDirect(device: PeerKey, { isDue, news, note }: DirectPush): void {
     const author = this.#deps.group.self;
     const alert = { kind: 'direct', id: note ?? null, author, news, isValid: isDue } as const;
-    if (note === undefined || !(device in this.#mail.subscriptions))
+    if (note === undefined || !(device in this.#owner.mail.subscriptions))
       this.#scheduler.add(device, alert, now(), DIRECT_PUSH_DELAY_MS);
     else this.#unposted.set(device, alert);
     this.#afterLetter();
@@ -200,7 +194,7 @@ export class PushSender implements MailPushSender {
   #newcomerOf(job: PostJob): PeerKey | null {
     if (job.kind !== 'welcome') return null;
     const { key } = job.device.member;
-    return this.#mail.deposits.some(
+    return this.#owner.mail.deposits.some(
       ({ isWelcome, to }) => isWelcome && to.includes(shortKeyOf(key)),
     )
       ? null
@@ -230,7 +224,7 @@ export class PushSender implements MailPushSender {
 
   async #sendDue(isStopping: boolean): Promise<void> {
     await this.#records.resolveReplies();
-    const pushes = this.#scheduler.takeDue(now(), isStopping, this.#isPageHidden());
+    const pushes = this.#scheduler.takeDue(now(), isStopping, this.#owner.isPageHidden());
     if (pushes.length === 0 || this.#client === null) return;
     const outcomes = await this.#client.send(pushes.map((push) => this.#requestOf(push)));
     const pushesWith = (...wanted: readonly PushOutcome[]): readonly DuePush[] =>
@@ -241,7 +235,7 @@ export class PushSender implements MailPushSender {
       this.#subscribers.unusableSubscriptions.add(push.subscriber.subscription);
       this.#scheduler.onSubscriptionGone(push, now());
     }
-    if (outcomes.includes('failed')) this.#wakeMailbox();
+    if (outcomes.includes('failed')) this.#owner.wake();
     this.#poll(false);
   }
 
