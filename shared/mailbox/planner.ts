@@ -84,7 +84,7 @@ export function staggerMsOf({ devices, self }: MailGroup): number {
   return (Math.max(0, index) % STAGGER_STEPS_MAX) * STAGGER_MS;
 }
 
-/** The push subscriptions that a device lacks, by their `Need`. */
+/** The push subscriptions that a device lacks, by their `PostingNeed`. */
 export type DueSubscriptions = Readonly<
   Record<'unposted' | 'repair', readonly SignedSubscription[]>
 >;
@@ -220,17 +220,12 @@ export class Planner {
     const underReplicated = [...this.#messageNeeds, ...this.#entryNeeds].filter(
       (need) => need.kind === 'under-replicated',
     );
-    if (underReplicated.length === 0) {
-      this.#parts.pacing.clearDue('copy');
-      return null;
-    }
-    this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
-    // Wait longer while a relay is syncing, because that relay may already store the missing copy.
-    const syncingMs = relays.some(({ state }) => state === 'syncing') ? SYNCING_RELAY_DELAY_MS : 0;
+    const isDue = underReplicated.length > 0;
+    if (isDue) this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     const delayMs = underReplicated.some(({ isResponsible }) => isResponsible)
-      ? syncingMs
+      ? this.#syncingDelayMs
       : this.#sharedDelayMs;
-    if (!this.#isReady('copy', true, delayMs)) return null;
+    if (!this.#isReady('copy', isDue, delayMs)) return null;
     for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
       const selection = yield* this.#select(
         (need) => need.kind === 'under-replicated' && need.relays.includes(url),
@@ -258,9 +253,13 @@ export class Planner {
 
   /** The wait before work that any device could do. */
   get #sharedDelayMs(): number {
-    const { isPoster, relays } = this.#situation;
-    const syncingMs = relays.some(({ state }) => state === 'syncing') ? SYNCING_RELAY_DELAY_MS : 0;
-    return (isPoster ? staggerMsOf(this.#parts.group) : NON_POSTER_DELAY_MS) + syncingMs;
+    const { isPoster } = this.#situation;
+    return (isPoster ? staggerMsOf(this.#parts.group) : NON_POSTER_DELAY_MS) + this.#syncingDelayMs;
+  }
+
+  get #syncingDelayMs(): number {
+    const isSyncing = this.#situation.relays.some(({ state }) => state === 'syncing');
+    return isSyncing ? SYNCING_RELAY_DELAY_MS : 0;
   }
 
   #hasSpareTokens(): boolean {
