@@ -29,29 +29,7 @@ import { PushSubscriptionStore } from './subscription-store.ts';
 import { MailGroupSync } from './mail-group-sync.ts';
 
 export interface RunningMailboxDeps
-  extends
-    Pick<
-      ServiceParts,
-      | 'accessEnforcer'
-      | 'detachedMessages'
-      | 'directories'
-      | 'files'
-      | 'forkAnnouncements'
-      | 'group'
-      | 'history'
-      | 'identity'
-      | 'lifecycle'
-      | 'logger'
-      | 'memberDescriber'
-      | 'network'
-      | 'onlinePeers'
-      | 'outbox'
-      | 'readReceipts'
-      | 'runner'
-      | 'status'
-      | 'store'
-    >,
-    Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'> {
+  extends ServiceParts, Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly parsedLink: ParsedInviteLink | null;
