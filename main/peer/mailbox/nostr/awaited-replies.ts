@@ -1,6 +1,5 @@
 /** The replies that a relay session is waiting for, with a watchdog that fires if the relay stays silent while a reply is outstanding. */
-import type { Timer } from '#platform/runtime';
-import { monotonicNow } from '../../../util/clock.ts';
+import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { RelayReply } from './reply.ts';
 
 const SILENCE_MS = 10_000;
@@ -8,8 +7,8 @@ const SILENCE_MS = 10_000;
 export class AwaitedReplies {
   readonly #onStalled: () => void;
   readonly #waiting = new Map<string, (reply: RelayReply | null) => void>();
+  readonly #watchdog = new Alarm(() => this.#watch());
   #silentSince = 0;
-  #watchdog: Timer | undefined;
   #isClosed = false;
 
   constructor(onStalled: () => void) {
@@ -31,7 +30,7 @@ export class AwaitedReplies {
         earlier?.(reply);
         clearTimeout(timer);
         this.#waiting.delete(key);
-        if (this.#waiting.size === 0) clearTimeout(this.#watchdog);
+        if (this.#waiting.size === 0) this.#watchdog.clear();
         resolve(reply);
       });
     });
@@ -55,8 +54,8 @@ export class AwaitedReplies {
   }
 
   #watch(): void {
-    const leftMs = this.#silentSince + SILENCE_MS - monotonicNow();
-    if (leftMs <= 0) this.#onStalled();
-    else this.#watchdog = setTimeout(() => this.#watch(), Math.ceil(leftMs));
+    const deadline = this.#silentSince + SILENCE_MS;
+    if (monotonicNow() >= deadline) this.#onStalled();
+    else this.#watchdog.set(deadline);
   }
 }
