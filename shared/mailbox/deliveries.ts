@@ -50,12 +50,12 @@ export class Deliveries {
     if (record !== undefined) record.seq = seq;
   }
 
-  /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in the range `head`. */
-  applyReceipt(member: PeerKey, commit: Seq, head: AckRange | null): void {
+  /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in `range`. */
+  applyReceipt(member: PeerKey, commit: Seq, range: AckRange | null): void {
     const indexOf = (id: MessageId): number => this.#records.findIndex((own) => own.id === id);
-    const to = head === null ? -1 : indexOf(head.last);
-    // If `head.first` is not among the tracked records, it is older than all of them.
-    const from = head?.first ? indexOf(head.first) : -1;
+    const to = range === null ? -1 : indexOf(range.last);
+    // If `range.first` is not among the tracked records, it is older than all of them.
+    const from = range?.first ? indexOf(range.first) : -1;
     this.#deliver(
       member,
       ({ seq }, index) => (seq !== null && seq <= commit) || (index >= from && index <= to),

@@ -63,7 +63,7 @@ const STATE = v.object({
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
-  /** See `Receipt.coveredTo`; 0 if mail can fill every gap. */
+  /** See `StorageReceipt.coveredTo`; 0 if mail can fill every gap. */
   coveredTo: count,
   /** The time of the newest envelope that was not encrypted for this device. */
   leftOutAt: count,
