@@ -7,7 +7,6 @@ import { isAbsolute, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Rolldown, build } from 'vite';
 import { rerender } from '../../shared/protocol/testing/script.ts';
-import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
 import {
   type SimOptions,
   drawOptions,
@@ -74,17 +73,14 @@ type Run = (options: SimOptions) => RunOutcome;
 
 /** Loads the simulator with the mutated core. The edits may also target the simulator's storage model. */
 async function editedRun(edits: readonly SourceEdit[]): Promise<Run> {
-  type Edited = Pick<typeof import('../../shared/protocol/replica.ts'), 'Replica'> &
-    Pick<typeof import('../../shared/protocol/membership/membership.ts'), 'foundGroup'> &
+  type Edited = Pick<typeof import('../../shared/sim/core-under-test.ts'), 'realCore'> &
     Pick<typeof import('../../shared/sim/simulator.ts'), 'runSchedule'>;
-  const { Replica, foundGroup, runSchedule } = await loadEdited<Edited>(
-    `export { Replica } from './replica.ts';
-     export { foundGroup } from './membership/membership.ts';
+  const { realCore, runSchedule } = await loadEdited<Edited>(
+    `export { realCore } from '../sim/core-under-test.ts';
      export { runSchedule } from '../sim/simulator.ts';`,
     edits,
   );
-  const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
-  return (options) => runSchedule(core, options);
+  return (options) => runSchedule(realCore, options);
 }
 
 /** Runs a mutant's protocol script. Returns the thrown error or the changed output; null if the script passes. */

@@ -5,10 +5,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { mayRefuseFatally } from '../../main/peer/services/refusal-handler.ts';
-import { foundGroup } from '../../shared/protocol/membership/membership.ts';
-import { Replica } from '../../shared/protocol/replica.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';
-import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
+import { type CoreUnderTest, realCore } from '../../shared/sim/core-under-test.ts';
 import { addCoverage, Coverage } from '../../shared/sim/coverage.ts';
 import { minimize } from '../../shared/sim/minimize.ts';
 import { type Operation, describeOperation } from '../../shared/sim/operations.ts';
@@ -52,11 +50,7 @@ const USAGE = `npm run sim -- [options]
   --variants       hunts cores that were broken on purpose; each must be caught
 `;
 
-const core: CoreUnderTest = {
-  create: (start) => new Replica(start),
-  found: foundGroup,
-  mayStop: mayRefuseFatally,
-};
+const core: CoreUnderTest = { ...realCore, mayStop: mayRefuseFatally };
 
 /** A saved run, replayable without its seed. */
 interface Case {

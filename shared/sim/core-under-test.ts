@@ -2,21 +2,19 @@
  * The simulator's interface to the protocol core. The core is a parameter of every run, so that the simulator can also
  * run mutants and show that its checkers catch them.
  */
-import { foundGroup } from '../protocol/membership/membership.ts';
 import type { KnownPeer, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { PeerKey } from '../protocol/types.ts';
 
 export interface CoreUnderTest {
   readonly create: (start: ReplicaStart) => Replica;
-  /** Creates entry 1 of a group of one. */
-  readonly found: typeof foundGroup;
   /** Whether the node stops when the holder of `key` refuses it; by default, if that peer has been a voter. */
-  readonly mayStop?: (key: PeerKey, self: PeerKey, known: KnownPeers) => boolean;
+  readonly mayStop?: (
+    key: PeerKey,
+    self: PeerKey,
+    known: ReadonlyMap<PeerKey, KnownPeer>,
+  ) => boolean;
 }
 
-/** What this peer has persisted about other peers. */
-export type KnownPeers = ReadonlyMap<PeerKey, KnownPeer>;
-
 /** The core that the app runs. */
-export const realCore: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
+export const realCore: CoreUnderTest = { create: (start) => new Replica(start) };

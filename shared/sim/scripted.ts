@@ -6,6 +6,7 @@
 import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import type { ProtocolFrame } from '../protocol/frames.ts';
+import { foundGroup } from '../protocol/membership/membership.ts';
 import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
@@ -139,7 +140,7 @@ export class ScriptedCluster extends SimCluster {
   /** Writes entry 1 to the disk of a new machine, and starts it. */
   found(id: PeerId): void {
     const host = this.hostFor(id);
-    const entry = realCore.found(host.self, {
+    const entry = foundGroup(host.self, {
       id: '01890000-0000-7000-8000-ffffffffffff',
       sentAt: 0,
       chainHash: this.chainHash,

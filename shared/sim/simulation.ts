@@ -3,6 +3,7 @@
  * their id after a clash, and shut down after leaving the group. faults.ts injects the disturbances.
  */
 import type { ProtocolConfig } from '../protocol/config.ts';
+import { foundGroup } from '../protocol/membership/membership.ts';
 import type { CoreEvent, Input, Ready, ReplicaStart } from '../protocol/ready.ts';
 import {
   EPOCH_ZERO,
@@ -17,7 +18,6 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { SimBrowsers } from './absence/browsers.ts';
 import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
-import type { KnownPeers } from './core-under-test.ts';
 import { isRemoved, type SimDeparture } from './departures.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
 import { SimCluster } from './machines.ts';
@@ -59,10 +59,10 @@ export class Simulation extends SimCluster {
 
   /** Entry 1, as the founder would write it for a group of all initial hosts. */
   #foundingEntry(hosts: readonly Host[]): Entry {
-    const { core, chainHash, groupHash } = this;
+    const { chainHash, groupHash } = this;
     const founder = hosts[0] as Host;
     const id = '018bcfe5-6800-7000-8000-ffffffffffff';
-    const alone = core.found(founder.self, { id, sentAt: 0, chainHash, groupHash });
+    const alone = foundGroup(founder.self, { id, sentAt: 0, chainHash, groupHash });
     const body = encodeVoters(hosts.map(({ self }) => self));
     const together = { ...alone, body };
     return { ...together, hash: chainHash(groupHash, together) };
@@ -193,8 +193,9 @@ export class Simulation extends SimCluster {
   protected override believesRefusal(host: Host, by: Host, reason: RefusalReason): boolean {
     if (by.liar === null || host.disk.known.get(host.self.key)?.bound !== true) return true;
     if (reason !== 'ROLLED_BACK' && reason !== 'ID_IN_USE') return false;
-    const { mayStop = hasVote } = this.core;
-    if (!mayStop(by.self.key, host.self.key, host.disk.known)) return false;
+    const { known } = host.disk;
+    const hasVoted = known.get(by.self.key)?.bound === true;
+    if (!(this.core.mayStop?.(by.self.key, host.self.key, known) ?? hasVoted)) return false;
     return violated('refusal', `host ${host.name} ends because host ${by.name} says so`);
   }
 
@@ -359,10 +360,6 @@ export class Simulation extends SimCluster {
         break;
     }
   }
-}
-
-function hasVote(key: PeerKey, _self: PeerKey, known: KnownPeers): boolean {
-  return known.get(key)?.bound === true;
 }
 
 /** A UUIDv7 text that is unique in the run. */

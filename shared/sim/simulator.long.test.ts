@@ -1,16 +1,9 @@
 /** The guarantees hold in short schedules, with and without a Byzantine peer. */
-import { foundGroup } from '../protocol/membership/membership.ts';
-import { Replica } from '../protocol/replica.ts';
-import type { CoreUnderTest } from './core-under-test.ts';
+import { realCore as core } from './core-under-test.ts';
 import { addCoverage, Coverage } from './coverage.ts';
 import { drawOptions, withByzantinePeer, withLearners, withMail } from './options.ts';
 import { runSchedule } from './simulator.ts';
 import { describe, expect, test } from 'vitest';
-
-const core: CoreUnderTest = {
-  create: (start) => new Replica(start),
-  found: foundGroup,
-};
 
 describe('a run', () => {
   test('keeps every guarantee, for forty seeds', () => {

@@ -1,18 +1,12 @@
 /** The simulator is deterministic, detects a faulty core, and shrinks the failing run. */
-import { foundGroup } from '../protocol/membership/membership.ts';
 import type { Ready, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
-import type { CoreUnderTest } from './core-under-test.ts';
+import { type CoreUnderTest, realCore as core } from './core-under-test.ts';
 import { minimize } from './minimize.ts';
 import { drawOptions, withByzantinePeer } from './options.ts';
 import { runSchedule } from './simulator.ts';
 import { recorded } from './workload.ts';
 import { describe, expect, test } from 'vitest';
-
-const core: CoreUnderTest = {
-  create: (start) => new Replica(start),
-  found: foundGroup,
-};
 
 function logOf(seed: number): string[] {
   const lines: string[] = [];
@@ -64,10 +58,7 @@ class Hasty extends Replica {
 }
 
 describe('a failing run', () => {
-  const broken: CoreUnderTest = {
-    create: (start: ReplicaStart) => new Hasty(start),
-    found: foundGroup,
-  };
+  const broken: CoreUnderTest = { create: (start: ReplicaStart) => new Hasty(start) };
 
   test('is detected, and shrunk to a run with the same failure', () => {
     const options = drawOptions(7, 2_000);

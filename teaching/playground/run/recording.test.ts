@@ -1,9 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
-import { Replica } from '../../../shared/protocol/replica.ts';
 import type { TraceEvent } from '../../../shared/trace/events.ts';
 import { TraceTimeline, snapshotAt } from '../../../shared/trace/timeline.ts';
 import { timelineFromRecording, serializeRecording } from '../../../shared/trace/recording.ts';
+import { realCore } from '../../../shared/sim/core-under-test.ts';
 import { drawOptions } from '../../../shared/sim/options.ts';
 import { runSchedule } from '../../../shared/sim/simulator.ts';
 import { texts } from '../../i18n/index.ts';
@@ -13,13 +12,11 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const core = { create: (start: ConstructorParameters<typeof Replica>[0]) => new Replica(start) };
-
 test('any simulator run can be recorded, parsed, drawn and narrated', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const facts: TraceEvent[] = [];
     const onTrace = (fact: TraceEvent): void => void facts.push(fact);
-    const verdict = runSchedule({ ...core, found: foundGroup }, drawOptions(seed, 400), {
+    const verdict = runSchedule(realCore, drawOptions(seed, 400), {
       onTrace,
     });
     expect(verdict.failure).toBeNull();
@@ -39,9 +36,8 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
   const options = drawOptions(7, 400);
   const logs: string[][] = [[], []];
   const facts: TraceEvent[] = [];
-  const run = { ...core, found: foundGroup };
-  runSchedule(run, options, { log: (line) => void logs[0]?.push(line) });
-  runSchedule(run, options, {
+  runSchedule(realCore, options, { log: (line) => void logs[0]?.push(line) });
+  runSchedule(realCore, options, {
     log: (line) => void logs[1]?.push(line),
     onTrace: (fact) => void facts.push(fact),
   });
