@@ -177,7 +177,8 @@ export abstract class SimCluster {
   /** Handles a process that other peers refused. */
   protected abstract refuse(host: Host, reason: RefusalReason): void;
 
-  protected abstract onEvent(host: Host, event: CoreEvent): void;
+  /** Called for each event of the core, after the checkers have seen it. */
+  protected onEvent(_host: Host, _event: CoreEvent): void {}
 
   /** The random stream of one host. */
   protected randomFor(index: number, _id: PeerId): Random {
@@ -459,7 +460,11 @@ export abstract class SimCluster {
     for (const { peer, reason } of ready.disconnects) this.#disconnect(host, peer, reason);
     for (const entry of ready.committed) this.checkers.onDelivered(host, entry);
     this.coverage.delivered += ready.committed.length;
-    for (const event of withExitsLast(ready.events)) this.onEvent(host, event);
+    for (const event of withExitsLast(ready.events)) {
+      if (event.kind === 'durable') this.checkers.onDurable(host, event.message);
+      if (event.kind === 'diverged') this.checkers.onDiverged(host, event.peer, event.stopped);
+      this.onEvent(host, event);
+    }
     this.traceCheckResult();
     if (ready.addresses !== null) {
       host.wants = new Set([...host.seeds, ...ready.addresses.map(({ id }) => id)]);

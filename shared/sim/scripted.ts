@@ -7,7 +7,7 @@ import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import type { ProtocolFrame } from '../protocol/frames.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
-import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
+import type { Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -233,11 +233,6 @@ export class ScriptedCluster extends SimCluster {
 
   protected override afterTurn(host: Host, ready: Ready, inspection: Inspection): void {
     this.transcript.onTurn(host.id, ready, inspection);
-  }
-
-  protected override onEvent(host: Host, event: CoreEvent): void {
-    if (event.kind === 'durable') this.checkers.onDurable(host, event.message);
-    if (event.kind === 'diverged') this.checkers.onDiverged(host, event.peer, event.stopped);
   }
 
   // ---- connections -----------------------------------------------------------------------------

@@ -335,12 +335,6 @@ export class Simulation extends SimCluster {
 
   protected override onEvent(host: Host, event: CoreEvent): void {
     switch (event.kind) {
-      case 'durable':
-        this.checkers.onDurable(host, event.message);
-        break;
-      case 'diverged':
-        this.checkers.onDiverged(host, event.peer, event.stopped);
-        break;
       case 'join-refused':
         // The host may be refused twice at once.
         if (host.running) this.refuse(host, 'ID_TAKEN');
@@ -354,9 +348,7 @@ export class Simulation extends SimCluster {
       case 'detached':
         this.mailbox?.onDetached(host, event.messages);
         break;
-      case 'mailed':
-      case 'became-voter':
-      case 'progress':
+      default:
         break;
     }
   }
