@@ -7,14 +7,7 @@ import type { ProtocolConfig } from '../protocol/config.ts';
 import { InvariantChecker } from '../protocol/invariants.ts';
 import { createForkEntry } from '../protocol/membership/membership.ts';
 import { messagesIn, type ProtocolFrame } from '../protocol/frames.ts';
-import type {
-  CoreEvent,
-  Input,
-  Inspection,
-  ConnectedPeer,
-  Ready,
-  ReplicaStart,
-} from '../protocol/ready.ts';
+import type { CoreEvent, Input, Inspection, ConnectedPeer, Ready } from '../protocol/ready.ts';
 import type { ChainHash, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { CheckResult, PeerTraceEvent, TraceListener } from '../trace/events.ts';
@@ -28,6 +21,7 @@ import {
 } from '../trace/instrument.ts';
 import { assert } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
+import { byAuthor } from './absence/envelope.ts';
 import { LearnerRecords } from './absence/learners.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
@@ -262,10 +256,8 @@ export abstract class SimCluster {
     return this.config;
   }
 
-  /** The mailbox options for a replica that is starting. */
-  protected mailStartOf(_host: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
-    return {};
-  }
+  /** Whether a starting process reads its mail first. */
+  protected abstract awaitsMail(host: Host): boolean;
 
   #reportLearners(host: Host): void {
     const learners = this.learners.changedLearnersFor(host, this);
@@ -300,7 +292,7 @@ export abstract class SimCluster {
       chainHash: this.chainHash,
       durable,
       isLearner: host.isLearner,
-      ...this.mailStartOf(host),
+      ...(this.awaitsMail(host) && { awaitsMail: true, orderBacklog: byAuthor }),
     });
     host.state = 'up';
     host.machineUp = true;

@@ -7,13 +7,12 @@ import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import type { ProtocolFrame } from '../protocol/frames.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
-import type { Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
+import type { Input, Inspection, Ready } from '../protocol/ready.ts';
 import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { assert, must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
-import { byAuthor } from './absence/envelope.ts';
 import { realCore } from './core-under-test.ts';
 import { isRemoved } from './departures.ts';
 import { Disk, type DiskQueue } from './disk.ts';
@@ -104,8 +103,8 @@ export class ScriptedCluster extends SimCluster {
     return new FixedRandom(id);
   }
 
-  protected override mailStartOf({ id }: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
-    return this.awaitingMail.has(id) ? { awaitsMail: true, orderBacklog: byAuthor } : {};
+  protected override awaitsMail({ id }: Host): boolean {
+    return this.awaitingMail.has(id);
   }
 
   // ---- peers -----------------------------------------------------------------------------------

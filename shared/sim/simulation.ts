@@ -4,7 +4,7 @@
  */
 import type { ProtocolConfig } from '../protocol/config.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
-import type { CoreEvent, Input, Ready, ReplicaStart } from '../protocol/ready.ts';
+import type { CoreEvent, Input, Ready } from '../protocol/ready.ts';
 import {
   EPOCH_ZERO,
   type Entry,
@@ -16,7 +16,6 @@ import {
 import { encodeVoters } from '../protocol/wire/codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { SimBrowsers } from './absence/browsers.ts';
-import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
 import { isRemoved, type SimDeparture } from './departures.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
@@ -111,8 +110,8 @@ export class Simulation extends SimCluster {
     super.fork(host);
   }
 
-  protected override mailStartOf(): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
-    return this.mailbox === null ? {} : { awaitsMail: true, orderBacklog: byAuthor };
+  protected override awaitsMail(): boolean {
+    return this.mailbox !== null;
   }
 
   protected override configOf({ index }: Host): ProtocolConfig {
