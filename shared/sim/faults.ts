@@ -270,9 +270,7 @@ export class FaultInjector {
       this.start(host);
       return;
     }
-    host.ownFolder = { disk: host.disk, self: host.self };
-    host.disk = snapshot.clone();
-    host.folder = 'old';
+    this.#sim.swapFolder(host, 'old');
     this.#sim.coverage.restored++;
     this.#sim.start(host, []);
   }
@@ -305,10 +303,7 @@ export class FaultInjector {
   }
 
   #startEmpty(host: Host): void {
-    host.ownFolder = { disk: host.disk, self: host.self };
-    host.disk = new Disk(this.#sim.groupHash);
-    host.self = memberFor(host.id, 1_000 + host.process);
-    host.folder = 'empty';
+    this.#sim.swapFolder(host, 'empty');
     const others = this.#sim.hosts.filter((other) => other.id !== host.id);
     this.#sim.start(host, idsOf(others));
   }

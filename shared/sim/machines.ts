@@ -19,7 +19,7 @@ import {
   HEALTH_SAMPLE_MS,
   traceHealth,
 } from '../trace/instrument.ts';
-import { assert } from '../util/assert.ts';
+import { assert, must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
 import { byAuthor } from './absence/envelope.ts';
 import { LearnerRecords } from './absence/learners.ts';
@@ -225,6 +225,19 @@ export abstract class SimCluster {
     next.disk = disk;
     next.isLearner = host.isLearner;
     return next;
+  }
+
+  /** Sets a stopped host's own data folder aside, for an empty one with a new key or for the copy taken earlier. */
+  swapFolder(host: Host, by: 'empty' | 'old'): void {
+    host.ownFolder ??= { disk: host.disk, self: host.self };
+    host.folder = by;
+    if (by === 'old') {
+      host.disk = must(host.snapshot, 'a copy was taken').clone();
+      host.self = host.ownFolder.self;
+    } else {
+      host.disk = new Disk(this.groupHash);
+      host.self = memberFor(host.id, 1_000 + host.process);
+    }
   }
 
   /** Forks the group with this stopped peer as sole voter, changing its folder as the app does. */

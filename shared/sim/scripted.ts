@@ -15,9 +15,9 @@ import { assert, must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
 import { realCore } from './core-under-test.ts';
 import { isRemoved } from './departures.ts';
-import { Disk, type DiskQueue } from './disk.ts';
+import type { DiskQueue } from './disk.ts';
 import type { NetworkDirection, Host, RefusalReason } from './host.ts';
-import { SimCluster, memberFor } from './machines.ts';
+import { SimCluster } from './machines.ts';
 import { type SimOptions, drawOptions } from './options.ts';
 import { type Frame, Transcript } from './transcript.ts';
 
@@ -169,20 +169,9 @@ export class ScriptedCluster extends SimCluster {
   replaceFolder(id: PeerId, by: 'empty' | 'old'): void {
     const host = this.host(id);
     assert(!host.running, `peer ${id} runs`);
-    if (by === 'old' && host.snapshot?.isStale === true) {
-      // A flagged backup replaces the folder permanently, and all guarantees apply to its peer.
-      this.rollBack(host);
-      return;
-    }
-    host.ownFolder ??= { disk: host.disk, self: host.self };
-    host.folder = by;
-    if (by === 'old') {
-      host.disk = must(host.snapshot, 'a copy was taken').clone();
-      host.self = host.ownFolder.self;
-    } else {
-      host.disk = new Disk(this.groupHash);
-      host.self = memberFor(id, 1_000 + host.process);
-    }
+    // A flagged backup replaces the folder permanently, and all guarantees apply to its peer.
+    if (by === 'old' && host.snapshot?.isStale === true) this.rollBack(host);
+    else this.swapFolder(host, by);
   }
 
   /** Replaces the data folder for good with the copy taken earlier. */
