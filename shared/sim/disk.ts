@@ -29,7 +29,7 @@ export class Disk {
   promised: Epoch = EPOCH_ZERO;
   commitIndex: Seq = 0;
   readonly log: Entry[] = [];
-  readonly seqs = new Map<MessageId, Seq>();
+  #idsInLog = new Set<MessageId>();
   pending = new Map<MessageId, Message>();
   lastOwn: MessageId | null = null;
   readonly known = new Map<PeerKey, KnownPeer>();
@@ -37,8 +37,6 @@ export class Disk {
   voterSetsFrom: Seq = 1;
   /** The data are flagged as a backup (S12). */
   isStale = false;
-  /** Seqs of the `voters` entries in the log. */
-  readonly voterSetSeqs: Seq[] = [];
   readonly #groupHash: Uint8Array;
 
   constructor(groupHash: Uint8Array) {
@@ -53,11 +51,10 @@ export class Disk {
     copy.voterSetsFrom = this.voterSetsFrom;
     copy.isStale = this.isStale;
     copy.log.push(...this.log);
-    for (const [id, seq] of this.seqs) copy.seqs.set(id, seq);
+    copy.#idsInLog = new Set(this.#idsInLog);
     copy.pending = new Map(this.pending);
     copy.lastOwn = this.lastOwn;
     for (const [key, peer] of this.known) copy.known.set(key, peer);
-    copy.voterSetSeqs.push(...this.voterSetSeqs);
     return copy;
   }
 
@@ -149,9 +146,8 @@ export class Disk {
     if (after < this.commitIndex)
       violated('storage', `cut after ${after}, below the mark ${this.commitIndex}`);
     for (const entry of this.log.splice(after)) {
-      if (entry.kind === 'message') this.seqs.delete(entry.id);
+      if (entry.kind === 'message') this.#idsInLog.delete(entry.id);
     }
-    while ((this.voterSetSeqs.at(-1) ?? 0) > after) this.voterSetSeqs.pop();
   }
 
   #append(entry: Entry): void {
@@ -159,26 +155,17 @@ export class Disk {
       violated('storage', `appended ${entry.seq} behind ${this.log.length}`);
     }
     if (entry.kind === 'message') {
-      if (this.seqs.has(entry.id)) violated('storage', `message ${entry.id} is stored twice`);
-      this.seqs.set(entry.id, entry.seq);
+      if (this.#idsInLog.has(entry.id)) violated('storage', `message ${entry.id} is stored twice`);
+      this.#idsInLog.add(entry.id);
     }
-    if (entry.kind === 'voters') this.voterSetSeqs.push(entry.seq);
     this.log.push(entry);
   }
 
   #addPending(messages: readonly Message[], at: 'front' | 'back'): void {
-    if (at === 'back') {
-      for (const message of messages) {
-        if (!this.pending.has(message.id)) this.pending.set(message.id, message);
-      }
-      return;
-    }
-    const before = this.pending;
-    this.pending = new Map();
-    for (const message of messages) {
-      if (!before.has(message.id)) this.pending.set(message.id, message);
-    }
-    for (const [id, message] of before) this.pending.set(id, message);
+    const fresh = messages.filter(({ id }) => !this.pending.has(id));
+    const queued = at === 'front' ? [...fresh, ...this.pending.values()] : fresh;
+    if (at === 'front') this.pending.clear();
+    for (const message of queued) this.pending.set(message.id, message);
   }
 
   /** The state that a replica starts from, with at most `behind` final entries before the commit index. */
@@ -206,16 +193,13 @@ export class Disk {
 
   /** True if the message is stored, as pending or in the log. */
   holds(id: MessageId): boolean {
-    return this.pending.has(id) || this.seqs.has(id);
+    return this.pending.has(id) || this.#idsInLog.has(id);
   }
 
   /** The last two voter sets in the log. */
   voterSets(): readonly VoterSet[] {
-    const applicableSeqs = this.voterSetSeqs.filter((seq) => seq >= this.voterSetsFrom);
-    return applicableSeqs.slice(-2).map((seq) => ({
-      seq,
-      voters: membersOf(this.log[seq - 1] as Entry),
-    }));
+    const entries = this.log.slice(this.voterSetsFrom - 1).filter(({ kind }) => kind === 'voters');
+    return entries.slice(-2).map((entry) => ({ seq: entry.seq, voters: membersOf(entry) }));
   }
 
   /** The active voter sets according to this disk. */
@@ -229,7 +213,7 @@ export class Disk {
   answer(read: Read): Input {
     const { request } = read;
     if (read.kind === 'find-ids') {
-      return { kind: 'ids-found', request, found: read.ids.filter((id) => this.seqs.has(id)) };
+      return { kind: 'ids-found', request, found: read.ids.filter((id) => this.#idsInLog.has(id)) };
     }
     return { kind: 'entries-read', request, entries: this.#readEntries(read) };
   }
