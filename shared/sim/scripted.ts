@@ -78,7 +78,7 @@ class FixedRandom extends Random {
 export class ScriptedCluster extends SimCluster {
   readonly transcript = new Transcript();
   /** Frames that a rule holds back, oldest first. */
-  readonly held: Frame[] = [];
+  held: Frame[] = [];
   /** The peers whose processes read their mail first. */
   readonly awaitingMail = new Set<PeerId>();
   #rules: Rule[] = [];
@@ -280,12 +280,8 @@ export class ScriptedCluster extends SimCluster {
 
   /** Removes and returns up to `count` matching held frames, oldest first. */
   takeHeld(pattern: FramePattern, count: number): Frame[] {
-    const taken: Frame[] = [];
-    for (let i = 0; i < this.held.length && taken.length < count;) {
-      const frame = this.held[i] as Frame;
-      if (matches(pattern, frame)) taken.push(...this.held.splice(i, 1));
-      else i++;
-    }
+    const taken = this.held.filter((frame) => matches(pattern, frame)).slice(0, count);
+    this.held = this.held.filter((frame) => !taken.includes(frame));
     return taken;
   }
 

@@ -303,7 +303,6 @@ export class Simulation extends SimCluster {
       violated('refusal', `host ${host.name} was refused: ${reason}`);
     }
     this.coverage.refused++;
-    host.queue?.crash(0);
     this.end(host, 'refused', false);
     if (reason === 'REMOVED') this.hooks.onStopped(host);
   }
@@ -326,7 +325,6 @@ export class Simulation extends SimCluster {
     this.coverage.moved++;
     // Seeds refer to hosts, whatever their current ids.
     const seeds = [...host.seeds, ...host.wants];
-    host.queue?.crash(0);
     this.end(host, 'refused', false);
     const id = 1 + Math.max(...this.hosts.map((other) => other.id));
     this.start(this.moveFolder(host, id), seeds);

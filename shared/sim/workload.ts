@@ -84,7 +84,6 @@ export class Workload implements OperationSource {
   #drawAt: number;
   #lieAt: number;
   #joined = 0;
-  #joinableId: number;
 
   constructor(options: SimOptions) {
     this.#options = options;
@@ -96,7 +95,6 @@ export class Workload implements OperationSource {
     this.#byzantineRandom = new Random(options.seed ^ 0x6a09_e667);
     this.#drawAt = this.#gap();
     this.#lieAt = options.liar === null ? Infinity : this.#lieGap();
-    this.#joinableId = Math.max(...options.ids) + 1;
     if (options.start === 'joining') this.#joinTheFounder();
   }
 
@@ -263,31 +261,20 @@ export class Workload implements OperationSource {
    * them by new HELLOs, crash the host and restart it from the snapshot.
    */
   #restore(at: number, hosts: readonly Host[], up: Host): SimAction {
-    const hostWithSnapshot = hosts.find(
-      ({ state, snapshot }) => state === 'up' && snapshot !== null,
-    );
-    if (!hostWithSnapshot?.snapshot) return { kind: 'snapshot', host: up.index };
-    if (compareEpochs(hostWithSnapshot.disk.promised, hostWithSnapshot.snapshot.promised) <= 0) {
+    const saved = hosts.find(({ state, snapshot }) => state === 'up' && snapshot !== null);
+    if (!saved?.snapshot) return { kind: 'snapshot', host: up.index };
+    if (compareEpochs(saved.disk.promised, saved.snapshot.promised) <= 0) {
       const leader = hosts.find(({ led }) => led !== null) ?? up;
       this.#scheduleAt(at + this.#faultDuration(), { kind: 'start', host: leader.index });
       return this.#crash(leader, false);
     }
-    const [a, ...others] = hosts
-      .filter(({ id }) => id !== hostWithSnapshot.id)
-      .map(({ index }) => index);
-    for (const b of others) this.#scheduleAt(at, { kind: 'break', a: hostWithSnapshot.index, b });
+    const host = saved.index;
+    const [first, ...others] = hosts.filter(({ id }) => id !== saved.id).map(({ index }) => index);
+    for (const b of others) this.#scheduleAt(at, { kind: 'break', a: host, b });
     const downAt = at + 4 * (this.#options.redialMs + this.#options.delayMs[1]);
-    this.#scheduleAt(downAt, {
-      kind: 'crash',
-      host: hostWithSnapshot.index,
-      power: false,
-      survivors: 1_000,
-    });
-    this.#scheduleAt(downAt + this.#faultDuration(), {
-      kind: 'restore',
-      host: hostWithSnapshot.index,
-    });
-    return { kind: 'break', a: hostWithSnapshot.index, b: a ?? hostWithSnapshot.index };
+    this.#scheduleAt(downAt, { kind: 'crash', host, power: false, survivors: 1_000 });
+    this.#scheduleAt(downAt + this.#faultDuration(), { kind: 'restore', host });
+    return { kind: 'break', a: host, b: first ?? host };
   }
 
   #crash(host: Host, power: boolean): SimAction {
@@ -319,11 +306,8 @@ export class Workload implements OperationSource {
     const b = random.pick(hosts).index;
     const times = random.pick([0, 0, 0, 4]);
     for (let i = 1; i <= times; i++) {
-      this.#scheduleAt(at + i * this.#options.redialMs * 3 * random.unit(), {
-        kind: 'break',
-        a,
-        b,
-      });
+      const afterMs = i * this.#options.redialMs * 3 * random.unit();
+      this.#scheduleAt(at + afterMs, { kind: 'break', a, b });
     }
     return { kind: 'break', a, b };
   }
@@ -335,7 +319,7 @@ export class Workload implements OperationSource {
     this.#joined += 1;
     // Ids below and above the others, so that a joiner is sometimes the new highest.
     const taken = new Set(hosts.map((host) => host.id));
-    let id = this.#random.between(1, this.#joinableId);
+    let id = this.#random.between(1, Math.max(...this.#options.ids) + 1);
     while (taken.has(id)) id++;
     // Two users may unknowingly choose the same id.
     if (this.#clashRandom.chance(0.3)) id = this.#clashRandom.pick(hosts).id;

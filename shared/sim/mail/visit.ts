@@ -13,7 +13,7 @@ import type { PlannerDecision, PostJob, RelayAvailability } from '../../mailbox/
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { PeerInfo, PeerKey, Seq } from '../../model.ts';
-import { type Entry, type Message, POSITION_ZERO } from '../../protocol/types.ts';
+import { type Entry, messageOf, POSITION_ZERO } from '../../protocol/types.ts';
 import { shortKeyOf } from '../../short-key.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
 import { isControlRecord } from '../../record/record.ts';
@@ -226,15 +226,7 @@ export class Visit {
 
   #store(letter: LetterSummary): void {
     const { replica } = this.device;
-    replica.add(
-      recordsIn(letter).map(({ after, author, body, id, sentAt }): Message => ({
-        after,
-        author,
-        body,
-        id,
-        sentAt,
-      })),
-    );
+    replica.add(recordsIn(letter).map(messageOf));
     for (const entry of letter.segment?.entries ?? [])
       if (entry.seq > replica.log.length) this.#entriesAwaitingCommit.set(entry.seq, entry);
     for (let next; (next = this.#entriesAwaitingCommit.get(replica.log.length + 1));) {
