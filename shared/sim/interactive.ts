@@ -56,8 +56,7 @@ export class InteractiveRun {
   constructor({ seed, names }: InteractiveSetup, onTrace: TraceListener) {
     const ids = names.map((_, index) => index + 1);
     const options = { ...drawOptions(seed, 0), ...PLAYGROUND_OPTIONS, ids };
-    const hooks = { log: null, onSend: () => true, onStopped: () => {}, onTrace };
-    this.#sim = new Simulation(realCore, options, hooks, NETWORK_BEHAVIOUR);
+    this.#sim = new Simulation(realCore, options, { onTrace }, NETWORK_BEHAVIOUR);
     this.#faults = new FaultInjector(this.#sim, () => {});
     const hosts = names.map((name, index) =>
       this.#sim.addHost(index + 1, { ...memberFor(index + 1, index), name }),

@@ -64,14 +64,14 @@ const TIMER_LATE_MS = 1;
 
 /** Callbacks from the hosts to the driver of the run. */
 export interface SimulationHooks {
-  /** Receives one log line; null if logging is off. */
-  readonly log: ((line: string) => void) | null;
+  /** Receives one log line. */
+  readonly log?: (line: string) => void;
   /** Called before a frame is sent; false drops the frame. */
-  onSend: (from: Host, to: PeerId, message: ProtocolFrame) => boolean;
+  readonly onSend?: (from: Host, to: PeerId, message: ProtocolFrame) => boolean;
   /** A process exited by itself. */
-  onStopped: (host: Host) => void;
-  /** Receives every trace event of the run; none by default. */
-  readonly onTrace?: TraceListener | undefined;
+  readonly onStopped?: (host: Host) => void;
+  /** Receives every trace event of the run. */
+  readonly onTrace?: TraceListener;
 }
 
 /** All hosts, the network and the checkers of one run. */
@@ -442,7 +442,8 @@ export abstract class SimCluster {
     if (replica === null || queue === null) return;
     this.queue.cancel(host.timers.turn);
     const ready = replica.takeReady();
-    if (this.hooks.log !== null) this.#logReady(host, ready);
+    const { log } = this.hooks;
+    if (log) for (const line of describeReady(ready)) log(`${this.#stamp(host)}   ${line}`);
     if (this.#isTraced) {
       for (const event of traceReady(ready, readText)) this.#trace(host, event);
       if (this.now >= host.nextHealthSampleAt) {
@@ -456,7 +457,7 @@ export abstract class SimCluster {
     }
     for (const { to, frame: message } of ready.sends) {
       this.checkers.onSend(host, message);
-      const shouldSend = this.hooks.onSend(host, to, message);
+      const shouldSend = this.hooks.onSend?.(host, to, message) ?? true;
       if (host.replica !== replica) return;
       if (shouldSend) this.network.send(host, to, message);
     }
@@ -493,10 +494,6 @@ export abstract class SimCluster {
     this.scheduleTick(host);
     this.afterTurn(host, ready, inspection);
     if (host.replica === replica) this.#reportLearners(host);
-  }
-
-  #logReady(host: Host, ready: Ready): void {
-    for (const line of describeReady(ready)) this.hooks.log?.(`${this.#stamp(host)}   ${line}`);
   }
 
   #stamp(host: Host): string {
@@ -557,7 +554,7 @@ export abstract class SimCluster {
     }
     if (host.diskFull) {
       this.crash(host);
-      this.hooks.onStopped(host);
+      this.hooks.onStopped?.(host);
       return;
     }
     const upTo = queue.commit();
@@ -647,7 +644,7 @@ export abstract class SimCluster {
     host.queue?.crash(host.queue.length);
     this.end(host, complete ? 'left' : 'down', false);
     if (complete) this.coverage.left++;
-    this.hooks.onStopped(host);
+    this.hooks.onStopped?.(host);
   }
 }
 

@@ -47,6 +47,13 @@ const SCRIPT_OPTIONS: SimOptions = {
   watch: true,
 };
 
+const NETWORK_BEHAVIOUR = {
+  burstMax: 1,
+  timeoutMs: [Infinity, 0],
+  losesFrames: false,
+  spacingMs: 0,
+} as const;
+
 /** A stub for `Random`: minimum latencies, as much as possible survives a failure, and no random faults. */
 class FixedRandom extends Random {
   /** Twice the number of the next process, because each process draws two values: its nonce and its core's seed. */
@@ -85,18 +92,9 @@ export class ScriptedCluster extends SimCluster {
   readonly #heldDisks = new Set<Host>();
 
   constructor() {
-    const hooks = {
-      log: null,
-      onSend: (from: Host, to: PeerId, message: ProtocolFrame) =>
-        this.#applyRules(from, { from: from.id, to, message }),
-      onStopped: () => {},
-    };
-    super(realCore, SCRIPT_OPTIONS, hooks, {
-      burstMax: 1,
-      timeoutMs: [Infinity, 0],
-      losesFrames: false,
-      spacingMs: 0,
-    });
+    const onSend = (from: Host, to: PeerId, message: ProtocolFrame): boolean =>
+      this.#applyRules(from, { from: from.id, to, message });
+    super(realCore, SCRIPT_OPTIONS, { onSend }, NETWORK_BEHAVIOUR);
   }
 
   protected override randomFor(_index: number, id: PeerId): Random {

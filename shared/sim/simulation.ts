@@ -304,7 +304,7 @@ export class Simulation extends SimCluster {
     }
     this.coverage.refused++;
     this.end(host, 'refused', false);
-    if (reason === 'REMOVED') this.hooks.onStopped(host);
+    if (reason === 'REMOVED') this.hooks.onStopped?.(host);
   }
 
   /**

@@ -16,9 +16,7 @@ test('any simulator run can be recorded, parsed, drawn and narrated', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const facts: TraceEvent[] = [];
     const onTrace = (fact: TraceEvent): void => void facts.push(fact);
-    const verdict = runSchedule(realCore, drawOptions(seed, 400), {
-      onTrace,
-    });
+    const verdict = runSchedule(realCore, drawOptions(seed, 400), { onTrace });
     expect(verdict.failure).toBeNull();
     const timeline = timelineFromRecording(serializeRecording(facts));
     if (timeline === null) throw new Error(`the recording of seed ${seed} can't be read`);
