@@ -3,6 +3,7 @@
  * here are ever signalled, by id.
  */
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { constants } from 'node:os';
 import { dirname, delimiter } from 'node:path';
 import { isWindows, machineNode, root } from './paths.mjs';
@@ -21,6 +22,11 @@ const graceMs = 5_000;
  * @property {number} [limitMs] the program is ended after this long; ten minutes if not given
  */
 
+/** @param {RunOptions} options */
+function spawnOptionsOf({ cwd = root, env }) {
+  return { cwd, env: { ...process.env, ...env } };
+}
+
 /**
  * Runs a program to completion and returns its output, with both streams interleaved. If this script is signalled
  * meanwhile, the program and its descendants are stopped first.
@@ -29,46 +35,40 @@ const graceMs = 5_000;
  * @param {RunOptions} [options]
  * @returns {Promise<{ code: number, output: string, stdout: string }>}
  */
-export function capture(command, args, options = {}) {
-  return new Promise((settle) => {
-    const child = spawn(command, args, {
-      cwd: options.cwd ?? root,
-      env: { ...process.env, ...options.env },
-      stdio: ['ignore', 'pipe', 'pipe'],
-      detached: !isWindows,
-    });
-    const stop = (/** @type {NodeJS.Signals} */ signal) => {
-      endGroup(child, 'SIGTERM');
-      process.exit(128 + constants.signals[signal]);
-    };
-    process.once('SIGINT', stop).once('SIGTERM', stop).once('SIGHUP', stop);
-    let output = '';
-    let stdout = '';
-    child.stdout.setEncoding('utf8').on('data', (/** @type {string} */ text) => {
-      output += text;
-      stdout += text;
-    });
-    child.stderr.setEncoding('utf8').on('data', (/** @type {string} */ text) => {
-      output += text;
-    });
-    const limitMs = options.limitMs ?? 600_000;
-    const timer = setTimeout(() => {
-      output += `\nended after ${limitMs / 1000} s`;
-      endGroup(child, 'SIGKILL');
-    }, limitMs);
-    const finish = () => {
-      clearTimeout(timer);
-      process.off('SIGINT', stop).off('SIGTERM', stop).off('SIGHUP', stop);
-    };
-    child.once('error', (error) => {
-      finish();
-      settle({ code: 127, output: error.message, stdout: '' });
-    });
-    child.once('close', (code) => {
-      finish();
-      settle({ code: code ?? 1, output, stdout });
-    });
+export async function capture(command, args, options = {}) {
+  const child = spawn(command, args, {
+    ...spawnOptionsOf(options),
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: !isWindows,
   });
+  const stop = (/** @type {NodeJS.Signals} */ signal) => {
+    endGroup(child, 'SIGTERM');
+    process.exit(128 + constants.signals[signal]);
+  };
+  process.once('SIGINT', stop).once('SIGTERM', stop).once('SIGHUP', stop);
+  let output = '';
+  let stdout = '';
+  child.stdout.setEncoding('utf8').on('data', (/** @type {string} */ text) => {
+    output += text;
+    stdout += text;
+  });
+  child.stderr.setEncoding('utf8').on('data', (/** @type {string} */ text) => {
+    output += text;
+  });
+  const limitMs = options.limitMs ?? 600_000;
+  const timer = setTimeout(() => {
+    output += `\nended after ${limitMs / 1000} s`;
+    endGroup(child, 'SIGKILL');
+  }, limitMs);
+  try {
+    const [code] = await once(child, 'close');
+    return { code: code ?? 1, output, stdout };
+  } catch (error) {
+    return { code: 127, output: /** @type {Error} */ (error).message, stdout: '' };
+  } finally {
+    clearTimeout(timer);
+    process.off('SIGINT', stop).off('SIGTERM', stop).off('SIGHUP', stop);
+  }
 }
 
 /**
@@ -79,30 +79,12 @@ export function capture(command, args, options = {}) {
  * @returns {Promise<number>}
  */
 export function passThrough(command, args, options = {}) {
-  return new Promise((settle, fail) => {
-    const child = spawn(command, args, {
-      cwd: options.cwd ?? root,
-      env: { ...process.env, ...options.env },
-      stdio: 'inherit',
-    });
-    // A terminal sends Ctrl-C to the whole process group: let the child handle it, and wait.
-    const ignore = () => undefined;
-    const forward = () => void child.kill('SIGTERM');
-    process.on('SIGINT', ignore);
-    process.on('SIGTERM', forward);
-    const finish = () => {
-      process.off('SIGINT', ignore);
-      process.off('SIGTERM', forward);
-    };
-    child.once('error', (error) => {
-      finish();
-      fail(new UserError(`${command} could not be started: ${error.message}`));
-    });
-    child.once('close', (code, signal) => {
-      finish();
-      settle(code ?? 128 + (signal ? constants.signals[signal] : 0));
-    });
-  });
+  const child = spawn(command, args, { ...spawnOptionsOf(options), stdio: 'inherit' });
+  // A terminal sends Ctrl-C to the whole process group: let the child handle it, and wait.
+  const ignore = () => undefined;
+  const forward = () => void child.kill('SIGTERM');
+  process.on('SIGINT', ignore).on('SIGTERM', forward);
+  return exitCodeOf(child).finally(() => process.off('SIGINT', ignore).off('SIGTERM', forward));
 }
 
 /**
@@ -113,37 +95,41 @@ export function passThrough(command, args, options = {}) {
  * @param {RunOptions & { limitMs: number }} options
  * @returns {Promise<number>}
  */
-export function runGroup(command, args, options) {
+export async function runGroup(command, args, options) {
+  const child = spawn(command, args, {
+    ...spawnOptionsOf(options),
+    stdio: ['ignore', 'inherit', 'inherit'],
+    detached: !isWindows,
+  });
+  let timeIsUp = false;
+  const stop = () => endGroup(child, 'SIGTERM');
+  const timer = setTimeout(() => {
+    timeIsUp = true;
+    stop();
+  }, options.limitMs);
+  const lastResort = setTimeout(() => endGroup(child, 'SIGKILL'), options.limitMs + graceMs);
+  process.on('SIGINT', stop).on('SIGTERM', stop);
+  try {
+    const code = await exitCodeOf(child);
+    return timeIsUp ? 124 : code;
+  } finally {
+    clearTimeout(timer);
+    clearTimeout(lastResort);
+    process.off('SIGINT', stop).off('SIGTERM', stop);
+    // Kill any process that a test left behind.
+    endGroup(child, 'SIGKILL');
+  }
+}
+
+/** @param {import('node:child_process').ChildProcess} child @returns {Promise<number>} */
+function exitCodeOf(child) {
   return new Promise((settle, fail) => {
-    const child = spawn(command, args, {
-      cwd: options.cwd ?? root,
-      env: { ...process.env, ...options.env },
-      stdio: ['ignore', 'inherit', 'inherit'],
-      detached: !isWindows,
-    });
-    let timeIsUp = false;
-    const stop = () => endGroup(child, 'SIGTERM');
-    const timer = setTimeout(() => {
-      timeIsUp = true;
-      stop();
-    }, options.limitMs);
-    const lastResort = setTimeout(() => endGroup(child, 'SIGKILL'), options.limitMs + graceMs);
-    process.on('SIGINT', stop).on('SIGTERM', stop);
-    const finish = () => {
-      clearTimeout(timer);
-      clearTimeout(lastResort);
-      process.off('SIGINT', stop).off('SIGTERM', stop);
-      // Kill any process that a test left behind.
-      endGroup(child, 'SIGKILL');
-    };
-    child.once('error', (error) => {
-      finish();
-      fail(new UserError(`${command} could not be started: ${error.message}`));
-    });
-    child.once('exit', (code, signal) => {
-      finish();
-      settle(timeIsUp ? 124 : (code ?? 128 + (signal ? constants.signals[signal] : 0)));
-    });
+    child.once('error', ({ message }) =>
+      fail(new UserError(`${child.spawnfile} could not be started: ${message}`)),
+    );
+    child.once('exit', (code, signal) =>
+      settle(code ?? 128 + (signal ? constants.signals[signal] : 0)),
+    );
   });
 }
 
