@@ -31,7 +31,7 @@ const leaveMs = 5_000;
 const listenMs = 20_000;
 
 /** @typedef {import('node:child_process').ChildProcess} Child */
-/** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[], relays: readonly string[], fileServers: readonly string[] }} Plan */
+/** @typedef {{ id: number, port: number, folder: string, args: readonly string[] }} Plan */
 
 runScript(async () => {
   const { count, folder, lab, mailbox } = readClusterOptions();
@@ -40,12 +40,20 @@ runScript(async () => {
   if (lab) return openLab(folder);
   const relays = mailbox ? await startServers('relay', folder) : [];
   const fileServers = mailbox ? await startServers('file-server', folder) : [];
-  const plans = await planPeers(count, folder, { fileServers, relays });
+  const plans = await planPeers(count, folder, [
+    ...relays.flatMap((url) => ['--mailbox', url]),
+    ...fileServers.flatMap((url) => ['--file-server', url]),
+  ]);
   say(`${count} peers, data in ${folder}`);
   if (mailbox) say(`File servers: ${fileServers.join(', ')}.`);
   if (mailbox) say(`Relays: ${relays.join(', ')}. End a peer; "2 /start" starts peer 2 again.`);
-  if (windows) await runWindows(plans);
-  else await runInTerminal(plans);
+  if (windows) {
+    sayIfUnsandboxed();
+    say('Close the windows, or press Ctrl-C here, to end.');
+  } else {
+    say('No display: the peers share this terminal. "2 hello" is typed into peer 2; Ctrl-C ends.');
+  }
+  await runPeers(plans, mailbox, windows ? (plan) => openWindow(plan, count) : startInTerminal);
 });
 
 function readClusterOptions() {
@@ -75,14 +83,14 @@ async function openLab(folder) {
 }
 
 /**
- * Chooses each peer's port and folder. A reused folder keeps its ports, because the peers have stored each other's
+ * Chooses each peer's port and arguments. A reused folder keeps its ports, because the peers have stored each other's
  * addresses.
  * @param {number} count
  * @param {string} folder
- * @param {Pick<Plan, 'fileServers' | 'relays'>} servers
+ * @param {readonly string[]} serverArgs
  * @returns {Promise<readonly Plan[]>}
  */
-async function planPeers(count, folder, { fileServers, relays }) {
+async function planPeers(count, folder, serverArgs) {
   const file = join(folder, 'cluster.json');
   const ports = existsSync(file) ? readPorts(file) : [];
   for (let port = firstPort; ports.length < count; port++) {
@@ -90,14 +98,14 @@ async function planPeers(count, folder, { fileServers, relays }) {
     if (!ports.includes(port) && (await isFree(port))) ports.push(port);
   }
   writeFileSync(file, `${JSON.stringify({ ports })}\n`);
-  return ports.slice(0, count).map((port, index) => ({
-    id: index + 1,
-    port,
-    folder: join(folder, `peer-${index + 1}`),
-    seeds: index === 0 ? [] : [`1:${host}:${ports[0]}`],
-    relays,
-    fileServers,
-  }));
+  return ports.slice(0, count).map((port, index) => {
+    const id = index + 1;
+    const data = join(folder, `peer-${id}`);
+    const seed = id === 1 ? {} : { seed: `1:${host}:${ports[0]}` };
+    const options = Object.entries({ data, id, name: `Peer ${id}`, host, port, ...seed });
+    const args = options.flatMap(([name, value]) => [`--${name}`, String(value)]);
+    return { id, port, folder: data, args: [...args, ...serverArgs] };
+  });
 }
 
 /**
@@ -154,18 +162,6 @@ function isFree(port) {
   });
 }
 
-/** @param {Plan} plan */
-function peerArguments(plan) {
-  const { folder, id, port } = plan;
-  const options = { data: folder, id, name: `Peer ${id}`, host, port };
-  return [
-    ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),
-    ...plan.seeds.flatMap((seed) => ['--seed', seed]),
-    ...plan.relays.flatMap((relay) => ['--mailbox', relay]),
-    ...plan.fileServers.flatMap((server) => ['--file-server', server]),
-  ];
-}
-
 /**
  * Waits for the first peer, which the others need to join, and fails if it has exited. While it runs, perhaps with an
  * error in its window, the others keep retrying.
@@ -197,38 +193,29 @@ function acceptsConnections(port) {
   });
 }
 
-/** @param {readonly Plan[]} plans */
-async function runWindows(plans) {
-  sayIfUnsandboxed();
-  say('Close the windows, or press Ctrl-C here, to end.');
-  await runPeers(plans, (plan) => {
-    const first =
-      plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
-    const tile = ['--tile', `${plan.id}/${plans.length}`];
-    const { command, args, env } = appCommandOf([...peerArguments(plan), ...tile, ...first]);
-    return spawn(command, args, {
-      cwd: root,
-      env,
-      stdio: ['ignore', 'ignore', 'inherit'],
-      detached: !isWindows,
-    });
+/** @param {Plan} plan @param {number} count the number of windows */
+function openWindow(plan, count) {
+  const first =
+    plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
+  const tile = ['--tile', `${plan.id}/${count}`];
+  const { command, args, env } = appCommandOf([...plan.args, ...tile, ...first]);
+  return spawn(command, args, {
+    cwd: root,
+    env,
+    stdio: ['ignore', 'ignore', 'inherit'],
+    detached: !isWindows,
   });
 }
 
-/** @param {readonly Plan[]} plans */
-async function runInTerminal(plans) {
-  say('No display: the peers share this terminal. "2 hello" is typed into peer 2; Ctrl-C ends.');
-  await runPeers(plans, (plan) => {
-    const child = spawn(projectNode, [cliBundle, ...peerArguments(plan)], {
-      cwd: root,
-      stdio: ['pipe', 'pipe', 'pipe'],
-      detached: !isWindows,
-    });
-    prefixLines(child, plan.id);
-    // A peer that has left stops reading. Its exit is reported separately.
-    child.stdin?.on('error', () => undefined);
-    return child;
-  });
+/** Starts a headless peer, and prefixes its lines with its number. @param {Plan} plan */
+function startInTerminal({ args, id }) {
+  const child = spawn(projectNode, [cliBundle, ...args], { cwd: root, detached: !isWindows });
+  createInterface(child.stdout).on('line', (line) => process.stdout.write(`[${id}] ${line}\n`));
+  createInterface(child.stderr).on('line', (line) => say(`[${id}] ${line}`));
+  child.once('exit', (code) => say(`[${id}] ended${code ? ` with code ${code}` : ''}`));
+  // A peer that has left stops reading. Its exit is reported separately.
+  child.stdin.on('error', () => undefined);
+  return child;
 }
 
 /**
@@ -236,9 +223,10 @@ async function runInTerminal(plans) {
  * Runs until all peers have ended. With relays it also waits for a signal or the end of input, since all peers may be
  * away for a while.
  * @param {readonly Plan[]} plans
+ * @param {boolean} hasRelays
  * @param {(plan: Plan) => Child} startPeer
  */
-async function runPeers(plans, startPeer) {
+async function runPeers(plans, hasRelays, startPeer) {
   /** @type {Child[]} */
   const children = [];
   const ending = endOnSignal(children);
@@ -248,7 +236,6 @@ async function runPeers(plans, startPeer) {
     children.push(child);
     if (plan.id === 1) await untilListening(plan.port, child, ending);
   }
-  const hasRelays = plans.some(({ relays }) => relays.length > 0);
   if (!hasRelays && hasDisplay()) return void (await Promise.all(children.map(whenEnded)));
   // Opened only now, so that lines piped in early stay buffered until their peer runs.
   const lines = createInterface({ input: process.stdin, terminal: false });
@@ -267,18 +254,6 @@ async function runPeers(plans, startPeer) {
   await Promise.all(children.map(whenEnded));
   lines.close();
   process.stdin.destroy();
-}
-
-/** @param {Child} child @param {number} id */
-function prefixLines(child, id) {
-  for (const [from, to] of /** @type {const} */ ([
-    [child.stdout, process.stdout],
-    [child.stderr, process.stderr],
-  ])) {
-    if (!from) continue;
-    createInterface({ input: from }).on('line', (line) => to.write(`[${id}] ${line}\n`));
-  }
-  child.once('exit', (code) => say(`[${id}] ended${code ? ` with code ${code}` : ''}`));
 }
 
 /** @param {readonly Child[]} children @param {string} line */
