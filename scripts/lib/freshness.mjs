@@ -17,18 +17,8 @@ const inputsOf = {
   web: ['web/peer', 'main/groups', 'main/peer', 'main/util', 'main/view', 'renderer', 'shared'],
   playground: ['teaching', 'renderer', 'shared'],
 };
-/** Inputs of every target. */
-const common = [
-  'vite.config.ts',
-  'package-lock.json',
-  'build/bdic.ts',
-  'build/classic-script.ts',
-  'build/dictionaries.ts',
-  'build/fast-start.ts',
-  'build/old-browser-notice.ts',
-  'build/web-peer.ts',
-  'scripts/lib/licences.mjs',
-];
+/** Files that are inputs of every target, as is the folder build/. */
+const common = ['vite.config.ts', 'package-lock.json', 'scripts/lib/licences.mjs'];
 const leftOut = /\.(?:test|acceptance)\.tsx?$|\.md$|\.txt$|tsconfig[^/]*\.json$/;
 const foldersLeftOut = new Set(['node_modules', 'testing', 'testdata']);
 
@@ -64,8 +54,8 @@ function stampFileOf(target) {
 /** @param {Target} target */
 export function fingerprint(target) {
   const hash = createHash('sha256');
-  const files = [...common.map((name) => join(root, name)), ...inputsOf[target].flatMap(sourcesIn)];
-  for (const file of files) {
+  const sources = ['build', ...inputsOf[target]].flatMap(sourcesIn);
+  for (const file of [...common.map((name) => join(root, name)), ...sources]) {
     hash.update(`${relative(root, file).split(sep).join('/')}\0`).update(readFileSync(file));
   }
   return hash.digest('hex');
