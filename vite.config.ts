@@ -6,7 +6,7 @@
 import react from '@vitejs/plugin-react';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import type { InlineConfig, Plugin } from 'vite';
+import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
 import { splitByPrograms, requireExternals } from './build/fast-start.ts';
@@ -18,7 +18,6 @@ import { BUILD_TARGETS } from './shared/browsers.ts';
 import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
-const nodeTarget = 'node20.18';
 /** The file in which each target lists its bundled packages, for scripts/lib/licences.mjs. */
 const license = { fileName: 'licences.json' };
 /** Timeout of unit and component tests. They never wait for a clock, but may run on a busy machine. */
@@ -90,6 +89,27 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
     cli: `${root}main/cli.ts`,
     ...('index' in input && { index: `${root}main/index.ts` }),
   };
+  return nodeConfig(folder, ['electron', 'better-sqlite3'], {
+    input,
+    plugins: [addonsOfDht(), requireExternals('cli'), asciiTemplates()],
+    output: {
+      format: 'es',
+      // Node parses a short, ASCII-only file faster.
+      comments: false,
+      charset: 'ascii',
+      entryFileNames: '[name].js',
+      chunkFileNames: 'chunk-[name]-[hash].js',
+      codeSplitting: splitByPrograms(roots),
+    },
+  });
+}
+
+/** A readable bundle for Node in dist/`folder`, with every package but the `external` ones. */
+function nodeConfig(
+  folder: string,
+  external: string[],
+  options: Rolldown.RolldownOptions,
+): InlineConfig {
   return {
     root,
     configFile: false,
@@ -97,27 +117,14 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
     build: {
       outDir: `${root}dist/${folder}`,
       emptyOutDir: true,
-      target: nodeTarget,
+      target: 'node20.18',
       sourcemap: true,
       license,
       minify: false,
       ssr: true,
-      rolldownOptions: {
-        input,
-        external: ['electron', 'better-sqlite3'],
-        plugins: [addonsOfDht(), requireExternals('cli'), asciiTemplates()],
-        output: {
-          format: 'es',
-          // Node parses a short, ASCII-only file faster.
-          comments: false,
-          charset: 'ascii',
-          entryFileNames: '[name].js',
-          chunkFileNames: 'chunk-[name]-[hash].js',
-          codeSplitting: splitByPrograms(roots),
-        },
-      },
+      rolldownOptions: { ...options, external },
     },
-    ssr: { noExternal: true, external: ['electron', 'better-sqlite3'] },
+    ssr: { noExternal: true, external },
   };
 }
 
@@ -153,27 +160,11 @@ function asciiTemplates(): Plugin {
 }
 
 /** A sandboxed preload script can load no other file, and must be CommonJS. */
-const preloadConfig: InlineConfig = {
-  root,
-  configFile: false,
-  publicDir: false,
-  build: {
-    outDir: `${root}dist/preload`,
-    emptyOutDir: true,
-    target: nodeTarget,
-    sourcemap: true,
-    license,
-    minify: false,
-    ssr: true,
-    rolldownOptions: {
-      input: `${root}preload/index.ts`,
-      external: ['electron'],
-      plugins: [namesOfRequests()],
-      output: { format: 'cjs', entryFileNames: 'index.cjs', codeSplitting: false },
-    },
-  },
-  ssr: { noExternal: true, external: ['electron'] },
-};
+const preloadConfig = nodeConfig('preload', ['electron'], {
+  input: `${root}preload/index.ts`,
+  plugins: [namesOfRequests()],
+  output: { format: 'cjs', entryFileNames: 'index.cjs', codeSplitting: false },
+});
 
 /** The preload script needs only the requests' names. Their schemas and texts would make it fifty times as large. */
 function namesOfRequests(): Plugin {
