@@ -7,7 +7,7 @@ import react from '@vitejs/plugin-react';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
-import { defaultExclude, defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
 import { splitByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
@@ -276,94 +276,72 @@ const asUnit = { maxWorkers: availableParallelism(), sequence: { groupOrder: 0 }
 /** Integration tests also wait for disks and timers, so more workers keep the cores busy. */
 const asIntegration = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
+/** These tests start the built programs, some of them in a hook for all tests of a file. */
+const onPrograms = { ...common, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };
+
+const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] = [
+  {
+    ...inNode,
+    ...asUnit,
+    name: 'unit:pure',
+    // Pure code needs neither mocks nor fresh modules, and runs faster on Node's own loader.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    setupFiles: common.setupFiles,
+    ...unitTestsIn('shared/**/*.test.ts'),
+  },
+  {
+    ...inNode,
+    ...asUnit,
+    name: 'unit:node',
+    ...unitTestsIn('{main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'),
+  },
+  {
+    ...inDom,
+    ...asUnit,
+    name: 'unit:dom',
+    ...unitTestsIn('renderer/**/*.test.{ts,tsx}', '{teaching,web}/**/*.test.tsx'),
+  },
+  {
+    ...inNode,
+    ...asIntegration,
+    name: 'integration:node',
+    ...testsIn(
+      '{shared,main,preload,teaching,scripts,web,e2e/setup,e2e/sim}/**/*.{integration,long}.test.ts',
+    ),
+  },
+  {
+    ...inDom,
+    ...asIntegration,
+    name: 'integration:dom',
+    ...testsIn('{renderer,teaching,web}/**/*.{integration,long}.test.tsx'),
+  },
+  {
+    ...onPrograms,
+    name: 'processes',
+    ...testsIn('e2e/processes/**/*.test.ts'),
+    maxWorkers: 3,
+    sequence: { groupOrder: 2 },
+  },
+  {
+    ...onPrograms,
+    name: 'app',
+    // Each poll queries a window, which shares the cores with the test.
+    expect: { poll: WINDOW_POLL },
+    ...testsIn('e2e/app/**/*.test.ts'),
+    // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens its own.
+    maxWorkers: hasDisplay() ? 1 : 2,
+    fileParallelism: !hasDisplay(),
+    sequence: { groupOrder: 3 },
+  },
+];
+
 export default defineConfig({
   ...rendererConfig,
   test: {
-    projects: [
-      {
-        extends: false,
-        test: {
-          ...inNode,
-          ...asUnit,
-          name: 'unit:pure',
-          // Pure code needs neither mocks nor fresh modules, and runs faster on Node's own loader.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          setupFiles: common.setupFiles,
-          ...unitTestsIn('shared/**/*.test.ts'),
-        },
-      },
-      {
-        extends: false,
-        test: {
-          ...inNode,
-          ...asUnit,
-          name: 'unit:node',
-          ...unitTestsIn('{main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'),
-        },
-      },
-      {
-        extends: false,
-        plugins: [react()],
-        test: {
-          ...inDom,
-          ...asUnit,
-          name: 'unit:dom',
-          ...unitTestsIn('renderer/**/*.test.{ts,tsx}', '{teaching,web}/**/*.test.tsx'),
-        },
-      },
-      {
-        extends: false,
-        test: {
-          ...inNode,
-          ...asIntegration,
-          name: 'integration:node',
-          ...testsIn(
-            '{shared,main,preload,teaching,scripts,web,e2e/setup,e2e/sim}/**/*.{integration,long}.test.ts',
-          ),
-        },
-      },
-      {
-        extends: false,
-        plugins: [react()],
-        test: {
-          ...inDom,
-          ...asIntegration,
-          name: 'integration:dom',
-          ...testsIn('{renderer,teaching,web}/**/*.{integration,long}.test.tsx'),
-        },
-      },
-      {
-        extends: false,
-        test: {
-          ...common,
-          name: 'processes',
-          ...testsIn('e2e/processes/**/*.test.ts'),
-          pool: 'forks',
-          maxWorkers: 3,
-          sequence: { groupOrder: 2 },
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
-        },
-      },
-      {
-        extends: false,
-        test: {
-          ...common,
-          name: 'app',
-          // Each poll queries a window, which shares the cores with the test.
-          expect: { poll: WINDOW_POLL },
-          ...testsIn('e2e/app/**/*.test.ts'),
-          pool: 'forks',
-          // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens
-          // its own.
-          maxWorkers: hasDisplay() ? 1 : 2,
-          fileParallelism: !hasDisplay(),
-          sequence: { groupOrder: 3 },
-          testTimeout: 180_000,
-          // Some hooks open the windows for all tests of a file.
-          hookTimeout: 180_000,
-        },
-      },
-    ],
+    projects: projects.map((test) => ({
+      extends: false,
+      ...(test.environment === inDom.environment && { plugins: [react()] }),
+      test,
+    })),
   },
 });
