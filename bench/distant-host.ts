@@ -3,12 +3,11 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../e2e/free-port.ts';
-import { lastOf, openHistory } from '../e2e/long-history.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { PageHost } from '../main/platform/pages/page-host.ts';
 import { must } from '../shared/util/assert.ts';
 import { payloadOf } from '../shared/record/payload.ts';
-import { absentVoters, startPeer } from './local-peer.ts';
+import { absentVoters, inviteLinkOf, prepareHistory, startPeer } from './local-peer.ts';
 
 const ROUND_TRIP_MS = 160;
 
@@ -35,17 +34,6 @@ function delay(from: Socket, to: Socket): void {
   from.on('error', () => from.destroy());
 }
 
-/** Writes the history, and returns its newest text. */
-async function writeHistory(data: string, messages: number): Promise<string> {
-  const store = await openHistory(data, messages);
-  const last = lastOf(messages);
-  const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
-  await store.close();
-  const entry = tail.findLast(({ kind }) => kind === 'message');
-  const newest = payloadOf(must(entry, 'a message').body);
-  return must(newest?.kind === 'text' ? newest.text : null, 'a text');
-}
-
 export async function openDistantHost(options: DistantHostOptions): Promise<DistantHost> {
   const { checkout, data, messages, port } = options;
   const logger = createLogger({ level: 'silent' });
@@ -65,16 +53,12 @@ export async function openDistantHost(options: DistantHostOptions): Promise<Dist
     logger,
   });
   await pages.start({ host: '127.0.0.1', port: pagePort });
-  const newestText = await writeHistory(data, messages);
+  const newest = payloadOf((await prepareHistory(data, messages)).body);
   const ada = await startPeer({ id: 1, data, dial: await absentVoters(), pages: pages.attach });
   return {
-    newestText,
+    newestText: must(newest?.kind === 'text' ? newest.text : null, 'a text'),
     downloaded: () => downloaded,
-    async invite() {
-      const invite = await ada.membership.makeInvite({ until: 0, uses: 1 });
-      if (!invite.ok) throw new Error(invite.error.message);
-      return `${origin}/#${invite.value.link}`;
-    },
+    invite: async () => `${origin}/#${await inviteLinkOf(ada, 1)}`,
     async close() {
       await ada.close();
       await pages.close();

@@ -4,8 +4,8 @@
  */
 import './set-up.ts';
 import { join } from 'node:path';
-import { lastOf, openHistory } from '../e2e/long-history.ts';
-import { absentVoters, startPeer } from './local-peer.ts';
+import { lastOf } from '../e2e/long-history.ts';
+import { absentVoters, inviteLinkOf, prepareHistory, startPeer } from './local-peer.ts';
 import { readBenchOptions } from './options.ts';
 import { scratchFolder } from './scratch.ts';
 
@@ -13,32 +13,22 @@ const { data, messages } = readBenchOptions({ counts: { messages: 1_000_000 }, t
 const scratch = scratchFolder();
 const folder = data ?? join(scratch, 'member');
 const last = lastOf(messages);
-
-const store = await openHistory(folder, messages);
-const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
-const newest = tail.findLast(({ kind }) => kind === 'message')?.id;
-await store.close();
+const newest = await prepareHistory(folder, messages);
 
 const dial = await absentVoters();
 const member = await startPeer({ id: 1, data: folder, dial });
-const invite = await member.membership.makeInvite({ until: 0, uses: 1 });
-if (!invite.ok) throw new Error(invite.error.message);
+const inviteLink = await inviteLinkOf(member, 1);
 
 const begun = performance.now();
 const report = (what: string): void =>
   console.log(`${what.padEnd(50)} ${(performance.now() - begun).toFixed(0)} ms`);
 const loaded = Promise.withResolvers<void>();
 const newcomer = await startPeer(
-  {
-    id: 100,
-    dial,
-    data: join(scratch, 'newcomer'),
-    inviteLink: invite.value.link,
-  },
+  { id: 100, dial, data: join(scratch, 'newcomer'), inviteLink },
   (event) => {
     if (event.kind === 'final' && (event.entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();
     if (event.kind === 'ready') report('connected');
-    if (event.kind === 'pending' && event.message.id === newest)
+    if (event.kind === 'pending' && event.message.id === newest.id)
       report('the newest message is there');
   },
 );

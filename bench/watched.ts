@@ -12,7 +12,7 @@ import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import type { Peer } from '../main/peer/assembly/peer.ts';
 import type { PeerTraceListener } from '../main/peer/runtime/tracer.ts';
 import { drain, percentilesOf, textOf } from './measure.ts';
-import { startPeer } from './local-peer.ts';
+import { inviteLinkOf, startPeer } from './local-peer.ts';
 import { readBenchOptions } from './options.ts';
 import { scratchFolder } from './scratch.ts';
 
@@ -86,8 +86,7 @@ const peer = await startPeer({ data: join(folder, 'data'), id: ID }, (event) => 
     onFinal(event.entries.filter(({ kind }) => kind === 'message').length);
 });
 try {
-  const invite = await peer.membership.makeInvite({ until: 0, uses: 0 });
-  const link = invite.ok ? (invite.value.link ?? '') : '';
+  const link = await inviteLinkOf(peer, 0);
   for (const id of [101, 102]) {
     const other = await cluster.startPeer(id, [], { joinBy: ['--invite', link] });
     await other.statusWhere('a voter', ({ voters }) => voters.includes(id));
