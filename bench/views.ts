@@ -15,7 +15,7 @@ import type { LogStore } from '../main/peer/storage/log-store.ts';
 import type { ExportSource } from '../main/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
 import type { ViewUpdate } from '../main/view/view-messages.ts';
-import { type View, ViewClient } from '../main/view/view-client.ts';
+import { ViewClient, type ViewHandle } from '../main/view/view-client.ts';
 import { NO_VERDICTS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
@@ -41,7 +41,7 @@ function ms(value: number): string {
 
 /** An open view, and the milliseconds from opening until each milestone. */
 interface Opened {
-  readonly view: View;
+  readonly view: ViewHandle;
   readonly rowCount: () => number;
   readonly until: (holds: (change: ViewUpdate) => boolean) => Promise<number>;
 }

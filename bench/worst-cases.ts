@@ -13,6 +13,7 @@ import { Projector } from '../main/view/projector.ts';
 import { must } from '../shared/util/assert.ts';
 import { parseText } from '../shared/markup/parse-text.ts';
 import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.ts';
+import { personKeyFrom } from '../shared/model.ts';
 import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
@@ -76,7 +77,11 @@ const deletedEdits: Case = (size) => {
   const log = story([1], text, ...changes.flat());
   let applied = 0;
   const projector = new Projector(
-    { folder: mkdtempSync(join(root, 'group-')), origin: GROUP, selfPerson: identity.publicKey },
+    {
+      folder: mkdtempSync(join(root, 'group-')),
+      origin: GROUP,
+      selfPerson: personKeyFrom(identity.publicKey),
+    },
     {
       requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));
