@@ -50,7 +50,6 @@ interface Knowledge {
   readonly finalAt: (id: PeerId) => Seq;
 }
 
-/** A received frame and its sender. */
 interface ReceivedFrame {
   readonly from: PeerId;
   readonly message: ProtocolFrame;
@@ -78,7 +77,6 @@ export class ByzantinePeer {
   /** The seq at which this peer last claimed to have forked the group. */
   claimedForkSeq: Seq = 1;
 
-  /** Records a received frame. */
   hear(request: ReceivedFrame): void {
     this.track(request.message);
     if (request.message.kind in REPLY_KINDS) this.#request = request;

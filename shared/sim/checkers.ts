@@ -69,7 +69,6 @@ export class Checkers {
   readonly #removed = new Set<PeerKey>();
   /** Lost data folders, by their owner's key. */
   readonly #lostDisks = new Map<PeerKey, Disk>();
-  /** The key to which each id is bound. */
   readonly #keyById = new Map<PeerId, PeerKey>();
 
   constructor(
@@ -138,7 +137,6 @@ export class Checkers {
     return (this.#keyById.get(id) ?? key) !== key;
   }
 
-  /** Records a message submitted at `host`. */
   onSubmit(host: Host, message: { readonly id: MessageId; readonly body: Uint8Array }): void {
     this.submissions.set(message.id, {
       id: message.id,

@@ -48,7 +48,6 @@ export class Coverage {
   erased = 0;
 }
 
-/** Adds the counters of one run to `sum`. */
 export function addCoverage(sum: Coverage, run: Coverage): void {
   for (const name of Object.keys(sum) as (keyof Coverage)[]) sum[name] += run[name];
 }

@@ -15,7 +15,6 @@ export interface SimDeparture {
 export class SimDepartures {
   readonly #byMessage = new Map<MessageId, SimDeparture>();
 
-  /** Registers the meaning of a message. */
   track(id: MessageId, departure: SimDeparture): void {
     this.#byMessage.set(id, departure);
   }

@@ -43,7 +43,6 @@ export class Disk {
     this.#groupHash = groupHash;
   }
 
-  /** A copy of the data folder. */
   clone(): Disk {
     const copy = new Disk(this.#groupHash);
     copy.promised = this.promised;
@@ -260,7 +259,6 @@ export class DiskQueue {
   readonly #reads: QueuedRead[] = [];
   /** Results of the reads in progress; null while there are none. */
   #answers: readonly Input[] | null = null;
-  /** Number of the last write queued. */
   #lastQueued = 0;
   /** Writes in the transaction under way; 0 while there is none. */
   #inFlight = 0;
@@ -290,7 +288,6 @@ export class DiskQueue {
     return this.#writes.length === 0 && this.#reads.length === 0;
   }
 
-  /** Number of writes in the queue. */
   get length(): number {
     return this.#writes.length;
   }
@@ -310,7 +307,7 @@ export class DiskQueue {
     if (this.waiting) this.#urgent = true;
   }
 
-  /** Starts a transaction with up to `most` of the queued writes. */
+  /** Starts a transaction with up to `writesMax` of the queued writes. */
   begin(writesMax = Infinity): void {
     this.#inFlight = Math.min(writesMax, this.#writes.length);
     this.#urgent = false;
@@ -341,7 +338,6 @@ export class DiskQueue {
     return answers;
   }
 
-  /** Reads are under way. */
   get reading(): boolean {
     return this.#answers !== null;
   }

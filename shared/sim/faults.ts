@@ -32,7 +32,6 @@ interface ArmedTrap {
 
 export class FaultInjector {
   readonly #sim: Simulation;
-  /** Schedules a follow-up operation. */
   readonly #scheduleFollowUp: (operation: Operation) => void;
   #traps: ArmedTrap[] = [];
   /** The first peer to remove another; no other may. Mutual removals are resolved by the records, not by the core. */

@@ -143,7 +143,6 @@ export class Host {
     return this.clockSince + (local - this.clockBase) / this.rate;
   }
 
-  /** The process is running or paused. */
   get running(): boolean {
     return this.state === 'up' || this.state === 'paused';
   }
@@ -158,7 +157,6 @@ export function idsOf(hosts: readonly Host[]): PeerId[] {
   return hosts.map(({ id }) => id);
 }
 
-/** Why a peer was refused. */
 export type RefusalReason =
   | Disconnect['reason']
   | 'ID_IN_USE'

@@ -40,7 +40,6 @@ const NETWORK_BEHAVIOUR = {
   spacingMs: 1,
 } as const;
 
-/** The initial setup of a run. */
 export interface InteractiveSetup {
   readonly seed: number;
   /** Names of the peers, which have the ids 1, 2, 3, … */

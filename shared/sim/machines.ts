@@ -174,7 +174,6 @@ export abstract class SimCluster {
   /** Called for each event of the core, after the checkers have seen it. */
   protected onEvent(_host: Host, _event: CoreEvent): void {}
 
-  /** The random stream of one host. */
   protected randomFor(index: number, _id: PeerId): Random {
     return new Random(Math.imul(this.options.seed, 31) + index * 7_919);
   }
@@ -264,7 +263,6 @@ export abstract class SimCluster {
     host.disk.forkAt(other.disk.voterSetsFrom);
   }
 
-  /** The protocol configuration for a host. */
   protected configOf(_host: Host): ProtocolConfig {
     return this.config;
   }

@@ -66,7 +66,6 @@ export interface NetworkHooks {
   readonly observer?: FrameObserver | undefined;
 }
 
-/** How a connection ends. */
 interface Ending {
   /** All in-flight frames are lost. */
   readonly lossy: boolean;

@@ -22,7 +22,6 @@ export type TrapAction =
   /** A user submits a message at the sender at that moment. */
   | 'submit';
 
-/** One action on the simulated cluster. */
 export type SimAction =
   | { readonly kind: 'submit'; readonly host: number; readonly count: number }
   /** A user submits this text. */

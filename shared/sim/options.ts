@@ -352,7 +352,6 @@ function drawWeights(random: Random): FaultWeights {
   };
 }
 
-/** Formats the options as readable lines. */
 export function describeOptions(options: SimOptions): string {
   const { config, weights, ...rest } = options;
   const lines = [...Object.entries(rest), ...Object.entries(changedFrom(config))];

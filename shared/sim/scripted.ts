@@ -301,7 +301,6 @@ export class ScriptedCluster extends SimCluster {
 
   // ---- time and disks --------------------------------------------------------------------------
 
-  /** Lets `ms` pass. */
   run(ms: number): void {
     const end = this.now + ms;
     while (this.nextAt <= end) this.runNextEvent();

@@ -22,7 +22,6 @@ export interface Frame {
   readonly message: ProtocolFrame;
 }
 
-/** The lines of one script. */
 export class Transcript {
   level: LogLevel = 'roles';
   readonly names = new Map<MessageId, string>();

@@ -11,7 +11,6 @@ import type { Host } from './host.ts';
 import type { SimAction, Operation, TrapAction } from './operations.ts';
 import type { FaultWeights, ByzantineOptions, SimOptions } from './options.ts';
 
-/** Where the operations of a run come from. */
 export interface OperationSource {
   /** Time of the next operation; Infinity after the last. */
   readonly nextAt: () => number;
