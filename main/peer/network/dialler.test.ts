@@ -282,3 +282,13 @@ test('an address where another peer answered gets the long delay', () => {
   vi.advanceTimersByTime(1);
   expect(dialled).toHaveLength(2);
 });
+
+test('the TCP address of a peer is its last once it has no DHT address any more', () => {
+  const made = dialler();
+  made.setPeers([member(2, `h2:1,${formatAddress(dhtAddress(keyOf(2)))}`)]);
+  vi.advanceTimersByTime(0);
+  const { target } = dialled[0] as Dialled;
+  expect(made.isLastAddress(target)).toBe(false);
+  made.setPeers([member(2)]);
+  expect(made.isLastAddress(target)).toBe(true);
+});

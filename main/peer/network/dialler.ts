@@ -204,7 +204,8 @@ export class Dialler {
   isLastAddress(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const isLastRoute = addresses.some(isDhtAddress) || !this.#dhtPeers.has(id);
+    const hasDhtAddress = (this.#dhtPeers.get(id)?.addresses.length ?? 0) > 0;
+    const isLastRoute = addresses.some(isDhtAddress) || !hasDhtAddress;
     return isLastRoute && (attempts + 1) % addresses.length === 0;
   }
 
