@@ -47,6 +47,9 @@ interface DialState {
   timer: Timer | null;
 }
 
+/** Either state may have no addresses. */
+type PeerDialStates = readonly [tcp: DialState, dht: DialState];
+
 export interface DiallerOwner {
   /** Whether this peer needs no dialling now: it is connected without a relay, or a liveness check is redialling it. */
   readonly isConnectedOrRedialling: (id: PeerId) => boolean;
@@ -59,15 +62,9 @@ export interface DiallerOwner {
 export class Dialler {
   readonly #owner: DiallerOwner;
   readonly #overrides: ReadonlyMap<PeerId, readonly Address[]>;
-  readonly #peers = new Map<PeerId, DialState>();
-  /**
-   * The DHT addresses of the same peers. They are dialled in parallel with TCP, whose attempts may take long to time
-   * out.
-   */
-  readonly #dhtPeers = new Map<PeerId, DialState>();
+  /** The listed peers. Their DHT addresses are dialled in parallel with TCP, whose attempts may take long to time out. */
+  readonly #peers = new Map<PeerId, PeerDialStates>();
   readonly #seeds = new Map<string, DialState>();
-  /** The peers to dial, including those without an address. */
-  #listed: ReadonlySet<PeerId> = new Set();
   #running = false;
 
   /** `overrides`: addresses to dial instead of those that a peer advertises. */
@@ -90,33 +87,25 @@ export class Dialler {
   /** Replaces the list of peers to dial. Those that stay keep their backoff. */
   setPeers(members: readonly PeerInfo[]): void {
     const listed = new Set(members.map((member) => member.id));
-    this.#listed = listed;
-    for (const states of [this.#peers, this.#dhtPeers]) {
-      for (const [id, state] of states) {
-        if (listed.has(id)) continue;
-        cancelTimer(state);
-        states.delete(id);
-      }
+    for (const [id, states] of this.#peers) {
+      if (listed.has(id)) continue;
+      for (const state of states) cancelTimer(state);
+      this.#peers.delete(id);
     }
     for (const { id, address } of members) {
       const addresses = this.#addressesOf(id, parseAddressList(address));
       const tcpAddresses = addresses.filter((address) => !isDhtAddress(address));
-      this.#setPeer(this.#peers, id, tcpAddresses);
-      this.#setPeer(this.#dhtPeers, id, addresses.filter(isDhtAddress));
+      const [tcp, dht] = this.#peers.get(id) ?? [newDialState(id), newDialState(id)];
+      this.#peers.set(id, [tcp, dht]);
+      this.#setAddresses(tcp, tcpAddresses);
+      this.#setAddresses(dht, addresses.filter(isDhtAddress));
     }
   }
 
-  #setPeer(states: Map<PeerId, DialState>, id: PeerId, addresses: readonly Address[]): void {
-    const state = states.get(id);
-    if (state === undefined && addresses.length === 0) return;
-    if (state === undefined) {
-      const added = newDialState(id, addresses, false);
-      states.set(id, added);
-      this.#schedule(added);
-    } else if (!sameAddresses(state.addresses, addresses)) {
-      state.addresses = addresses;
-      this.#restart(state);
-    }
+  #setAddresses(state: DialState, addresses: readonly Address[]): void {
+    if (sameAddresses(state.addresses, addresses)) return;
+    state.addresses = addresses;
+    this.#restart(state);
   }
 
   #restart(state: DialState): void {
@@ -128,10 +117,7 @@ export class Dialler {
 
   /** These peers are up or needed: cancels their long backoff, and resets how long they count as offline. */
   resetBackoff(ids: readonly PeerId[]): void {
-    for (const id of ids) {
-      this.#resetBackoff(this.#peers.get(id));
-      this.#resetBackoff(this.#dhtPeers.get(id));
-    }
+    for (const state of ids.flatMap((id) => this.#statesOf(id))) this.#resetBackoff(state);
   }
 
   /** {@link resetBackoff} for all peers and seeds. */
@@ -139,8 +125,7 @@ export class Dialler {
     for (const state of this.#states()) this.#resetBackoff(state);
   }
 
-  #resetBackoff(state: DialState | undefined): void {
-    if (state === undefined) return;
+  #resetBackoff(state: DialState): void {
     state.awayMs = 0;
     if (state.isInLongBackoff) this.#restart(state);
   }
@@ -155,7 +140,7 @@ export class Dialler {
       return;
     }
     const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);
-    const state = newDialState(null, addresses, true);
+    const state = { ...newDialState(null), addresses, seed: true };
     this.#seeds.set(name, state);
     this.#schedule(state);
   }
@@ -204,7 +189,7 @@ export class Dialler {
   isLastAddress(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const hasDhtAddress = (this.#dhtPeers.get(id)?.addresses.length ?? 0) > 0;
+    const hasDhtAddress = this.#statesOf(id).some((state) => state.addresses.some(isDhtAddress));
     const isLastRoute = addresses.some(isDhtAddress) || !hasDhtAddress;
     return isLastRoute && (attempts + 1) % addresses.length === 0;
   }
@@ -218,9 +203,13 @@ export class Dialler {
     return this.#overrides.get(id) ?? advertised;
   }
 
+  /** Empty unless the peer is listed. */
+  #statesOf(id: PeerId): readonly DialState[] {
+    return this.#peers.get(id) ?? [];
+  }
+
   *#states(): Iterable<DialState> {
-    yield* this.#peers.values();
-    yield* this.#dhtPeers.values();
+    for (const states of this.#peers.values()) yield* states;
     yield* this.#seeds.values();
   }
 
@@ -243,8 +232,8 @@ export class Dialler {
   /** The backoff for an offline peer grows with its offline time, and with the number of offline peers. */
   #offlineDelayMs(state: DialState): number {
     // A joining peer has no members that would dial it, so it keeps dialling often.
-    if (this.#listed.size === 0) return 0;
-    const offlineCount = [...this.#listed].filter(
+    if (this.#peers.size === 0) return 0;
+    const offlineCount = [...this.#peers.keys()].filter(
       (id) => !this.#owner.isConnectedOrRedialling(id),
     ).length;
     const longest = Math.min(
@@ -258,10 +247,9 @@ export class Dialler {
     state: DialState,
     waitMs = state.addresses.some(isDhtAddress) ? REDIAL_INDIRECT_FIRST_MS : 0,
   ): void {
-    if (!this.#running || state.busy || state.timer !== null) return;
+    if (!this.#running || state.busy || state.timer !== null || !hasAddresses(state)) return;
     // An attempt may end after its peer was taken off the list.
-    const id = state.id as PeerId;
-    if (!state.seed && this.#peers.get(id) !== state && this.#dhtPeers.get(id) !== state) return;
+    if (!state.seed && !this.#statesOf(state.id as PeerId).includes(state)) return;
     state.timer = setTimeout(() => {
       cancelTimer(state);
       this.#dial(state);
@@ -273,7 +261,7 @@ export class Dialler {
     if (address === undefined) return;
     const { id, seed } = state;
     if (id !== null) {
-      const isListedSeed = seed && (this.#peers.has(id) || this.#dhtPeers.has(id));
+      const isListedSeed = seed && this.#statesOf(id).some(hasAddresses);
       if (isListedSeed || this.#owner.isConnectedOrRedialling(id)) return;
     }
     state.busy = true;
@@ -281,17 +269,21 @@ export class Dialler {
   }
 }
 
-function newDialState(id: PeerId | null, addresses: readonly Address[], seed: boolean): DialState {
+function newDialState(id: PeerId | null): DialState {
   return {
     id,
-    seed,
-    addresses,
+    seed: false,
+    addresses: [],
     attempts: 0,
     awayMs: 0,
     isInLongBackoff: false,
     busy: false,
     timer: null,
   };
+}
+
+function hasAddresses({ addresses }: DialState): boolean {
+  return addresses.length > 0;
 }
 
 function cancelTimer(state: DialState): void {
