@@ -4,7 +4,7 @@
  * The connection authenticates the other side; its owner authorises it, and chooses between two connections of one
  * pair. An error here closes only this connection.
  */
-import { runtime, type Timer } from '#platform/runtime';
+import { runtime } from '#platform/runtime';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
 import type { Features } from '../../../../shared/model.ts';
 import {
@@ -139,7 +139,7 @@ export class Connection {
   readonly #reader: FrameReader;
   readonly #writer: FrameWriter;
   #state: ConnectionState = 'knock';
-  #timer: Timer | null = null;
+  readonly #handshakeTimer = setTimeout(() => this.destroy('no answer'), HANDSHAKE_MS);
   #keys: readonly Uint8Array[] = [];
   #firstEntryHash: Uint8Array | null = null;
   #knock: Uint8Array | null = null;
@@ -181,7 +181,6 @@ export class Connection {
     this.#stream.on('close', () => this.#finish({ why: 'closed' }));
     // The acceptor's first frame may be a long REFUSE.
     if (side === 'dialler') this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
-    this.#setTimer(HANDSHAKE_MS);
     void owner.keys(side).then((keys) => {
       if (this.#isEnded()) return;
       this.#keys = keys;
@@ -277,7 +276,7 @@ export class Connection {
     this.#state = 'up';
     this.#reader.open();
     if (hasFeature(this.features, FEATURE.padding)) this.#writer.pad();
-    this.#setTimer(null);
+    clearTimeout(this.#handshakeTimer);
   }
 
   /** The features that the other side has announced. */
@@ -359,11 +358,6 @@ export class Connection {
 
   #isEnded(): boolean {
     return this.#state === 'closed';
-  }
-
-  #setTimer(ms: number | null): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = ms === null ? null : setTimeout(() => this.destroy('no answer'), ms);
   }
 
   #receive(payload: Uint8Array): void {
@@ -509,7 +503,7 @@ export class Connection {
     if (this.#isEnded()) return;
     const stage = this.#state;
     this.#state = 'closed';
-    this.#setTimer(null);
+    clearTimeout(this.#handshakeTimer);
     this.#pings.end();
     this.#reader.end();
     const ending: ConnectionEnd = {
