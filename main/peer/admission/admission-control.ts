@@ -22,7 +22,6 @@ import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
-import { verifySignature } from '../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import { type Credentials, verifyInviteChain } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
@@ -204,7 +203,7 @@ export class AdmissionControl {
   /** Verifies that the chain ends at `device`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
   #isValidChainTo(device: PeerKey, inviteChain: readonly Admission[]): boolean {
     const start = inviteChain[0]?.invite.maker;
-    return start !== undefined && verifyInviteChain(start, inviteChain, device, verifySignature);
+    return start !== undefined && verifyInviteChain(start, inviteChain, device);
   }
 
   /**

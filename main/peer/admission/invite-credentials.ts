@@ -92,7 +92,7 @@ export class InviteCredentials {
   isMemberBySignatures({ credentials, groupId, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
       return false;
-    return verifyMemberCredentials(credentials, groupId, peer.key, verifySignature);
+    return verifyMemberCredentials(credentials, groupId, peer.key);
   }
 
   /** A join code names no group. An invite names the group id at its creation, and the group may have forked since. */

@@ -12,7 +12,6 @@ import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
-import { verifySignature } from '../../keys/identity.ts';
 import { admissionFor, type ParsedInviteLink } from '../../keys/invite.ts';
 import {
   decodeCredentials,
@@ -259,6 +258,6 @@ export function groupOfWelcome(
   const decoded = welcome === null ? null : decodeCredentials(welcome.credentials);
   if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(groupId, expectedId))
     return null;
-  const isMember = verifyMemberCredentials(decoded.value, expectedId, sender.key, verifySignature);
+  const isMember = verifyMemberCredentials(decoded.value, expectedId, sender.key);
   return isMember ? groupOf(decoded.value.roots) : null;
 }

@@ -11,13 +11,13 @@ import { readMessages, writeMessages } from '../../../../shared/protocol/wire/en
 import {
   type Admission,
   readAdmission,
-  type Verify,
   verifyAdmission,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';
+import { verifySignature } from '../../keys/identity.ts';
 
 export type Credentials =
   | {
@@ -107,10 +107,9 @@ export function verifyMemberCredentials(
   { roots, inviteChain }: Extract<Credentials, { kind: 'member' }>,
   groupId: Uint8Array,
   who: PeerKey,
-  verify: Verify,
 ): boolean {
   if (!bytesEqual(groupOf(roots).id, groupId)) return false;
-  return verifyInviteChain(roots.founder, inviteChain, who, verify);
+  return verifyInviteChain(roots.founder, inviteChain, who);
 }
 
 /**
@@ -121,13 +120,12 @@ export function verifyInviteChain(
   start: PeerKey,
   inviteChain: readonly Admission[],
   who: PeerKey,
-  verify: Verify,
 ): boolean {
   const from = inviteChain.findLastIndex(({ invite }) => invite.maker === start);
   if (from < 0) return who === start;
   let lastVerified = start;
   for (const admission of inviteChain.slice(from)) {
-    if (admission.invite.maker !== lastVerified || !verifyAdmission(admission, verify))
+    if (admission.invite.maker !== lastVerified || !verifyAdmission(admission, verifySignature))
       return false;
     lastVerified = admission.joiner;
   }
