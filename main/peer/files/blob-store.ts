@@ -7,9 +7,9 @@
  */
 import { crypto } from '#platform/crypto';
 import { files, type TemporaryCopies } from '#platform/files';
-import { runtime, type Timer } from '#platform/runtime';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
+import { Timeouts } from '../../util/clock.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import { sha256 } from '../keys/identity.ts';
 import { FileImport } from './import.ts';
@@ -32,7 +32,7 @@ const PARTIAL_SUFFIX = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */
 const BLOB_FILE_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
-/** Delay before a failed removal is retried. */
+/** Delay before a failed removal is retried. On Windows it fails while another program has the file open. */
 const RETRY_MS = 60_000;
 
 /** A complete or partial blob. */
@@ -65,9 +65,7 @@ export class BlobStore {
   readonly #blobs = new Map<string, StoredBlob>();
   /** Serialises the operations on each blob, so that a write never overlaps a removal. */
   readonly #queues = new Map<string, Promise<unknown>>();
-  /** Blobs whose removal failed, as it does on Windows while another program has them open. */
-  readonly #failedRemovals = new Set<string>();
-  #retryTimer: Timer | null = null;
+  readonly #retries = new Timeouts();
 
   private constructor(folder: string, listener: BlobStoreListener) {
     this.#folder = folder;
@@ -409,26 +407,18 @@ export class BlobStore {
     const areRemoved = await Promise.all(
       [path, path + COMPLETE_SUFFIX, path + PARTIAL_SUFFIX].map(tryRemove),
     );
-    if (areRemoved.every(Boolean)) this.#failedRemovals.delete(digest);
-    else this.#failedRemovals.add(digest);
-    if (this.#failedRemovals.size > 0)
-      this.#retryTimer ??= runtime.unref(setTimeout(() => this.#retryRemovals(), RETRY_MS));
-  }
-
-  #retryRemovals(): void {
-    this.#retryTimer = null;
-    for (const digest of this.#failedRemovals) {
+    if (areRemoved.every(Boolean)) return;
+    this.#retries.after(RETRY_MS, () => {
       void this.#enqueue(digest, async () => {
         // The same file may have been stored again meanwhile.
-        if (this.#blobs.has(digest)) this.#failedRemovals.delete(digest);
-        else await this.#removeFiles(digest);
+        if (!this.#blobs.has(digest)) await this.#removeFiles(digest);
       });
-    }
+    });
   }
 
   /** Stops retrying removals. */
   close(): void {
-    if (this.#retryTimer !== null) clearTimeout(this.#retryTimer);
+    this.#retries.close();
   }
 
   #pathOf(digest: string): string {
