@@ -2,8 +2,7 @@
  * Decides which files to download, and accounts for them against the quota. A download reserves its full size only once
  * a peer has sent its manifest, because any member can write a record for a file that does not exist.
  */
-import type { Timer } from '#platform/runtime';
-import { wallNow } from '../../util/clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import type { BlobStore, BlobWriteResult } from './blob-store.ts';
 import type { DiskQuota } from './disk-quota.ts';
 import type { DownloadPreferences } from './download-preferences.ts';
@@ -34,7 +33,7 @@ export class DownloadQueue {
   readonly #admitted = new Map<string, number>();
   /** Files that were missing at startup and are not being downloaded yet, newest last. */
   #backlog: string[] = [];
-  #findTimer: Timer | null = null;
+  readonly #findAlarm = new Alarm(() => this.#findMissing());
   #isClosed = false;
 
   constructor(deps: DownloadQueueDeps) {
@@ -64,7 +63,7 @@ export class DownloadQueue {
 
   close(): void {
     this.#isClosed = true;
-    if (this.#findTimer !== null) clearInterval(this.#findTimer);
+    this.#findAlarm.clear();
   }
 
   /** Updates a file's share of the quota. */
@@ -141,7 +140,7 @@ export class DownloadQueue {
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
     if (isNew || file.isDownloadRequested || exchange.fitsOneFindRound)
       void this.#findIfRoom(digest);
-    this.#findTimer ??= setInterval(() => this.#findMissing(), FIND_MS);
+    this.#findAlarm.within(FIND_MS);
   }
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
@@ -203,9 +202,7 @@ export class DownloadQueue {
     this.#fetchBacklog();
     const round = exchange.nextFindRound();
     for (const digest of round) void this.#findIfRoom(digest);
-    if (round.length > 0 || this.#findTimer === null) return;
-    clearInterval(this.#findTimer);
-    this.#findTimer = null;
+    if (round.length > 0) this.#findAlarm.within(FIND_MS);
   }
 
   /** On a full disk the download stops until the file is requested again. */
