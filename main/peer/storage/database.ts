@@ -145,8 +145,7 @@ export class LogDatabase {
     if (key !== null || needs_wal !== 0) {
       const failure = this.#commit(() => {
         for (const packed of writes) this.apply(packed);
-        this.#db.exec('UPDATE state SET journal_key = NULL, needs_wal = 0');
-        this.#state.journal_key = null;
+        this.#updateState({ journal_key: null, needs_wal: 0 });
         if (stale !== null) this.markStale(stale);
       });
       if (failure !== null) return err(failure);
@@ -256,39 +255,25 @@ export class LogDatabase {
 
   /** Records why the folder may lack acknowledged writes; null clears it. Inside {@link transaction} only. */
   markStale(stale: Staleness | null): void {
-    this.#state.stale = stale;
-    this.#db.prepare('UPDATE state SET stale = ?').run(stale);
+    this.#updateState({ stale });
   }
 
   /** Replaces the folder's metadata; inside {@link transaction} only. */
   saveMetadata(metadata: FolderMetadata): void {
-    const state = this.#state;
+    const { identity_seed: oldKey } = this.#state;
     // A new key begins its own chain of records.
-    if (state.identity_seed !== null && !bytesEqual(state.identity_seed, metadata.privateKey))
-      state.last_own = null;
-    state.self_id = metadata.selfId;
-    state.identity_seed = new Uint8Array(metadata.privateKey);
-    // The row's checksum must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
-    state.name = decodeUtf8(encodeUtf8(metadata.name));
-    state.host = decodeUtf8(encodeUtf8(metadata.host));
-    state.port = metadata.port;
-    state.anywhere = Number(metadata.usesNatTraversal);
-    state.created_at = metadata.createdAt;
-    this.markStale(metadata.stale ?? null);
-    this.#db
-      .prepare(
-        `UPDATE state SET self_id = ?, identity_seed = ?, name = ?, host = ?, port = ?,
-         anywhere = ?, created_at = ?`,
-      )
-      .run(
-        state.self_id,
-        state.identity_seed,
-        state.name,
-        state.host,
-        state.port,
-        state.anywhere,
-        state.created_at,
-      );
+    if (oldKey !== null && !bytesEqual(oldKey, metadata.privateKey)) this.#state.last_own = null;
+    this.#updateState({
+      self_id: metadata.selfId,
+      identity_seed: new Uint8Array(metadata.privateKey),
+      // The row's checksum must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
+      name: decodeUtf8(encodeUtf8(metadata.name)),
+      host: decodeUtf8(encodeUtf8(metadata.host)),
+      port: metadata.port,
+      anywhere: Number(metadata.usesNatTraversal),
+      created_at: metadata.createdAt,
+      stale: metadata.stale ?? null,
+    });
   }
 
   /**
@@ -296,15 +281,21 @@ export class LogDatabase {
    * longer final.
    */
   saveGroup(group: StoredGroup, keep: Seq | null = null): void {
-    const state = this.#state;
-    state.mark = keep ?? state.mark;
-    state.group_id = new Uint8Array(group.id);
-    state.group_roots = new Uint8Array(group.roots);
-    state.credentials = new Uint8Array(group.credentials);
-    this.#db
-      .prepare('UPDATE state SET mark = ?, group_id = ?, group_roots = ?, credentials = ?')
-      .run(state.mark, state.group_id, state.group_roots, state.credentials);
-    this.#eraser = new Eraser(this.#db, state.group_id, this.#pending);
+    const id = new Uint8Array(group.id);
+    this.#updateState({
+      mark: keep ?? this.#state.mark,
+      group_id: id,
+      group_roots: new Uint8Array(group.roots),
+      credentials: new Uint8Array(group.credentials),
+    });
+    this.#eraser = new Eraser(this.#db, id, this.#pending);
+  }
+
+  /** Sets columns of the state row, on disk and in the copy from which the commit computes the checksum. */
+  #updateState(columns: Partial<StateRow>): void {
+    Object.assign(this.#state, columns);
+    const assignments = Object.keys(columns).map((name) => `${name} = @${name}`);
+    this.#db.prepare(`UPDATE state SET ${assignments.join()}`).run(columns);
   }
 
   /** Returns those of the packed ids that are in the log, packed. */
