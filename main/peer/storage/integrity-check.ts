@@ -4,19 +4,17 @@
  * none. A value of the wrong type may also throw (see `readingError` in storage-errors.ts).
  */
 import type { SqlDatabase } from '#platform/sql';
-import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { bytesEqual, compareEpochs } from '../../../shared/protocol/types.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { decodeRoots, groupOf } from '../keys/group-id.ts';
-import { sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import { ENTRY_KINDS, isValidLogRow, LOG_COLUMNS, type LogRow } from './log-row.ts';
 import { IS_ACT } from './migrations/0006-indexes.ts';
 import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
-import { loadKnown, loadLastSeq, loadPending } from './stored-state.ts';
+import { loadChainPoint, loadKnown, loadLastSeq, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
 
 /** Entries at the end of the log whose hash chain is verified at opening. */
@@ -63,14 +61,9 @@ function checkState(db: SqlDatabase): string | null {
   if (state.self_id !== null && state.identity_seed?.length !== 32) {
     return 'the identity key is unreadable';
   }
-  const epoch = db
-    .prepare('SELECT epoch_number, epoch_leader FROM log WHERE seq = ?')
-    .raw()
-    .get(end) as [number, number] | undefined;
-  if (epoch === undefined) return null;
-  const isAbovePromise =
-    epoch[0] > state.promised_number ||
-    (epoch[0] === state.promised_number && epoch[1] > state.promised_leader);
+  const last = loadChainPoint(db, end);
+  const promised = { number: state.promised_number, leader: state.promised_leader };
+  const isAbovePromise = last !== null && compareEpochs(last.position.epoch, promised) > 0;
   return isAbovePromise ? 'the promise is below the last entry' : null;
 }
 
@@ -114,9 +107,10 @@ function checkTail(db: SqlDatabase): string | null {
  * every hash must follow from the previous one.
  */
 export function checkChain(db: SqlDatabase, from: number, to: number): string | null {
-  const before = chainStateBefore(db, from);
+  const before = loadChainPoint(db, from - 1);
   if (before === null) return `entry ${from - 1} is missing`;
-  let { hash, number, leader } = before;
+  let { hash } = before;
+  let { number, leader } = before.position.epoch;
   let seq = from - 1;
   const rows = db
     .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`)
@@ -158,21 +152,6 @@ function checkIndexes(db: SqlDatabase, from: number, to: number): string | null 
     .pluck()
     .get(from, to) as number | undefined;
   return unindexedSeq === undefined ? null : `entry ${unindexedSeq} is missing in an index`;
-}
-
-function chainStateBefore(
-  db: SqlDatabase,
-  seq: number,
-): { hash: Uint8Array; number: number; leader: number } | null {
-  if (seq === 1) {
-    const groupId = db.prepare('SELECT group_id FROM state').pluck().get() as Uint8Array | null;
-    return groupId === null ? null : { hash: groupHash(sha256, groupId), number: 0, leader: 0 };
-  }
-  const row = db
-    .prepare('SELECT hash, epoch_number, epoch_leader FROM log WHERE seq = ?')
-    .raw()
-    .get(seq - 1) as [Uint8Array, number, number] | undefined;
-  return row === undefined ? null : { hash: row[0], number: row[1], leader: row[2] };
 }
 
 function followsFrom(previous: Uint8Array, row: LogRow): boolean {

@@ -4,7 +4,12 @@
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { DurableState, KnownPeer } from '../../../shared/protocol/ready.ts';
-import type { Message, PeerKey, VoterSet } from '../../../shared/protocol/types.ts';
+import {
+  type Message,
+  type PeerKey,
+  POSITION_ZERO,
+  type VoterSet,
+} from '../../../shared/protocol/types.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -39,6 +44,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
     credentials: plainCopy(must(state.credentials, 'state.credentials is set')),
   };
   const first = firstOfTail(db, state.mark, limits);
+  const tailPrev = must(loadChainPoint(db, first - 1), 'the entry before the tail is stored');
   return {
     metadata,
     group,
@@ -46,7 +52,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
       promised: { number: state.promised_number, leader: state.promised_leader },
       commitIndex: state.mark,
       tail: packTail(db, first),
-      tailPrev: entryBeforeTail(db, first, group),
+      tailPrev: { ...tailPrev, hash: plainCopy(tailPrev.hash) },
       voterSets: lastVoterSets(db),
       pending: loadPending(db),
       lastOwn: state.last_own === null ? null : messageIdOf(state.last_own),
@@ -93,20 +99,19 @@ function packTail(db: SqlDatabase, first: number): Uint8Array {
   return w.take();
 }
 
-function entryBeforeTail(
-  db: SqlDatabase,
-  first: number,
-  group: StoredGroup,
-): DurableState['tailPrev'] {
-  if (first === 1) {
-    const position = { epoch: { number: 0, leader: 0 }, seq: 0 };
-    return { position, hash: new Uint8Array(groupHash(sha256, group.id)) };
+/** The position and chain hash of an entry; for seq 0, those that precede the first entry. Null if the entry or the group is missing. */
+export function loadChainPoint(db: SqlDatabase, seq: number): DurableState['tailPrev'] | null {
+  if (seq === 0) {
+    const groupId = db.prepare('SELECT group_id FROM state').pluck().get() as Uint8Array | null;
+    return groupId === null ? null : { position: POSITION_ZERO, hash: groupHash(sha256, groupId) };
   }
-  const [number, leader, hash] = db
+  const row = db
     .prepare('SELECT epoch_number, epoch_leader, hash FROM log WHERE seq = ?')
     .raw()
-    .get(first - 1) as [number, number, Uint8Array];
-  return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plainCopy(hash) };
+    .get(seq) as [number, number, Uint8Array] | undefined;
+  if (row === undefined) return null;
+  const [number, leader, hash] = row;
+  return { position: { epoch: { number, leader }, seq }, hash };
 }
 
 function lastVoterSets(db: SqlDatabase): VoterSet[] {
