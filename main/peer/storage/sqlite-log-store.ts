@@ -6,8 +6,9 @@ import { type StoragePort, workers } from '#platform/workers';
 import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { Alarm } from '../../util/clock.ts';
@@ -122,12 +123,8 @@ class SqliteLogStore implements LogStore {
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
     const packed = packIds(ids);
     const found = await this.#request((token) => ({ kind: 'find-ids', token, ids: packed }));
-    const foundIds: MessageId[] = [];
-    for (let at = 0; at < found.length; at += UUID_BYTES) {
-      const id = readUuid(found, at);
-      if (id !== null) foundIds.push(id);
-    }
-    return foundIds;
+    const r = new ByteReader(found);
+    return Array.from({ length: found.length / UUID_BYTES }, () => r.uuid());
   }
 
   async readEntries(range: EntryRange): Promise<readonly Entry[]> {
