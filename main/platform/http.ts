@@ -1,5 +1,4 @@
 /** `httpRequest` on `node:http` and `node:https`. */
-import { lookup } from 'node:dns/promises';
 import { Agent, type IncomingMessage, request as plainRequest } from 'node:http';
 import { Agent as SecureAgent, request as secureRequest } from 'node:https';
 import type { HttpOutcome, HttpRequest } from '../peer/platform/http.ts';
@@ -16,9 +15,7 @@ export function httpRequest(request: HttpRequest): Promise<HttpOutcome> {
 async function send(request: HttpRequest): Promise<HttpOutcome> {
   const { body, headers, isPublicOnly, method, onData, responseBytesMax, signal } = request;
   const url = new URL(request.url);
-  const addresses = isPublicOnly
-    ? await publicAddressesOf(url, (host) => lookup(host, { all: true }), 'https:')
-    : undefined;
+  const addresses = isPublicOnly ? await publicAddressesOf(url, 'https:') : undefined;
   if (addresses === null) return 'forbidden';
   const options = {
     headers,

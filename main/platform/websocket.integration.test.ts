@@ -38,7 +38,7 @@ test('each address of a distant host gets time for a handshake', () => {
 
 test('a host passes the SSRF guard only if all its addresses are public', async () => {
   const [open, local] = ['2600::1', '::1'].map((address) => ({ address, family: 6 }));
-  const check = (url, found) => publicAddressesOf(new URL(url), async () => found);
+  const check = (url, found) => publicAddressesOf(new URL(url), 'wss:', async () => found);
   expect(await check('wss://relay.test', [open])).toEqual([open]);
   expect(await check('wss://relay.test', [open, local])).toBeNull();
   expect(await check('wss://relay.test', [])).toBeNull();

@@ -22,8 +22,6 @@ const CLOSE_MS = 1_000;
 // By default Node abandons each of a host's addresses except the last after 250 ms, less than a round trip to a distant relay.
 setDefaultAutoSelectFamilyAttemptTimeout(2_000);
 
-type Resolve = (host: string) => Promise<LookupAddress[]>;
-
 export const webSockets: WebSockets = {
   hasKeepalive: true,
   connect: (url, options, listener) => new NodeWebSocket(url, options, listener),
@@ -32,8 +30,8 @@ export const webSockets: WebSockets = {
 /** The addresses of the URL's host, or null if the SSRF guard refuses it. */
 export async function publicAddressesOf(
   { hostname, protocol }: URL,
-  resolve: Resolve,
-  secureProtocol = 'wss:',
+  secureProtocol: 'https:' | 'wss:',
+  resolve = (host: string): Promise<LookupAddress[]> => lookup(host, { all: true }),
 ): Promise<LookupAddress[] | null> {
   if (protocol !== secureProtocol) return null;
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
@@ -86,9 +84,7 @@ class NodeWebSocket implements WebSocketClient {
   async #connect(text: string, { isPublicOnly, messageBytesMax }: WebSocketOptions): Promise<void> {
     const { WebSocket: Client } = await import('ws');
     const url = new URL(text);
-    const addresses = isPublicOnly
-      ? await publicAddressesOf(url, (host) => lookup(host, { all: true }))
-      : undefined;
+    const addresses = isPublicOnly ? await publicAddressesOf(url, 'wss:') : undefined;
     if (addresses === null) this.#end('forbidden');
     if (addresses === null || this.#isClosed) return;
     const socket = new Client(url, {

@@ -1,5 +1,4 @@
 /** Sends Web Push requests. The endpoint URLs come from other members, so only known push services are contacted. */
-import { lookup } from 'node:dns/promises';
 import { request as httpRequest, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { classifyPushEndpoint } from '../../../shared/push/services.ts';
@@ -9,8 +8,7 @@ import {
   type PushStatus,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
-import { isPublicIpAddress } from '../ssrf-guard.ts';
-import { pinnedLookup } from '../websocket.ts';
+import { pinnedLookup, publicAddressesOf } from '../websocket.ts';
 
 const TIMEOUT_MS = 15_000;
 
@@ -41,10 +39,9 @@ async function postIfAllowed(push: SealedPush, setting: string): Promise<Answer>
   const verdict = classifyPushEndpoint(url, setting);
   if (verdict === 'forbidden') return { status: verdict };
   if (verdict === 'own') return post(url, push, {});
-  const addresses = await lookup(url.hostname, { all: true });
+  const addresses = await publicAddressesOf(url, 'https:');
   // Report `unreachable` rather than `forbidden`: behind a captive portal, DNS temporarily returns a private address.
-  if (addresses.length === 0 || !addresses.every(({ address }) => isPublicIpAddress(address)))
-    return { status: 'unreachable' };
+  if (addresses === null) return { status: 'unreachable' };
   return post(url, push, { lookup: pinnedLookup(addresses) });
 }
 
