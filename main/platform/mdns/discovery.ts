@@ -59,10 +59,8 @@ export class MdnsDiscovery implements LocalDiscovery {
   readonly #socket: MulticastSocket;
   readonly #members = new MemberBeacons();
   readonly #queryLimiter = new SourceRateLimiter(QUERIES_PER_SECOND);
-  /** The groups that this machine announces, by id. */
-  readonly #announced = new Map<string, GroupAnnouncement>();
-  /** Closes the invite-request listener of each announced group. */
-  readonly #listeners = new Map<string, () => Promise<void>>();
+  /** The groups that this machine announces, by id, each with the transport that takes its invite requests. */
+  readonly #announced = new Map<string, { group: GroupAnnouncement; transport: TlsTransport }>();
   /** The groups that other hosts announce. */
   readonly #discovered = new Map<string, VisibleGroup & { readonly at: number }>();
   #timer: NodeJS.Timeout | undefined;
@@ -118,13 +116,8 @@ export class MdnsDiscovery implements LocalDiscovery {
     if (!listening.ok) throw listening.error;
     const id = hexOf(secureRandomBytes(8));
     const { port } = listening.value;
-    this.#announced.set(id, {
-      kind: 'group',
-      id,
-      name: truncateToBytes(name, NAME_BYTES_MAX),
-      port,
-    });
-    this.#listeners.set(id, () => transport.close());
+    const group = { kind: 'group', id, name: truncateToBytes(name, NAME_BYTES_MAX), port } as const;
+    this.#announced.set(id, { group, transport });
     this.#scheduleQuery();
     return () => this.#hide(id);
   }
@@ -137,8 +130,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   }
 
   #hide(id: string): void {
-    void this.#listeners.get(id)?.();
-    this.#listeners.delete(id);
+    void this.#announced.get(id)?.transport.close();
     if (this.#announced.delete(id))
       this.#socket.send(() => encodeDiscoveryMessage({ kind: 'goodbye', id }));
   }
@@ -159,7 +151,7 @@ export class MdnsDiscovery implements LocalDiscovery {
       this.#socket.send(() =>
         encodeDiscoveryMessage({ kind: 'question', number: this.#members.ask() }),
       );
-      for (const group of this.#announced.values())
+      for (const { group } of this.#announced.values())
         this.#socket.send(() => encodeDiscoveryMessage(group));
       this.#scheduleQuery(Math.min(Math.max(3 * waitMs, REPEAT_MS), REPEAT_MS_MAX));
     }, waitMs);
@@ -185,7 +177,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   #onQuery(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasSentNonce(number);
     if (isOwn || !this.#queryLimiter.tryTake(from)) return;
-    for (const group of this.#announced.values())
+    for (const { group } of this.#announced.values())
       this.#socket.send(() => encodeDiscoveryMessage(group), from);
     if (number !== null) this.#answer(number, from);
   }
