@@ -1,7 +1,7 @@
 /** The refusals with which a member answers a peer that it does not admit. */
 import { BROWSER_POLICY } from '../../../shared/record/record-types.ts';
 import type { AdmissionProblem } from '../../../shared/record/roster/roster.ts';
-import type { Refusal, ConnectionRefusalCode } from '../network/connections.ts';
+import type { Refusal } from '../network/connections.ts';
 
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
@@ -25,9 +25,7 @@ export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
 }
 
 /** The refusal for each reason why the roster rejects an admission. */
-export const REFUSALS: Readonly<
-  Record<AdmissionProblem, { code: ConnectionRefusalCode; message: string }>
-> = {
+export const REFUSALS: Readonly<Record<AdmissionProblem, Refusal>> = {
   invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
   'inviter-removed': {
     code: 'NOT_INVITED',

@@ -38,14 +38,11 @@ export interface Channel<Stream extends ByteStream = ByteStream> {
 }
 
 export interface DialFailure {
-  readonly kind: /** Nothing listens there. */
-    | 'refused'
-    /** The remote end accepted, and closed before the channel was encrypted. */
-    | 'cut'
-    /** Another kind of program listens there. */
-    | 'foreign'
-    /** A timeout, or no route. */
-    | 'silent';
+  /**
+   * `refused`: nothing listens there. `cut`: the remote end accepted, and closed before the channel was encrypted. `foreign`: another
+   * kind of program listens there. `silent`: a timeout, or no route.
+   */
+  readonly kind: 'refused' | 'cut' | 'foreign' | 'silent';
   /** The system's error, for logs. */
   readonly why: string;
 }

@@ -156,7 +156,6 @@ export class MdnsSocket implements MulticastSocket {
   }
 }
 
-/** Whether `host` is in the subnet. */
 function isInSubnet({ address, netmask }: LocalSubnet, host: string): boolean {
   return ((ipv4ToNumber(address) ^ ipv4ToNumber(host)) & ipv4ToNumber(netmask)) === 0;
 }

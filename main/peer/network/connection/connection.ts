@@ -216,12 +216,10 @@ export class Connection {
     return this.#credentials;
   }
 
-  /** This side has sent CONFIRM. */
   get hasSentConfirm(): boolean {
     return this.#hasSentConfirm;
   }
 
-  /** The other side has sent CONFIRM. */
   get hasReceivedConfirm(): boolean {
     return this.#hasReceivedConfirm;
   }

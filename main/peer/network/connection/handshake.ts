@@ -223,7 +223,6 @@ function rangeOf({ lowest, highest }: VersionRange): string {
   return lowest === highest ? `${highest}` : `${lowest}–${highest}`;
 }
 
-/** The refusal for a malformed frame. */
 export function badFrame(what: string): Refusal {
   return { code: 'BAD_FRAME', message: what };
 }
