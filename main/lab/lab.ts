@@ -86,6 +86,8 @@ export class Lab {
   readonly #listener: LabTraceListener;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
+  /** The peers that are running or being spawned. */
+  readonly #started = new Set<PeerId>();
   /** All members of the group, running or not. They join in ascending order. */
   readonly #members = new Set<PeerId>();
   readonly #ids = new Map<PeerKey, PeerId>();
@@ -151,7 +153,7 @@ export class Lab {
         this.#treat(act);
         break;
       case 'start':
-        if (!this.#running.has(act.peer) && this.#members.has(act.peer)) {
+        if (!this.#started.has(act.peer) && this.#members.has(act.peer)) {
           void this.#startPeer(act.peer, []);
         }
         break;
@@ -227,6 +229,7 @@ export class Lab {
 
   /** Resolves when the peer listens and knows its group. */
   async #startPeer(id: PeerId, options: readonly string[]): Promise<void> {
+    this.#started.add(id);
     const data = join(this.#folder, String(id));
     const home = join(this.#folder, 'home');
     mkdirSync(home, { recursive: true });
@@ -263,6 +266,7 @@ export class Lab {
   #onExit(id: PeerId): void {
     const isReported = this.#running.get(id)?.isKilled === true;
     this.#running.delete(id);
+    this.#started.delete(id);
     this.#scenarios.onExit(id);
     if (this.#isEnding) return;
     if (!isReported) this.#emit({ at: monotonicNow(), peer: id, kind: 'ends', how: 'crashed' });
