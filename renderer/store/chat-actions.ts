@@ -45,6 +45,8 @@ export interface ChatActions
   readonly highlightMatches: (query: string) => void;
   /** Replaces the open dialog; null closes it. */
   readonly openDialog: (dialog: DialogState | null) => void;
+  /** Does nothing if another dialog is open by now, so a dialog may call it after a slow request. */
+  readonly closeDialog: (dialog: DialogState | null) => void;
   /** Runs a command from a menu, a shortcut or the palette, if it is enabled. */
   readonly run: (command: UiCommand) => void;
   /** Records the visible range and loads its missing rows. */

@@ -140,6 +140,9 @@ function createActions(requests: IpcRequests, store: StateStore) {
     setConversationVisible: (isVisible) =>
       store.apply({ kind: 'visibility-changed', isVisible, now: Date.now() }),
     openDialog: (dialog) => store.setFields({ dialog }),
+    closeDialog: (dialog) => {
+      if (store.getState().dialog === dialog) store.setFields({ dialog: null });
+    },
     showWarning: store.showWarning,
     dismissWarning: () => store.setFields({ warning: null }),
   } satisfies Partial<ChatActions>;

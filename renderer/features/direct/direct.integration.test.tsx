@@ -36,6 +36,19 @@ function show(part: Partial<PeerStatus>, app = appView()) {
   return { ...fake, asked };
 }
 
+test('a slow answer to a closed dialog leaves the next dialog open', async () => {
+  const { bridge } = show({ members: [ann, { ...ben, features: OWN_FEATURES }, chiara] });
+  const answer = Promise.withResolvers();
+  bridge.openDirectChat = () => answer.promise;
+  await userEvent.click(await button(ben.name));
+  await userEvent.click(await button(t.direct.write(ben.name)));
+  await userEvent.keyboard('{Escape}');
+  await userEvent.click(await button(chiara.name));
+  await button(t.direct.write(chiara.name));
+  await act(async () => answer.resolve({ ok: true, value: null }));
+  expect(screen.queryByRole('dialog')).not.toBeNull();
+});
+
 test('the button on a card writes to that member, or says that their app is too old', async () => {
   const { asked } = show({ members: [ann, { ...ben, features: OWN_FEATURES }, chiara] });
   await userEvent.click(await button(ben.name));

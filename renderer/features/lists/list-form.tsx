@@ -21,7 +21,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { useMounted } from '../../hooks/use-mounted.ts';
 import { useListDraft } from './use-list-draft.ts';
 import './list-form.css';
 
@@ -228,12 +227,11 @@ function Form(props: {
   const { draft, onClose } = props;
   const { clear, problem, run } = useCommand();
   const form = useRef<HTMLFormElement>(null);
-  const mounted = useMounted();
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
 
   function onSent(): void {
     draft.discard();
-    if (mounted.current) onClose();
+    onClose();
   }
 
   const closeWith = (how: 'discard' | 'keep') => (): void => {

@@ -68,13 +68,13 @@ export function DialogOutlet() {
 }
 
 function OpenDialog() {
-  const { openDialog } = useActions();
+  const { closeDialog } = useActions();
   const dialog = useChat((state) => state.dialog);
   const phase = useChat((state) => state.phase);
   const groups = useChat((state) => state.app.groups);
   const update = useChat((state) => state.app.update);
   const Invite = useCapabilities().listens ? InviteDialog : PageInviteDialog;
-  const close = useCallback(() => openDialog(null), [openDialog]);
+  const close = useCallback(() => closeDialog(dialog), [closeDialog, dialog]);
   if (dialog === null) return null;
   switch (dialog.kind) {
     // `DeviceDialogs` shows these two.
