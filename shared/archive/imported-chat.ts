@@ -2,6 +2,19 @@
 import type { Archive } from './archive.ts';
 import type { TimestampReading } from './date-readings.ts';
 
+export type ReadExport =
+  /** One chat for each way to read the timestamps. If there are several, the user must choose. */
+  | { readonly kind: 'readings'; readonly readings: readonly ImportedChat[] }
+  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
+
+/** A chat in the export of a Telegram account. */
+export interface ListedChat {
+  /** The chat's path in the file, such as `chats.list.3`. */
+  readonly id: string;
+  readonly title: string;
+  readonly messages: number;
+}
+
 export interface ImportedChat {
   readonly archive: Archive;
   /** How the timestamps were read; null if the format leaves no choice. */

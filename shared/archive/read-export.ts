@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../util/result.ts';
 import { type Archive, ARCHIVE_BYTES_MAX, type ArchiveError, readArchive } from './archive.ts';
 import type { LocalDay } from './calendar.ts';
-import type { ImportedChat } from './imported-chat.ts';
+import type { ReadExport } from './imported-chat.ts';
 import {
   type ArchiveSource,
   chunksOf,
@@ -11,7 +11,7 @@ import {
   archiveErrorOf,
   textOf,
 } from './streams.ts';
-import { beginsLikeTelegram, type ListedChat, readTelegram } from './telegram.ts';
+import { beginsLikeTelegram, readTelegram } from './telegram.ts';
 import { beginsLikeWhatsApp, readWhatsApp } from './whatsapp.ts';
 import { findChat, isZip, unpack } from './zip.ts';
 
@@ -21,11 +21,6 @@ export const JSON_BYTES_MAX = 2_000_000_000;
 export interface ExportFile extends ArchiveSource {
   readonly name: string;
 }
-
-export type ReadExport =
-  /** One chat for each way to read the timestamps. If there are several, the user must choose. */
-  | { readonly kind: 'readings'; readonly readings: readonly ImportedChat[] }
-  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
 
 export interface ReadOptions {
   /** The latest plausible date. A timestamp that parses to a later one counts as misparsed. */
@@ -59,15 +54,7 @@ async function read(
   if (/^<(?:!doctype html|html)/i.test(start)) return err({ kind: 'html' });
   const isJson = start.startsWith('{');
   if (size > (isJson ? JSON_BYTES_MAX : ARCHIVE_BYTES_MAX)) return err({ kind: 'too-large' });
-  if (isJson) {
-    const found = await readTelegram(text(), chat);
-    if (!found.ok) return found;
-    return ok(
-      found.value.kind === 'chat'
-        ? { kind: 'readings', readings: [found.value.chat] }
-        : found.value,
-    );
-  }
+  if (isJson) return readTelegram(text(), chat);
   const fileName = entry === null || entry.name === '_chat.txt' ? file.name : entry.name;
   const lines = linesOf(text(), { keepsCr: true });
   const found = await readWhatsApp(lines, { fileName, latestDay, pause: host.pause });

@@ -8,22 +8,10 @@ import {
   ARCHIVE_MESSAGES_MAX,
   splitToLimit,
 } from './archive.ts';
-import type { ImportedChat } from './imported-chat.ts';
+import type { ReadExport } from './imported-chat.ts';
 import { type JsonPath, JsonSplitter } from './json-splitter.ts';
 import { parseTelegramJson } from './telegram-json.ts';
 import { isPartial, telegramMessage } from './telegram-message.ts';
-
-/** A chat in the export of an account. */
-export interface ListedChat {
-  /** The chat's path in the file, such as `chats.list.3`. */
-  readonly id: string;
-  readonly title: string;
-  readonly messages: number;
-}
-
-export type TelegramExport =
-  | { readonly kind: 'chat'; readonly chat: ImportedChat }
-  | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
 
 const CHATS_MAX = 100_000;
 
@@ -39,7 +27,7 @@ export function beginsLikeTelegram(start: string): boolean {
 export async function readTelegram(
   chunks: AsyncIterable<string>,
   wanted: string,
-): Promise<Result<TelegramExport, ArchiveError>> {
+): Promise<Result<ReadExport, ArchiveError>> {
   const splitter = new JsonSplitter((path) => chatIdOf(path) !== null);
   const chats = new Map<string, { id: string; title: string; messages: number }>();
   const messages: ArchivedMessage[] = [];
@@ -78,7 +66,7 @@ export async function readTelegram(
       messages,
     } as const;
     const doubts = { skipped, keptAsText: [], outOfOrder: [], unclearName: [], partial };
-    return ok({ kind: 'chat', chat: { archive, reading: null, doubts } });
+    return ok({ kind: 'readings', readings: [{ archive, reading: null, doubts }] });
   }
   if (skipped.length > 0 || chats.size === 0) return err({ kind: 'unknown-format' });
   const listed = [...chats.values()].filter((chat) => chat.messages > 0);

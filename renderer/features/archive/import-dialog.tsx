@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive/archive.ts';
 import { readExport } from '../../../shared/archive/read-export.ts';
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
-import type { ListedChat } from '../../../shared/archive/telegram.ts';
+import type { ListedChat } from '../../../shared/archive/imported-chat.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
