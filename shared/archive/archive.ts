@@ -104,8 +104,8 @@ export async function readArchive(
         messages.push({ time, author, text: text.slice(start.length), hadAttachment });
         length = text.length - start.length;
       }
-      const error = exceededLimit(messages.length, length, line);
-      if (error !== null) return err(error);
+      if (messages.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
+      if (length > MESSAGE_LENGTH_MAX) return err({ kind: 'too-long', line });
     }
   }
   flushContinuationLines();
@@ -114,10 +114,4 @@ export async function readArchive(
   if (head.get('Messages') !== String(messages.length)) return err({ kind: 'damaged' });
   if (messages.length === 0) return err({ kind: 'empty' });
   return ok({ title: archivedName(head.get('Title') ?? ''), source, messages });
-}
-
-/** Checks the archive's limits. `length` is the length of the message being read, up to and including `line`. */
-function exceededLimit(count: number, length: number, line: number): ArchiveError | null {
-  if (count > ARCHIVE_MESSAGES_MAX) return { kind: 'too-many' };
-  return length > MESSAGE_LENGTH_MAX ? { kind: 'too-long', line } : null;
 }
