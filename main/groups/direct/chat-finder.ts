@@ -81,7 +81,7 @@ export class ChatFinder {
   /** The chats with a contact, the best one first: by stage, then the newest. */
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
-    for (const { invitation } of this.invitationsOf(contact)) {
+    for (const { invitation } of this.#invitationsOf(contact)) {
       const { chat: origin, isAccepted } = invitation;
       const session = isAccepted === true ? this.sessionWithOrigin(origin) : null;
       if (session === null || session.hasMembershipEnded) continue;
@@ -121,8 +121,12 @@ export class ChatFinder {
   }
 
   /** All invitations from a contact, whatever their state. */
-  invitationsOf(contact: Contact): readonly ReceivedInvitation[] {
+  #invitationsOf(contact: Contact): readonly ReceivedInvitation[] {
     return this.received.filter((received) => isFrom(received, contact));
+  }
+
+  usableInvitationsOf(contact: Contact): readonly ReceivedInvitation[] {
+    return this.#invitationsOf(contact).filter((received) => this.isUsable(received));
   }
 
   /** Whether the user can still join with this invitation. */
@@ -202,7 +206,7 @@ export class ChatFinder {
     return this.#blocks.filter(
       (block) =>
         (block.carrier.origin === contact.carrier.origin && block.person === contact.person) ||
-        this.invitationsOf(block).some((received) => isFrom(received, contact)),
+        this.#invitationsOf(block).some((received) => isFrom(received, contact)),
     );
   }
 

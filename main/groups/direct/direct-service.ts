@@ -114,9 +114,7 @@ export class DirectService {
       const contact = { carrier, person: who };
       const [existingChat] = finder.chatsWith(contact);
       if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
-      const invited = finder
-        .invitationsOf(contact)
-        .findLast((received) => finder.isUsable(received));
+      const invited = finder.usableInvitationsOf(contact).at(-1);
       return this.#show(
         await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
       );
@@ -251,21 +249,16 @@ export class DirectService {
     );
     if (preferred !== undefined) return this.#merge(chat, activeMembershipOf(preferred.session));
     if (isOrphan(chat) || others.some(({ stage }) => stage === 'joining')) return;
-    const rivals = finder.invitationsOf(contact).filter((received) => finder.isUsable(received));
+    const rivals = finder.usableInvitationsOf(contact);
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
-    if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });
+    if (winner === undefined) await this.#invite(chat, contact, finder);
     else await this.#accept(winner);
   }
 
   /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
-  async #invite(
-    chat: ActiveMembership,
-    { person, carrier }: Contact,
-    {
-      finder,
-      rivals,
-    }: { readonly finder: ChatFinder; readonly rivals: readonly ReceivedInvitation[] },
-  ): Promise<void> {
+  async #invite(chat: ActiveMembership, contact: Contact, finder: ChatFinder): Promise<void> {
+    const { person, carrier } = contact;
+    const rivals = finder.usableInvitationsOf(contact);
     const link = chat.peer.direct.link();
     if (link === null) return;
     const sent = (this.#directStore.sentInvitations[chat.origin] ??= {
