@@ -1,18 +1,14 @@
 /** When a direct chat is replaced before the other person has joined it, resends this device's messages in the new one. */
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import type { MessageRowContent } from '../../../shared/view/row.ts';
+import { foldPending } from '../../../shared/view/fold-pending.ts';
+import type { TextRow } from '../../../shared/view/search-filters.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;
-
-type TextToMove = Extract<MessageRowContent, { kind: 'text' }> & {
-  readonly id: MessageId;
-  readonly writtenAt: number;
-};
 
 /** Resolves with true once all messages have moved. A crash repeats at most one message. */
 export async function moveMessages(
@@ -40,19 +36,18 @@ export async function moveMessages(
 export async function ownTextsIn(
   { session, peer, status }: ActiveMembership,
   source: OpenGroup,
-): Promise<TextToMove[]> {
+): Promise<TextRow[]> {
   // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.
   const { pending } = session.snapshot();
-  const texts = new Map<MessageId, TextToMove>();
+  const texts = new Map<MessageId, TextRow>();
   for (let from = 1; ; from += PAGE_ROWS) {
     const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
-  for (const { id, payload, writtenAt } of pending) {
-    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, writtenAt });
-  }
-  const own: TextToMove[] = [];
+  for (const row of foldPending(pending).rows)
+    if (row.kind === 'text' && !texts.has(row.id)) texts.set(row.id, row);
+  const own: TextRow[] = [];
   for (const text of texts.values()) {
     if ((await peer.history.find(text.id))?.author === status.key) own.push(text);
   }
@@ -60,7 +55,7 @@ export async function ownTextsIn(
 }
 
 function resend(
-  { file, id, list, text }: TextToMove,
+  { file, id, list, text }: TextRow,
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
