@@ -7,6 +7,7 @@ import { meansInvalidInvite, type PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
+import { chosenRelaysOf } from '../mailbox/mailbox-setup.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
 import {
@@ -188,8 +189,7 @@ export class Linking {
   /** Chooses whether the pairing uses the DHT, and which relays. It uses either only if one of the user's groups does already. */
   #reachFor(medium: PairingMedium): PairingInitiatorDeps['reach'] {
     const statuses = this.#deps.syncedGroups.all().map(({ status }) => status);
-    const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
-    const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+    const relays = chosenRelaysOf(statuses.find(({ mailbox }) => mailbox?.state === 'on'));
     return {
       usesNatTraversal:
         medium === 'computer' && statuses.some(({ natTraversal }) => natTraversal !== 'off'),

@@ -14,6 +14,7 @@ import { joinTargetOf } from '../opener/join-target.ts';
 import { foundParams } from '../opener/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { chosenRelaysOf } from '../mailbox/mailbox-setup.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';
@@ -59,7 +60,7 @@ async function beginChat(
 ): Promise<boolean> {
   const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
-    const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
+    const relays = chosenRelaysOf(carrier.status);
     const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
     if (!(await peer.mailbox.servers.chooseRelays({ relays: urls })).ok) return false;
     const servers = mailbox.fileServers;

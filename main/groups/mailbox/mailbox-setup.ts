@@ -212,7 +212,7 @@ function isRelayAtFault(
 }
 
 /** The group's relays, excluding those that have been replaced and are now only read from. */
-function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
+export function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
   return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }
 
