@@ -1,20 +1,17 @@
 /** Builds the rows of *My devices* from the rosters of all groups. A device is listed even if it has sent no profile. */
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { DeviceState } from './device-store.ts';
 import { isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 
-export interface DeviceListSource {
-  readonly state: DeviceState;
-  readonly all: readonly SyncedGroup[];
-  readonly retired: ReadonlySet<DeviceId>;
-  readonly now: number;
-}
-
 /** This device, then the others by age. A retired one stays listed while it is still a member somewhere. */
-export function listDevices(source: DeviceListSource): readonly DeviceView[] {
-  const { all, now, retired, state } = source;
-  const awaited = all.flatMap((membership) => invitedDevicesIn(membership, now));
+export function listDevices(
+  state: DeviceState,
+  all: readonly SyncedGroup[],
+  retired: ReadonlySet<DeviceId>,
+): readonly DeviceView[] {
+  const awaited = all.flatMap(invitedDevicesIn);
   const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
   const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
   const ancestors = all.flatMap(ancestorsIn);
@@ -45,14 +42,15 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
 }
 
 /** The devices that this device has invited to the group, and that are not members yet. */
-export function invitedDevicesIn(
-  { ownDevices, peer, syncState }: SyncedGroup,
-  now: number,
-): readonly DeviceId[] {
+export function invitedDevicesIn({
+  ownDevices,
+  peer,
+  syncState,
+}: SyncedGroup): readonly DeviceId[] {
   if (Object.keys(syncState.issued).length === 0) return [];
   const usedOrUsable = peer.devices
     .invites()
-    .filter((invite) => invite.used > 0 || isInviteUsable(invite, now));
+    .filter((invite) => invite.used > 0 || isInviteUsable(invite, wallNow()));
   const ids = new Set(usedOrUsable.flatMap(({ key }) => syncState.issued[key] ?? []));
   return [...ids].filter((id) => !ownDevices.some(({ device }) => device === id));
 }

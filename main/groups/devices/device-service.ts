@@ -11,7 +11,6 @@ import type { ResponseTo, Args, DEVICE_REQUESTS, Handlers } from '../../../share
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
-import { wallNow } from '../../util/clock.ts';
 import { ALL_INTERFACES } from '../opener/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupSession } from '../session/group-session.ts';
@@ -73,7 +72,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const includingUnshared = syncedGroups.allIncludingUnshared();
     const shared = includingUnshared.filter(({ ref }) => syncedGroups.isShared(ref));
     const { retired } = syncedGroups.trust(shared);
-    const list = listDevices({ state, all: includingUnshared, retired, now: wallNow() });
+    const list = listDevices(state, includingUnshared, retired);
     const { initiator, responder } = this.linking.view;
     const isBeforeGrant = initiator !== null && initiator.kind !== 'linked';
     const targets = isBeforeGrant

@@ -78,7 +78,7 @@ export async function inviteMissingDevices(
       (membership) =>
         (isMoving || isInviter(membership, device.id)) &&
         !membership.ownDevices.some((member) => member.device === device.id) &&
-        !invitedDevicesIn(membership, wallNow()).includes(device.id),
+        !invitedDevicesIn(membership).includes(device.id),
     );
     const offers = await makeOffers(deps, device, missing);
     if (offers.length === 0) continue;
