@@ -181,8 +181,7 @@ export class PresenceTracker {
   #trackActivity(records: readonly TimestampedMessage[]): void {
     const newest = new Map(records.map((record) => [signerOf(record), record.sentAt]));
     for (const [device, sentAt] of newest)
-      if (device !== this.#context.lastStatus?.key)
-        this.trackActivityAt(device, sentAt - this.#deps.clockOffsetOf(device));
+      if (device !== this.#context.lastStatus?.key) this.#trackActivityAt(device, sentAt);
   }
 
   /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
@@ -195,8 +194,8 @@ export class PresenceTracker {
   }
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
-  trackActivityAt(device: PeerKey, at: number): void {
-    const activeAt = Math.min(at, wallNow());
+  #trackActivityAt(device: PeerKey, at: number): void {
+    const activeAt = Math.min(at - this.#deps.clockOffsetOf(device), wallNow());
     // A connected member's last-seen time is set when it disconnects.
     if (
       this.#connected.has(device) ||
@@ -211,7 +210,7 @@ export class PresenceTracker {
   /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
   trackReadByMail(device: PeerKey, postedAt: number): void {
     if (this.#context.settingsStore.settings().readReceipts)
-      this.trackActivityAt(device, postedAt - this.#deps.clockOffsetOf(device));
+      this.#trackActivityAt(device, postedAt);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
