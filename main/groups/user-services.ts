@@ -53,7 +53,6 @@ export class UserServices implements GroupListener, DraftListener {
     this.#manager = manager;
     this.#direct = new LazyDirectService({
       ...deps,
-      settingsStore,
       devices,
       windows: this.windows,
       afterFirstScreen: this.#afterFirstScreen,

@@ -3,13 +3,11 @@ import type { DirectView, GroupEvent, GroupRef } from '../../../shared/ipc/contr
 import { DIRECT_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { Logger } from '../../util/logger.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
 import type { DirectService, DirectServiceDeps } from './direct-service.ts';
 
 interface LazyDirectServiceDeps extends DirectServiceDeps {
-  readonly logger: Logger;
   readonly afterFirstScreen: () => Promise<void>;
 }
 
@@ -50,15 +48,13 @@ export class LazyDirectService {
 
   /** A group's members or its mailbox have changed. `isFirst`: this is the peer's first status. */
   async onMembersChanged(peer: Peer, status: PeerStatus, isFirst: boolean): Promise<void> {
-    const { afterFirstScreen, logger, manager } = this.#deps;
+    const { afterFirstScreen, logger, manager, settingsStore } = this.#deps;
     const isNeeded = this.loaded !== null || status.direct !== undefined;
     if (!isNeeded && !isFirst) return;
     // Load without delay while a chat is being joined: its screen shows the inviter's first texts, which the service holds.
-    const isJoining = manager
-      .list()
-      .some(
-        ({ directChat, ref }) => directChat.isDirect && this.#deps.settingsStore.join(ref) !== null,
-      );
+    const isJoining = settingsStore
+      .joins()
+      .some(({ ref }) => manager.get(ref)?.directChat.isDirect);
     if (this.loaded === null && !isJoining) await afterFirstScreen();
     if (!isNeeded && !manager.isShutDown) await peer.notes.whenAnyStored();
     if (!manager.isShutDown) (await this.#service.tryLoad(logger))?.reconcile();
