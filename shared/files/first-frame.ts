@@ -5,7 +5,7 @@
 
 import { brandsOf } from './boxes.ts';
 import { latin1At, latin1Bytes, type FilePart, viewOf } from './bytes.ts';
-import { frameOfGif, GIF_END } from './gif.ts';
+import { endOfFirstFrame, GIF_END } from './gif.ts';
 
 /**
  * The parts that make up the still picture. Null if the picture is not animated, or is damaged; `more` if the first
@@ -29,8 +29,8 @@ export function firstFrameOf(
 }
 
 function partsOfGif(view: DataView): readonly FilePart[] | null {
-  const frame = frameOfGif(view);
-  return frame === null ? null : [[0, frame.end], Uint8Array.of(GIF_END)];
+  const end = endOfFirstFrame(view);
+  return end === null ? null : [[0, end], Uint8Array.of(GIF_END)];
 }
 
 /** Replaces the image-sequence brand `avis` with `avif`. A decoder then shows the still image that the file has beside its frames. */

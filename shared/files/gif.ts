@@ -48,11 +48,10 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
   return hasFrame ? out.peek() : null;
 }
 
-/** The byte range of the first frame; null if another block is in its place. */
-export function frameOfGif(view: DataView): { readonly at: number; readonly end: number } | null {
+/** The offset at which the first frame ends; null if another block is in its place. */
+export function endOfFirstFrame(view: DataView): number | null {
   const at = startOfFirstFrame(view);
-  if (view.getUint8(at) !== FRAME) return null;
-  return { at, end: endOfFrame(view, at) };
+  return view.getUint8(at) === FRAME ? endOfFrame(view, at) : null;
 }
 
 function endOfFrame(view: DataView, at: number): number {
