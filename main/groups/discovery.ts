@@ -171,7 +171,6 @@ export class AppDiscovery {
     for (const ref of this.#visible.keys()) this.#hide(ref);
   }
 
-  /** Accepts or refuses a pending invite request. */
   answerInviteRequest({ request, isAccepted }: Args<'answerInviteRequest'>): null {
     this.#inviteRequests.get(request)?.answer(isAccepted);
     return null;
@@ -222,7 +221,6 @@ export class AppDiscovery {
     }
   }
 
-  /** Cancels this user's invite request. */
   #cancelRequest(): void {
     this.#abort.abort();
     this.#abort = new AbortController();

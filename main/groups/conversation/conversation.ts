@@ -42,11 +42,9 @@ export interface ConversationDeps
   extends Omit<ViewOptions, 'onUpdate'>, UnreadCounterDeps, IncomingMessagesDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
-  /** The person who owns a device. */
   readonly personOf: (device: PeerKey) => PersonKey;
   /** Whether the roster lets a message's author write it. Signatures of final entries are checked later, by the view. */
   readonly isPermitted: (message: Message) => boolean;
-  /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
   readonly listener: ConversationListener;
 }

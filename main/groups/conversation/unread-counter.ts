@@ -146,7 +146,6 @@ export class UnreadCounter {
       : wasReadWhilePending(message, readPending);
   }
 
-  /** Whether a detached message predates the user's admission, or was shown before the app last started. */
   isOldDetachedMessage(id: MessageId): boolean {
     return this.#oldDetachedIds.has(id);
   }

@@ -33,7 +33,6 @@ export async function makeCopiedLink(membership: SyncedGroup): Promise<string | 
   return made.value.link.replace('&group=', `${via}&group=`);
 }
 
-/** Splits pasted text into its device links. */
 export function copiedLinksIn(pasted: string): readonly string[] {
   return pasted.split(/(?=lockstep:\/\/device)/i).filter(hasDeviceInvite);
 }

@@ -46,7 +46,7 @@ export class Linking {
   readonly #deps: LinkingDeps;
   #initiator: PairingInitiator | null = null;
   #responder: PairingResponder | null = null;
-  /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
+  /** Shown unless the responder has a view: why a link was refused at once, or the prompt to share this device's groups. */
   #notice: DevicesView['responder'] = null;
 
   constructor(deps: LinkingDeps) {

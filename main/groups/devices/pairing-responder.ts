@@ -68,7 +68,7 @@ export class PairingResponder {
     this.#view = { kind: 'question', usesInternet };
   }
 
-  /** Null once the device is linked, or the request has ended. */
+  /** Null once the device is linked, or the pairing has ended. */
   get view(): PairingResponderView | null {
     return this.#view;
   }

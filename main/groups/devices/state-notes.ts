@@ -22,7 +22,7 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.state.secret, settings.origin, status.key);
 }
 
-/** This device's current read marks and mutes. As a side effect, stores changed mutes in `state.choices`, with a new timestamp. */
+/** This device's current read marks and mutes. As a side effect, stores changed mutes in `syncState.choices`, with a new timestamp. */
 export function marksAndMutesIn(
   deps: DeviceContext,
   { settings: stored, ref, syncState }: SyncedGroup,
@@ -43,7 +43,7 @@ export function marksAndMutesIn(
 }
 
 /**
- * Whether this device has read marks that another device may lack. Updates `state.told` if the others are known to be in sync. Ignores a
+ * Whether this device has read marks that another device may lack. Updates `syncState.told` if the others are known to be in sync. Ignores a
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
 export function hasUnsentReadMarks(deps: DeviceContext, membership: SyncedGroup): boolean {

@@ -54,7 +54,7 @@ export class DirectInbox {
     inbox.told = [];
   }
 
-  /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
+  /** Syncs blocks and responses to invitations to those of the user's devices that lack them. */
   async notifyOwnDevices(carrier: ActiveMembership): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);

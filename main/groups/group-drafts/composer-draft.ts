@@ -28,7 +28,6 @@ export class ComposerDraft {
     return joinLines([...this.#rejected, this.#text]);
   }
 
-  /** Records the composer's current text. */
   setText(text: string): void {
     this.#rejected = [];
     this.#text = text;

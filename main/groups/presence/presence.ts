@@ -92,7 +92,6 @@ export class PresenceTracker {
     );
   }
 
-  /** Handles a member's presence frame. */
   receive(device: PeerKey, frame: PresenceFrame): void {
     if (frame.kind === 'read-receipt') {
       this.#update(device, { readTo: frame.seq });
