@@ -81,7 +81,8 @@ async function joinAt(host: DistantHost): Promise<{ phone: Phone; figures: Figur
   const { page } = phone.app;
   page.setDefaultTimeout(LOAD_MAX_MS);
   await page.addInitScript(watchFor, host.newestText);
-  const [link, before] = [await host.invite(), host.downloaded()];
+  const link = await host.invite();
+  const before = host.downloaded();
   return throttled(phone, async () => {
     await page.goto(link);
     await page.getByLabel(t.start.name).fill('Ben');

@@ -84,7 +84,8 @@ try {
   const phones = await Promise.all(
     Array.from({ length: browsers }, () => Phone.open(launcher, 'about:blank')),
   );
-  const [begun, used] = [performance.now(), processorMsOfAll(laptop.pid)];
+  const begun = performance.now();
+  const used = processorMsOfAll(laptop.pid);
   const watchers = await Promise.all([
     ...phones.map((phone, at) => joinInBrowser(url, phone, at)),
     ...Array.from({ length: members - browsers }, (_, at) => joinAsLearner(url, at + 1)),
@@ -98,7 +99,8 @@ try {
   print('processor time of the app until then, ms', processorMsOfAll(laptop.pid) - used);
   const times = { 'the app': [] as number[], 'a member': [] as number[] };
   for (let round = 0; round < ROUNDS; round++) {
-    const [question, text] = [`Question ${round}`, `Answer ${round}`];
+    const question = `Question ${round}`;
+    const text = `Answer ${round}`;
     await laptop.composer.fill(question);
     times['the app'].push(
       await timeOf(() => Promise.all([laptop.page.keyboard.press('Enter'), everywhere(question)])),

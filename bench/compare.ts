@@ -125,7 +125,9 @@ async function load({ cluster }: Side): Promise<Figures> {
 
 /** From the start of a joining peer's process until it has reported all `written` messages. */
 async function catchUp({ build, cluster }: Side, turn: number, written: number): Promise<Figures> {
-  const [began, bytes, used] = [performance.now(), loopbackBytes(), processorTime(cluster)];
+  const began = performance.now();
+  const bytes = loopbackBytes();
+  const used = processorTime(cluster);
   const joiner = cluster.spawnPeer(FIRST_CATCH_UP_ID + turn, [], build);
   try {
     await new Promise<void>((resolve, reject) => {

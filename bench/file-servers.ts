@@ -52,7 +52,8 @@ async function costOf(
   peer: PeerProcess,
   isDone: () => boolean,
 ): Promise<{ s: number; mb: number }> {
-  const [begun, before] = [performance.now(), peer.residentMb];
+  const begun = performance.now();
+  const before = peer.residentMb;
   let mb = 0;
   const sampler = setInterval(() => (mb = Math.max(mb, peer.residentMb - before)), 50);
   await peer.until('done', isDone, TIMEOUT_MS).finally(() => clearInterval(sampler));
@@ -76,7 +77,8 @@ async function quitWhenIdle(peer: PeerProcess): Promise<void> {
 }
 
 async function bareSeconds(body: Buffer<ArrayBuffer>): Promise<number> {
-  const [{ url }, x] = [servers[0], await hashOfPart(body)];
+  const { url } = servers[0];
+  const x = await hashOfPart(body);
   const tags = Object.entries({ t: 'upload', x, expiration: String(2 ** 32) });
   const event = JSON.stringify(
     signEvent({ kind: 24_242, created_at: 1, tags, content: 'bare' }, randomSigner()),
@@ -97,7 +99,8 @@ async function measureFile(group: Cluster, mbits: number): Promise<void> {
   await Promise.all(group.running().map((peer) => peer.quit()));
   const turns: Record<string, number>[] = [];
   for (let pair = 0; pair < PAIRS; pair++) {
-    const [bytes, file] = [randomBytes(FILE_BYTES), join(group.dataOf(2), 'film')];
+    const bytes = randomBytes(FILE_BYTES);
+    const file = join(group.dataOf(2), 'film');
     writeFileSync(file, bytes);
     const sender = await group.startPeer(2, [], { joinBy: [] });
     await sender.statusWhere('it leads', ({ established }) => established);

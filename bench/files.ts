@@ -35,7 +35,8 @@ export async function compareWithStream(
   cluster: Cluster,
   { megabytes, runs }: { readonly megabytes: number; readonly runs: number },
 ): Promise<readonly Turn[]> {
-  const [from, to] = [cluster.peer(1), cluster.peer(2)];
+  const from = cluster.peer(1);
+  const to = cluster.peer(2);
   const turns: Turn[] = [];
   for (let run = 0; run < runs; run++) {
     const message = await sendFile(from, megabytes);
@@ -102,7 +103,8 @@ async function bareStream(megabytes: number, onData: (bytes: Buffer) => void): P
 /** Like `bareStream`, but also hashes the bytes and writes them to a file. */
 async function storedStream(megabytes: number): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-  const [file, hash] = [openSync(join(folder, 'kept'), 'w'), createHash('sha256')];
+  const file = openSync(join(folder, 'kept'), 'w');
+  const hash = createHash('sha256');
   try {
     return await bareStream(megabytes, (bytes) => {
       hash.update(bytes);
@@ -132,7 +134,8 @@ export async function latencyDuringDownload(
   cluster: Cluster,
   texts: number,
 ): Promise<LimitedLatency> {
-  const [downloader, leader] = [cluster.peer(1), cluster.peer(3)];
+  const downloader = cluster.peer(1);
+  const leader = cluster.peer(3);
   const message = await sendFile(leader, NARROW_MEGABYTES);
   await downloader.until('the message', () =>
     downloader.final.some((entry) => entry.message === message),
@@ -141,7 +144,8 @@ export async function latencyDuringDownload(
   const before = (await downloader.status()).epoch[0];
   downloader.send({ cmd: 'fetch', message });
   await downloader.event('file', ({ here }) => here > 0, TRANSFER_MS);
-  const [begun, from] = [performance.now(), downloadedBytesOf(downloader)];
+  const begun = performance.now();
+  const from = downloadedBytesOf(downloader);
   const full = await latencyAlone(downloader, texts);
   const seconds = (performance.now() - begun) / 1_000;
   const elections = (await downloader.status()).epoch[0] - before;

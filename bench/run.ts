@@ -97,7 +97,8 @@ async function measureLatency(): Promise<void> {
         latency,
       );
     };
-    const [follower, leader] = [1, 3];
+    const follower = 1;
+    const leader = 3;
     await alone(follower, 'follower, right after the start');
     await latencyAlone(cluster.peer(follower), WARM_UP);
     await alone(follower, 'follower');
@@ -148,7 +149,8 @@ async function measureFiles(): Promise<void> {
     const turns = await compareWithStream(cluster, { megabytes, runs });
     const median = (pick: (turn: (typeof turns)[number]) => number): number =>
       percentilesOf(turns.map(pick)).p50;
-    const [file, stream] = [median((turn) => turn.file), median((turn) => turn.stream)];
+    const file = median((turn) => turn.file);
+    const stream = median((turn) => turn.stream);
     report(
       `file of ${megabytes} MB / bare TLS stream, MB/s`,
       `${round(file, 0)} / ${round(stream, 0)}`,

@@ -25,7 +25,8 @@ let onFinal = (_count: number): void => undefined;
 /** Sends with at most `inFlight` messages pending. Resolves with this process's CPU time in ms per 1,000 messages. */
 async function send(peer: Peer, total: number, inFlight: number): Promise<number> {
   const before = process.cpuUsage();
-  let [sent, final] = [0, 0];
+  let sent = 0;
+  let final = 0;
   const topUp = (): void => {
     while (sent < total && sent - final < inFlight) {
       sent += 1;

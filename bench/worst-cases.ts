@@ -113,7 +113,8 @@ async function cpuMs(work: () => unknown): Promise<number> {
 
 async function report(what: string, size: number, prepare: Case): Promise<void> {
   await prepare(size / 4)();
-  const [quarter, whole] = [await cpuMs(prepare(size / 4)), await cpuMs(prepare(size))];
+  const quarter = await cpuMs(prepare(size / 4));
+  const whole = await cpuMs(prepare(size));
   const columns = [quarter, whole].map((ms) => `${ms.toFixed(1)} ms`.padStart(12));
   console.log(`${size} ${what}`.padEnd(60) + columns.join(''));
 }

@@ -43,7 +43,8 @@ export function directObstacle(
   addressee: PersonKey,
   host: Pick<Capabilities, 'listens' | 'retention'> & { readonly servesPage: boolean },
 ): DirectObstacle | null {
-  const [self, devices] = [personKeyOf(status), currentDevicesOf(addressee, status)];
+  const self = personKeyOf(status);
+  const devices = currentDevicesOf(addressee, status);
   const isSelfMember = currentDevicesOf(self, status).some(({ key }) => key === status.key);
   if (addressee === self || devices.length === 0 || !isSelfMember) return 'gone';
   const capableDevices = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));

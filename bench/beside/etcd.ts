@@ -26,7 +26,8 @@ export async function startEtcd(program: string): Promise<ReplicaTrio> {
   const sessionWith = (at: number): ClientHttp2Session =>
     // A broken connection also fails the requests on it.
     connect(urlOf(must(ports[at % ports.length], 'there are three').client)).on('error', () => {});
-  const [toLeader, toFollower] = [sessionWith(leader), sessionWith(leader + 1)];
+  const toLeader = sessionWith(leader);
+  const toFollower = sessionWith(leader + 1);
   return {
     atLeader: putter(toLeader, 'leader'),
     atFollower: putter(toFollower, 'follower'),

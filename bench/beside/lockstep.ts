@@ -8,7 +8,9 @@ import type { Send, ReplicaTrio } from './contender.ts';
 
 export async function startLockstep(): Promise<ReplicaTrio> {
   const cluster = await Cluster.start(3);
-  const [follower, other, leader] = [cluster.peer(1), cluster.peer(2), cluster.peer(3)];
+  const follower = cluster.peer(1);
+  const other = cluster.peer(2);
+  const leader = cluster.peer(3);
   drain(other);
   return {
     atLeader: sender(leader, 'L'),

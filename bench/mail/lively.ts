@@ -32,8 +32,10 @@ async function talk(): Promise<void> {
     await cluster.startPeer(id, ['--dial', `${3 - id}=${nowhere}`], { joinBy: [] });
   const times: number[] = [];
   for (let line = 0; line < LINES; line++) {
-    const [writer, reader] = [cluster.peer(1 + (line % 2)), cluster.peer(2 - (line % 2))];
-    const [text, begun] = [`line ${line}`, performance.now()];
+    const writer = cluster.peer(1 + (line % 2));
+    const reader = cluster.peer(2 - (line % 2));
+    const text = `line ${line}`;
+    const begun = performance.now();
     await writer.say({ cmd: 'send', text });
     await reads(reader, text);
     times.push(performance.now() - begun);
@@ -41,6 +43,7 @@ async function talk(): Promise<void> {
     assert(!peers.some(({ connected }) => connected), 'only mail connects them');
     await sleep(ANSWER_MS);
   }
-  const [median, longest] = [percentilesOf(times).p50, Math.max(...times)];
+  const median = percentilesOf(times).p50;
+  const longest = Math.max(...times);
   console.log(`${LINES} lines: median ${median.toFixed(0)} ms, longest ${longest.toFixed(0)} ms`);
 }

@@ -22,7 +22,9 @@ import { TEXT } from '../../shared/record/record-types.ts';
 import { shortKeyOf } from '../../shared/short-key.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
-const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];
+const MEMBERS = 40;
+const MESSAGES = 300;
+const OPENED = 500;
 /** As in letter-composer.ts. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;
 const START = Date.UTC(2026, 0, 1);

@@ -110,7 +110,8 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
     [values[key] ?? []].flat().filter((value) => typeof value === 'string');
   const urls = (key: string): readonly string[] =>
     [values[key] ?? []].flat().map((url) => (url === true ? '' : String(url)));
-  const [mailbox, fileServers] = [urls('mailbox'), urls('file-server').map(normalizeFileServerUrl)];
+  const mailbox = urls('mailbox');
+  const fileServers = urls('file-server').map(normalizeFileServerUrl);
   for (const url of mailbox.filter((url) => !isRelayUrl(url)))
     problems.push(`--mailbox takes a URL like wss://relay.example, not “${url}”.`);
   for (const url of fileServers.filter((url) => !isFileServerUrl(url)))

@@ -51,7 +51,9 @@ export class ExportVerifier {
     if (this.#error !== null) return err(this.#error);
     if (!this.#isComplete) return err(`The file ends too early, after #${this.#seq}.`);
     const hash = Buffer.from(this.#hash).toString('hex');
-    const [seq, messages, unsigned] = [this.#seq, this.#messages, this.#unsigned];
+    const seq = this.#seq;
+    const messages = this.#messages;
+    const unsigned = this.#unsigned;
     return ok({ seq, hash, messages, unsigned });
   }
 

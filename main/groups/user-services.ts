@@ -67,7 +67,8 @@ export class UserServices implements GroupListener, DraftListener {
   }
 
   view(): Pick<AppView, 'devices' | 'direct' | 'recovery'> {
-    const [direct, recovery] = [this.#direct.view(), this.#recovery.loaded?.view];
+    const direct = this.#direct.view();
+    const recovery = this.#recovery.loaded?.view;
     return {
       devices: this.devices.view(),
       ...(direct && { direct }),
@@ -102,7 +103,8 @@ export class UserServices implements GroupListener, DraftListener {
     if (event.kind !== 'status-changed') return;
     const peer = this.#manager.get(ref)?.peerHandle?.newestInstance;
     if (peer === undefined) return;
-    const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
+    const before = this.#summaries.get(peer);
+    const summary = summaryOf(event.payload);
     if (summary === before) return;
     this.#summaries.set(peer, summary);
     void this.#reconcileRecovery();

@@ -230,7 +230,8 @@ export class Scenarios {
   /** All peers pick the same seat while the leader is killed. Afterwards each peer is asked who has the seat. */
   async #raceForSeat(): Promise<void> {
     const { act, command, fail, isUp, members, nameOfKey } = this.#host;
-    const [all, leader] = [members(), this.#highest()];
+    const all = members();
+    const leader = this.#highest();
     const race = new SeatRace(t.inspector.said.lastSeat);
     const [driver = 1] = all;
     const isEverywhere = (): boolean =>

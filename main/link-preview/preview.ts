@@ -25,7 +25,8 @@ export async function fetchLinkPreview(
     if (page.type.startsWith('image/')) return await previewOfPicture(page);
     if (!/^$|html/i.test(page.type)) return null;
     const head = await readHead(page);
-    const [title, site] = [linkPreviewLine(head.title), linkPreviewLine(head.site)];
+    const title = linkPreviewLine(head.title);
+    const site = linkPreviewLine(head.site);
     if (title === '') return null;
     const picture = await fetchPicture(head.picture, page.address, network, signal);
     return { title, site, picture: picture ?? NO_PICTURE };

@@ -6,7 +6,8 @@ import { pinnedLookup, publicAddressesOf } from './websocket.ts';
 
 /** The parts of one transfer share a connection. Node's global agents may hold sockets that no SSRF guard has checked. */
 const POOL = { keepAlive: true, timeout: 2_000 };
-const [plainAgent, secureAgent] = [new Agent(POOL), new SecureAgent(POOL)];
+const plainAgent = new Agent(POOL);
+const secureAgent = new SecureAgent(POOL);
 
 export function httpRequest(request: HttpRequest): Promise<HttpOutcome> {
   return send(request).catch(() => 'lost');

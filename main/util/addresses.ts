@@ -112,7 +112,8 @@ export function isOwnAddress(
   machine: readonly string[],
 ): boolean {
   if (address.port !== listening.port) return false;
-  const [host, own] = [resolveLocalhost(address.host), resolveLocalhost(listening.host)];
+  const host = resolveLocalhost(address.host);
+  const own = resolveLocalhost(listening.host);
   if (host === own || isEveryInterface(host)) return true;
   return isEveryInterface(own) && (/^127\.|^::1$/.test(host) || machine.includes(host));
 }

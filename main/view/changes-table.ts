@@ -72,7 +72,8 @@ export class ChangesTable {
     change: Extract<MessageChange, { readonly kind: keyof typeof STORED | 'reaction' }>,
     { body, id, sentAt, seq }: Entry,
   ): void {
-    const [message, author] = [idBytes(change.message), keyBytes(change.author)];
+    const message = idBytes(change.message);
+    const author = keyBytes(change.author);
     const columns = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
       const [type, kept] = STORED[change.kind];

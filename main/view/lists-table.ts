@@ -42,7 +42,8 @@ export class ListsTable {
   /** Stores a step. It is ignored unless its list precedes it in the log. */
   add(change: ListChange, { id, seq }: Entry): void {
     const label = change.kind === 'option' ? change.label : null;
-    const [list, author] = [idBytes(change.message), keyBytes(change.author)];
+    const list = idBytes(change.message);
+    const author = keyBytes(change.author);
     this.#sql.add.run(seq, idBytes(id), author, label, JSON.stringify(change), list, seq);
   }
 

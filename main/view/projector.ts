@@ -184,7 +184,8 @@ export class Projector {
 
   /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
-    const [commitIndex, onDisk] = [this.#commitIndex, this.#onDisk];
+    const commitIndex = this.#commitIndex;
+    const onDisk = this.#onDisk;
     if (commitIndex === null || onDisk === null || this.#viewAwaitingChunk !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;

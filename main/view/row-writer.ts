@@ -94,7 +94,8 @@ export class RowWriter {
       : undefined;
     const { id, kind, body, more } = columnsOf(row, entry, writtenAt, arrivedAt);
     const { rowIndex, seq, topic = null } = row;
-    const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
+    const author = this.#authorNumberOf(row.author);
+    const finalAt = isNew ? timing.at : null;
     this.#sql.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)

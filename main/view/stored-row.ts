@@ -100,7 +100,8 @@ export const SUMMARY_NAMES = { droppedVoters: 'away', returnedVoters: 'back' } a
 /** The columns of a new row that need encoding. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
 export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number) {
   const id = idBytes(entry.id);
-  const [isText, summary] = [row.kind === 'text', row.protocolEventsBefore];
+  const isText = row.kind === 'text';
+  const summary = row.protocolEventsBefore;
   const more = {
     ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),

@@ -25,8 +25,10 @@ export class TopicFilter {
 
   /** The change since the last call. `changed`: the indexes of modified older rows, in the whole conversation. */
   changeOf(view: ViewDatabase, changed: readonly RowIndex[]): TopicUpdate {
-    const [topic, emitted] = [this.#topic, this.#emitted];
-    const [rowCount, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
+    const topic = this.#topic;
+    const emitted = this.#emitted;
+    const rowCount = view.countIn(topic);
+    const shifts = view.shiftsIn(topic);
     this.#emitted = { view, rowCount, shifts };
     const isRenumbered = emitted?.view !== view;
     const isShifted = !isRenumbered && emitted.shifts !== shifts;

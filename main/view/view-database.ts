@@ -215,7 +215,8 @@ export class ViewDatabase {
   /** The index of the first row at or after this seq; one past the last row if there is none. */
   rowIndexOf(seq: Seq): RowIndex {
     // A binary search. No row has a lower seq than its row index.
-    let [low, high] = [1, Math.min(this.rowCount + 1, seq)];
+    let low = 1;
+    let high = Math.min(this.rowCount + 1, seq);
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if ((this.#sql.seqAt.get(middle) as Seq) < seq) low = middle + 1;
@@ -299,7 +300,8 @@ export class ViewDatabase {
     return rowIndexes.flatMap((rowIndex) => {
       const stored = this.#sql.list.get(rowIndex) as StoredRow | undefined;
       if (stored === undefined) return [];
-      const [before, now] = [this.#read(stored, since), this.#read(stored)];
+      const before = this.#read(stored, since);
+      const now = this.#read(stored);
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
       const event = listNotificationFor(selfPerson, now.author, {
         before: before.list,

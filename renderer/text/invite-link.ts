@@ -25,7 +25,8 @@ export function invitationWith(
   download: string | null,
   isForPhones = isMailLink(link),
 ): string {
-  const [group, isLanOnly] = [parseLink(link)?.groupName ?? '', isLanOnlyLink(link)];
+  const group = parseLink(link)?.groupName ?? '';
+  const isLanOnly = isLanOnlyLink(link);
   const sentence = isSiteLink(link)
     ? t.invite.toOpen(group, isLanOnly, isForPhones)
     : t.invite.toPaste(group, isLanOnly, download);

@@ -27,13 +27,15 @@ export function daysAfter(day: number, days: number): number {
 /** The same day of another month, or its last one where that month is shorter. */
 export function monthsAfter(day: number, months: number): number {
   const date = new Date(day);
-  const [year, month] = [date.getFullYear(), date.getMonth() + months];
+  const year = date.getFullYear();
+  const month = date.getMonth() + months;
   const last = new Date(year, month + 1, 0).getDate();
   return new Date(year, month, Math.min(date.getDate(), last)).getTime();
 }
 
 export function isSameMonth(a: number, b: number): boolean {
-  const [first, second] = [new Date(a), new Date(b)];
+  const first = new Date(a);
+  const second = new Date(b);
   return first.getMonth() === second.getMonth() && first.getFullYear() === second.getFullYear();
 }
 

@@ -76,7 +76,8 @@ export async function buildSite(
  * @param {string} value
  */
 function addSetting(folder, name, value) {
-  const [page, worker] = [join(folder, 'index.html'), join(folder, 'service-worker.js')];
+  const page = join(folder, 'index.html');
+  const worker = join(folder, 'service-worker.js');
   const meta = `<meta name="${name}" content="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}">`;
   const id = createHash('sha256').update(meta).digest('hex').slice(0, 8);
   writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${meta}</head>`));

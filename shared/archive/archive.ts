@@ -81,7 +81,9 @@ export async function readArchive(
     if (last !== undefined && continuationLines.length > 0)
       last.text += `\n${continuationLines.splice(0).join('\n')}`;
   };
-  let [line, length, isInHead] = [0, 0, true];
+  let line = 0;
+  let length = 0;
+  let isInHead = true;
   for await (const batch of batches) {
     for (const text of batch) {
       line += 1;

@@ -47,7 +47,8 @@ export function readingsOf(
     clocks.map(({ guess, hourOf }): TimestampReading => {
       const timeOf = (timestamp: Timestamp): LocalTime | null => {
         if (timestamp.shape !== shape || timestamp.minute > 59) return null;
-        const [day, hour] = [dayOf(timestamp.date), hourOf(timestamp)];
+        const day = dayOf(timestamp.date);
+        const hour = hourOf(timestamp);
         if (day === null || hour === null || hour > 24) return null;
         return `${day} ${twoDigits(hour % 24)}:${twoDigits(timestamp.minute)}`;
       };

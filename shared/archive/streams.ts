@@ -80,7 +80,8 @@ export async function* linesOf(
   { keepsCr = false } = {},
 ): AsyncGenerator<readonly string[]> {
   const ends = keepsCr ? /\n|\r(?!\r?\n)/ : /\r{0,2}\n|\r/;
-  let [partialLine, count] = ['', 0];
+  let partialLine = '';
+  let count = 0;
   for await (const chunk of chunks) {
     const text = partialLine + chunk;
     // The LF may be in the next chunk.

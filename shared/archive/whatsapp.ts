@@ -63,7 +63,8 @@ export async function readWhatsApp(
 ): Promise<Result<readonly ImportedChat[], ArchiveError>> {
   const blocks: Block[] = [];
   const preamble: number[] = [];
-  let [line, followsCrlf] = [0, true];
+  let line = 0;
+  let followsCrlf = true;
   for await (const batch of batches) {
     for (const rawLine of batch) {
       const text = rawLine.replace(/\r+$/, '');
@@ -105,7 +106,8 @@ function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySe
     blocks.map(({ timestamp }) => timestamp),
     latestDay,
   );
-  let [outerTime, fitting] = ['', 0];
+  let outerTime = '';
+  let fitting = 0;
   const newer: LocalTime[] = [];
   for (const [at, { followsCrlf, timestamp }] of blocks.entries()) {
     const time = reading?.timeOf(timestamp) ?? '';
@@ -127,11 +129,15 @@ async function messagesOf(
   const skipped = [...preamble];
   const keptAsText: number[] = [];
   // A paste into one message counts as one misfit, however many lines it has. `recentMisfits` counts the misfits since the latest message.
-  let [misfits, recentMisfits, firstMisfit, shape] = [0, 0, 0, ''];
+  let misfits = 0;
+  let recentMisfits = 0;
+  let firstMisfit = 0;
+  let shape = '';
   for (const [index, block] of blocks.entries()) {
     if (index % BATCH === 0) await pause();
     const { line, restAt, text, timestamp } = block;
-    const [time, last] = [pasted.has(block) ? null : reading.timeOf(timestamp), messages.at(-1)];
+    const time = pasted.has(block) ? null : reading.timeOf(timestamp);
+    const last = messages.at(-1);
     if (time !== null) {
       const isIphone = timestamp.frame !== 'dash';
       messages.push({
@@ -169,7 +175,8 @@ async function chatOf(
   const found = await messagesOf(file, reading, pause);
   if (!found.ok) return found;
   const { keptAsText, messages: dated, skipped } = found.value;
-  const [authors, reader] = [new WhatsAppAuthors(dated), new WhatsAppMessages()];
+  const authors = new WhatsAppAuthors(dated);
+  const reader = new WhatsAppMessages();
   for (const [index, message] of dated.entries()) {
     if (index % BATCH === 0) await pause();
     authors.survey(message);
@@ -181,7 +188,8 @@ async function chatOf(
   for (const [index, message] of dated.entries()) {
     if (index % BATCH === 0) await pause();
     const { line, time } = message;
-    const [authored, above] = [authors.split(message), messages.at(-1)?.time ?? time];
+    const authored = authors.split(message);
+    const above = messages.at(-1)?.time ?? time;
     const content = reader.read(message, authored);
     messages.push(...splitToLimit({ time, ...content }));
     if (authored.isDoubtful) unclearName.push(line);

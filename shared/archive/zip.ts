@@ -20,7 +20,8 @@ export interface ZipEntry {
 }
 
 const SIGNATURE = { entry: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 };
-const [STORED, DEFLATED] = [0, 8];
+const STORED = 0;
+const DEFLATED = 8;
 /** The real value is in a ZIP64 field. */
 const OVERFLOW = 0xff_ff_ff_ff;
 /** Size limit of the central directory; enough for 300,000 photos. */
@@ -74,7 +75,8 @@ function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
 
 async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<readonly ZipEntry[]> {
   const bytes = await centralDirectory(source);
-  const [view, decoder] = [viewOf(bytes), host.decoder('utf-8')];
+  const view = viewOf(bytes);
+  const decoder = host.decoder('utf-8');
   const u16 = (at: number): number => view.getUint16(at, true);
   const u32 = (at: number): number => view.getUint32(at, true);
   const entries: ZipEntry[] = [];
@@ -91,7 +93,9 @@ async function textEntries(source: ArchiveSource, host: ReaderDeps): Promise<rea
       const [size = 0, packedSize = 0, headerAt = 0] = [24, 20, 42].map((field) =>
         u32(at + field) === OVERFLOW ? zip64Fields.next().value : u32(at + field),
       );
-      const [flags, method, crc] = [u16(at + 8), u16(at + 10), u32(at + 16)];
+      const flags = u16(at + 8);
+      const method = u16(at + 10);
+      const crc = u32(at + 16);
       entries.push({ name, depth: folders.length, flags, method, crc, packedSize, size, headerAt });
     }
     at = extraEnd + u16(at + 32);
@@ -104,7 +108,8 @@ async function centralDirectory(source: ArchiveSource): Promise<Uint8Array> {
   const tail = viewOf(await source.read(source.size - tailBytes, tailBytes));
   let end = tailBytes - 22;
   while (tail.getUint32(end, true) !== SIGNATURE.end) end -= 1;
-  let [length, at] = [tail.getUint32(end + 12, true), tail.getUint32(end + 16, true)];
+  let length = tail.getUint32(end + 12, true);
+  let at = tail.getUint32(end + 16, true);
   if (end >= 20 && tail.getUint32(end - 20, true) === SIGNATURE.locator64) {
     const end64 = viewOf(await source.read(Math.min(u64(tail, end - 12), source.size), 56));
     [length, at] = [u64(end64, 40), u64(end64, 48)];
@@ -142,7 +147,8 @@ export async function* unpack(
   const header = viewOf(await source.read(headerAt, 30));
   const from = headerAt + 30 + header.getUint16(26, true) + header.getUint16(28, true);
   const packed = chunksOf(source, from, from + packedSize);
-  let [length, sum] = [0, 0];
+  let length = 0;
+  let sum = 0;
   try {
     for await (const bytes of method === STORED ? packed : host.inflate(packed)) {
       length += bytes.length;

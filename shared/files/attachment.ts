@@ -69,8 +69,11 @@ export function writeAttachment(w: ByteWriter, file: Attachment): void {
 
 /** Fails the reader on a truncated or invalid attachment. */
 export function readAttachment(r: ByteReader): Attachment {
-  const [size, digest, media] = [r.u53(), r.key(), MEDIA[r.u8()]];
-  const [width, height] = [r.u16(), r.u16()];
+  const size = r.u53();
+  const digest = r.key();
+  const media = MEDIA[r.u8()];
+  const width = r.u16();
+  const height = r.u16();
   const name = decodeUtf8(r.bytes(r.u8())) ?? '';
   const thumbnail = r.bytes(r.u16());
   if (size > FILE_BYTES_MAX) r.fail('file too large');

@@ -19,7 +19,8 @@ export function concatParts(source: ByteSource, parts: readonly FilePart[]): Byt
   let size = 0;
   const ends = parts.map((part) => (size += lengthOf(part)));
   const read: ByteSource['read'] = async (from, length) => {
-    let [low, high] = [0, parts.length];
+    let low = 0;
+    let high = parts.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((ends[middle] as number) > from) high = middle;

@@ -40,13 +40,15 @@ function partsOfAvif(head: Uint8Array, size: number): readonly FilePart[] | null
   return [latin1Bytes(ftyp.replaceAll('avis', 'avif')), [ftyp.length, size]];
 }
 
-const [PNG_ACTL, PNG_IDAT] = [0x61_63_54_4c, 0x49_44_41_54];
+const PNG_ACTL = 0x61_63_54_4c;
+const PNG_IDAT = 0x49_44_41_54;
 
 /** Cuts out the `acTL` chunk, which marks a PNG as animated; decoders then show a still image. Null if there is no such chunk. */
 function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
   let at = 8;
   for (;;) {
-    const [end, name] = [at + 12 + view.getUint32(at), view.getUint32(at + 4)];
+    const end = at + 12 + view.getUint32(at);
+    const name = view.getUint32(at + 4);
     if (name === PNG_IDAT) return null;
     if (name === PNG_ACTL) {
       return [
@@ -58,7 +60,9 @@ function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
   }
 }
 
-const [VP8X, ANMF, VP8] = [0x56_50_38_58, 0x41_4e_4d_46, 0x56_50_38_20];
+const VP8X = 0x56_50_38_58;
+const ANMF = 0x41_4e_4d_46;
+const VP8 = 0x56_50_38_20;
 const WEBP_ANIMATION_FLAG = 0x02;
 const WEBP_ALPHA_FLAG = 0x10;
 /** A frame's header: position, size and duration. */
@@ -68,7 +72,8 @@ function partsOfWebp(view: DataView): readonly FilePart[] | null {
   if (view.getUint32(12) !== VP8X || (view.getUint8(20) & WEBP_ANIMATION_FLAG) === 0) return null;
   let at = 12;
   while (view.getUint32(at) !== ANMF) at += 8 + paddedLength(view.getUint32(at + 4, true));
-  const [from, to] = [at + 8 + FRAME_HEAD, at + 8 + view.getUint32(at + 4, true)];
+  const from = at + 8 + FRAME_HEAD;
+  const to = at + 8 + view.getUint32(at + 4, true);
   const head = new Uint8Array(30);
   const w = viewOf(head);
   head.set(latin1Bytes('RIFF\0\0\0\0WEBPVP8X'));

@@ -64,7 +64,8 @@ export function decodeFileFrame(bytes: Uint8Array): FileFrame | null {
 }
 
 function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
-  const [kind, digest] = [KINDS[r.u8()] ?? '', r.key()];
+  const kind = KINDS[r.u8()] ?? '';
+  const digest = r.key();
   switch (kind) {
     case '':
       return null;
@@ -74,14 +75,17 @@ function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
       if (r.remaining > BITMAP_BYTES_MAX) r.fail('too many chunks');
       return { kind, digest, bitmap: r.bytes(r.remaining) };
     case 'want': {
-      const [chunkIndex, from, length] = [r.u32(), r.u32(), r.u32()];
+      const chunkIndex = r.u32();
+      const from = r.u32();
+      const length = r.u32();
       if (from + length > FILE_CHUNK_BYTES || length > PART_BYTES_MAX)
         r.fail('the part is too large');
       if (length === 0) r.fail('the requested range is empty');
       return { kind, digest, chunkIndex, from, length };
     }
     case 'part': {
-      const [chunkIndex, from] = [r.u32(), r.u32()];
+      const chunkIndex = r.u32();
+      const from = r.u32();
       if (r.remaining > PART_BYTES_MAX) r.fail('the part is too large');
       return { kind, digest, chunkIndex, from, bytes: bytes.subarray(bytes.length - r.remaining) };
     }

@@ -5,7 +5,8 @@ import type { Size } from './webp.ts';
 
 /** The length of the header before the palette, and the marker bytes of blocks. */
 const HEAD = 13;
-const [EXTENSION, FRAME] = [0x21, 0x2c];
+const EXTENSION = 0x21;
+const FRAME = 0x2c;
 export const GIF_END = 0x3b;
 
 export function isGif(head: Uint8Array): boolean {
@@ -30,7 +31,8 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
   out.bytes(bytes.subarray(0, at));
   for (;;) {
     while (bytes[at] === 0) at++;
-    const [from, isFrame] = [at, bytes[at] === FRAME];
+    const from = at;
+    const isFrame = bytes[at] === FRAME;
     if (!isFrame && bytes[at] !== EXTENSION) break;
     const end = unlessMalformed(() =>
       isFrame ? endOfFrame(view, from) : endOfSubBlocks(view, from + 2),

@@ -32,7 +32,8 @@ export function headerOfHeif(
   for (const { body, type } of propertiesIn(head)) {
     if (type === 'irot') isTurned ||= uintAt(head, body, 1) % 2 === 1;
     if (type !== 'ispe') continue;
-    const [width, height] = [uintAt(head, body + 4, 4), uintAt(head, body + 8, 4)];
+    const width = uintAt(head, body + 4, 4);
+    const height = uintAt(head, body + 8, 4);
     if (size === null || width * height > size.width * size.height) size = { width, height };
   }
   return size && { size, isTurned };

@@ -4,7 +4,13 @@ import { hasSignature, latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { embedsCameraMetadata, EXIF, exifWith, orientationIn } from './exif.ts';
 import type { Size } from './webp.ts';
 
-const [SOS, EOI, APP0, APP1, APP2, APP14, COMMENT] = [0xda, 0xd9, 0xe0, 0xe1, 0xe2, 0xee, 0xfe];
+const SOS = 0xda;
+const EOI = 0xd9;
+const APP0 = 0xe0;
+const APP1 = 0xe1;
+const APP2 = 0xe2;
+const APP14 = 0xee;
+const COMMENT = 0xfe;
 const JFIF_BYTES = 18;
 
 interface Segment {
@@ -30,7 +36,8 @@ function isFrameHeader(marker: number): boolean {
 
 /** Yields the segments up to the end of the first image only: cameras append further images and videos after it. */
 function* segmentsOf(bytes: Uint8Array): Generator<Segment> {
-  let [expected, hasScan] = [2, false];
+  let expected = 2;
+  let hasScan = false;
   for (let at = 2; at + 2 <= bytes.length; at++) {
     if (bytes[at] !== 0xff) continue;
     const marker = bytes[at + 1] as number;
@@ -81,7 +88,11 @@ export function headerOfJpeg(
 export function stripJpeg(bytes: Uint8Array): Uint8Array | null {
   const out = new ByteWriter();
   out.bytes(bytes.subarray(0, 2));
-  let [end, hasScan, isDamaged, isComplete, mayLeak] = [2, false, false, false, false];
+  let end = 2;
+  let hasScan = false;
+  let isDamaged = false;
+  let isComplete = false;
+  let mayLeak = false;
   let orientation: number | null = null;
   for (const segment of segmentsOf(bytes)) {
     isDamaged ||= segment.at !== end;

@@ -20,7 +20,8 @@ export function videoSizeOf(moov: LoadedBox): Size | null {
   if (tkhd === null) return { width: 0, height: 0 };
   const view = viewOf(moov.bytes);
   // The box ends with a 36-byte matrix, then width and height.
-  const [width, height] = [view.getUint16(tkhd.end - 8), view.getUint16(tkhd.end - 4)];
+  const width = view.getUint16(tkhd.end - 8);
+  const height = view.getUint16(tkhd.end - 4);
   return view.getInt32(tkhd.end - 44) === 0 ? { width: height, height: width } : { width, height };
 }
 
@@ -110,8 +111,10 @@ function addChunks(bytes: Uint8Array, track: Box, ranges: (readonly [number, num
   });
   const offsets = stco ?? co64;
   if (!stsz || !stsc || !offsets) throw new RangeError('no sample tables');
-  const [width, commonSize] = [stco ? 4 : 8, uintAt(stsz, 0, 4)];
-  let [run, sample] = [0, 0];
+  const width = stco ? 4 : 8;
+  const commonSize = uintAt(stsz, 0, 4);
+  let run = 0;
+  let sample = 0;
   for (let chunk = 0; chunk < uintAt(offsets, 0, 4); chunk++) {
     if (ranges.length === CHUNKS_MAX) throw new RangeError('too many chunks');
     // Each `stsc` entry describes a run of chunks: its first chunk, counted from 1, and the number of samples per chunk.

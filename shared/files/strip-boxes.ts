@@ -67,7 +67,8 @@ export async function stripBoxes(
 function partsWith(patches: readonly Patch[], size: number): readonly FilePart[] | null {
   const zeros = new Uint8Array(ZEROS_BYTES);
   const parts: FilePart[] = [];
-  let [at, zeroed] = [0, 0];
+  let at = 0;
+  let zeroed = 0;
   for (const { bytes, from, to } of patches.toSorted((a, b) => a.from - b.from)) {
     const end = Math.min(to, size);
     if (from >= end) continue;

@@ -15,7 +15,8 @@ const STRIPPED = new Set([
 ]);
 /** A camera's raw file (CFA pattern, DNG version) needs its maker notes, and a GeoTIFF (tie points, keys) its coordinates. */
 const UNSTRIPPABLE = new Set([33422, 50706, 33922, 34264, 34735]);
-const [PHOTOMETRIC, CFA] = [262, 32803];
+const PHOTOMETRIC = 262;
+const CFA = 32803;
 
 /** Bytes of one value, by its type. */
 const TYPE_BYTES = [0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 4];

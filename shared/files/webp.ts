@@ -73,7 +73,9 @@ export function traitsOfWebp(bytes: Uint8Array): WebpTraits {
 const KEPT = /^(?:VP8 |VP8L|VP8X|ALPH|ANIM|ANMF|ICCP)$/;
 /** The offset of the VP8X flags, which declare the other chunks. */
 const FLAGS_AT = 20;
-const [ALPHA_FLAG, EXIF_FLAG, XMP_FLAG] = [0x10, 0x08, 0x04];
+const ALPHA_FLAG = 0x10;
+const EXIF_FLAG = 0x08;
+const XMP_FLAG = 0x04;
 
 /** Whether the header shows that the picture has no transparent parts. */
 export function isOpaqueWebp(head: Uint8Array): boolean {

@@ -32,7 +32,8 @@ export function describeCount({ style }: List, option: ListOption): string {
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
-    const [seated, waiting] = [seatedIn(option).map(nameOf), waitingListOf(option).map(nameOf)];
+    const seated = seatedIn(option).map(nameOf);
+    const waiting = waitingListOf(option).map(nameOf);
     return [
       `${option.number}. ${option.label === '' ? count : `${sanitizeLine(option.label)} (${count})`}`,
       seated.length === 0 ? '' : `: ${seated.join(', ')}`,

@@ -44,7 +44,8 @@ export class BlobDirectory {
   applyPending(message: Message): boolean {
     const { author, body, id } = message;
     if (recordTypeOf(body) !== FILE_SERVERS && recordTypeOf(body) !== BLOB_POINTER) return false;
-    const [payload, record] = [payloadOf(body), retainableCopy(message)];
+    const payload = payloadOf(body);
+    const record = retainableCopy(message);
     if (payload.kind === 'file-servers' && this.#hasValidSignature(message)) {
       this.#pending.set(id, { ...payload, record });
     } else if (payload.kind === 'blob-pointer') {

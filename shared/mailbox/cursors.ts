@@ -124,7 +124,8 @@ export class Cursors {
   }
 
   #advanced(relay: string): Cursor | undefined {
-    const [before, reading] = [this.#state.cursors[relay], this.#reading(relay)];
+    const before = this.#state.cursors[relay];
+    const reading = this.#reading(relay);
     if (reading.syncedAt === null) return before;
     const { authors, tags } = this.#watch;
     const newest: Record<string, number> = {};

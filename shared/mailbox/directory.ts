@@ -156,7 +156,8 @@ export class MailDirectory {
    * order.
    */
   replaced(rights: Rights, pending: () => readonly Message[]): readonly ReplacedRelays[] {
-    const [inEffect, used] = [this.#inEffect(rights), new Set(this.relays(rights))];
+    const inEffect = this.#inEffect(rights);
+    const used = new Set(this.relays(rights));
     if (used.size === 0) return [];
     const past = [...this.#committed, ...this.#pendingOfAdmins(rights)].filter(
       (choice) => !inEffect.includes(choice),

@@ -59,7 +59,8 @@ export function encodeInvitePreview({
 /** Ignores what follows the intro: padding, or fields of a later version. */
 export function decodeInvitePreview(bytes: Uint8Array): DatedInvitePreview | null {
   const r = new ByteReader(bytes);
-  const [writtenAt, description] = [r.u53(), readText(r)];
+  const writtenAt = r.u53();
+  const description = readText(r);
   const joinPushes = Array.from({ length: r.u8() }, () => readJoinPush(r));
   const pins = Array.from({ length: r.u8() }, () => ({ author: readText(r), text: readText(r) }));
   const intro = readIntro(r);
@@ -75,7 +76,8 @@ function writeList<T>(
   bytesMax: number,
 ): number {
   const list = new ByteWriter();
-  let [count, length] = [0, 0];
+  let count = 0;
+  let length = 0;
   for (const item of items.slice(0, LIST_LENGTH_MAX)) {
     writeItem(list, item);
     if (1 + list.length > bytesMax) break;
@@ -106,7 +108,8 @@ function writeIntroText(w: ByteWriter, { sentAt, text }: Intro['texts'][number])
 }
 
 function readIntro(r: ByteReader): Intro {
-  const [name, colour] = [readText(r), r.u8()];
+  const name = readText(r);
+  const colour = r.u8();
   const texts = Array.from({ length: r.u8() }, () => ({
     sentAt: Math.min(r.u53(), TIME_MAX),
     text: readText(r),

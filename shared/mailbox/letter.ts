@@ -247,7 +247,8 @@ function writeCheckpoint(w: ByteWriter, { by, hash, seq, signature }: SignedChec
 }
 
 function readCheckpoint(r: ByteReader): SignedCheckpoint {
-  const [by, seq] = [r.key(), r.u53()];
+  const by = r.key();
+  const seq = r.u53();
   return { by, seq, hash: r.bytes(HASH_BYTES), signature: r.bytes(SIGNATURE_BYTES) };
 }
 

@@ -83,7 +83,8 @@ function checkVoterSets({ voterSets, role, commitIndex }: Inspection): string | 
   for (const { seq, voters } of voterSets) {
     if (voters.length === 0) return `I14: the list at ${seq} is empty`;
     for (let i = 1; i < voters.length; i++) {
-      const [a, b] = [voters[i - 1], voters[i]];
+      const a = voters[i - 1];
+      const b = voters[i];
       if (a !== undefined && b !== undefined && a.id >= b.id) {
         return `I14: the list at ${seq} is not ascending`;
       }

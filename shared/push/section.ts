@@ -108,7 +108,9 @@ export function writeSubscriptions(w: ByteWriter, all: readonly SignedSubscripti
 /** The caller verifies the signatures. */
 export function readSubscriptions(r: ByteReader): readonly SignedSubscription[] {
   return Array.from({ length: r.count(r.u8(), FRAMING_BYTES) }, () => {
-    const [owner, version, bytes] = [r.key(), r.u53(), r.bytes(r.u16())];
+    const owner = r.key();
+    const version = r.u53();
+    const bytes = r.bytes(r.u16());
     const content = bytes.length > CONTENT_BYTES_MAX ? null : decodeUtf8(bytes);
     if (content === null) r.fail('malformed subscription');
     return { owner, version, content: content ?? '', signature: r.key() + r.key() };

@@ -146,7 +146,8 @@ export function encodeReaction({ emoji, isOn, message }: Reaction): Uint8Array {
 /** Null if malformed. */
 export function decodeReaction(content: Uint8Array): Reaction | null {
   const r = new ByteReader(content);
-  const [message, isOn] = [r.uuid(), r.flag()];
+  const message = r.uuid();
+  const isOn = r.flag();
   const emoji = decodeUtf8(r.bytes(r.remaining)) ?? '';
   return r.error === null && isEmoji(emoji) ? { message, emoji, isOn } : null;
 }
@@ -173,7 +174,8 @@ export function encodeReducedPicture({ message, picture }: ReducedPicture): Uint
 /** Null if malformed. */
 export function decodeReducedPicture(content: Uint8Array): ReducedPicture | null {
   const r = new ByteReader(content);
-  const [message, picture] = [r.uuid(), r.bytes(r.remaining)];
+  const message = r.uuid();
+  const picture = r.bytes(r.remaining);
   const isValid = r.error === null && isValidReducedPicture(picture);
   return isValid ? { message, picture: new Uint8Array(picture) } : null;
 }

@@ -36,7 +36,9 @@ export function deviceDeletionIn(body: Uint8Array): DeviceDeletion | null {
   const record = recordTypeOf(body) === DEVICE_DELETION ? decodeRecord(body) : null;
   if (record === null) return null;
   const r = new ByteReader(record.content);
-  const [message, by, count] = [r.uuid(), r.key(), r.u8()];
+  const message = r.uuid();
+  const by = r.key();
+  const count = r.u8();
   if (count === 0 || count > DEVICE_PATH_MAX) return null;
   const path = Array.from({ length: count }, () => readAdmission(r));
   r.end();

@@ -42,7 +42,9 @@ export function encodeDirectTerms({ group, inviteKey, name, person }: DirectTerm
 /** Null if malformed. */
 export function decodeDirectTerms(content: Uint8Array): DirectTerms | null {
   const r = new ByteReader(content);
-  const [inviteKey, group, person] = [r.key(), Uint8Array.from(r.bytes(GROUP_ID_BYTES)), r.key()];
+  const inviteKey = r.key();
+  const group = Uint8Array.from(r.bytes(GROUP_ID_BYTES));
+  const person = r.key();
   const name = nameIn(r.bytes(r.remaining));
   return r.error === null && name !== null ? { inviteKey, group, person, name } : null;
 }

@@ -101,7 +101,8 @@ export function decodePicture(
 
 function readPicture(r: ByteReader): PictureFile | null {
   if (r.remaining === 0) return null;
-  const [size, digest] = [r.u32(), r.key()];
+  const size = r.u32();
+  const digest = r.key();
   if (size === 0 || size > PICTURE_BYTES_MAX) r.fail('size of a picture out of range');
   return { digest, size };
 }

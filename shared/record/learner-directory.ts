@@ -38,7 +38,8 @@ export class LearnerDirectory {
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(entry: Message & { readonly seq: Seq }): boolean {
-    const [payload, rights] = [this.#payloadOf(entry), this.#roster()];
+    const payload = this.#payloadOf(entry);
+    const rights = this.#roster();
     if (payload === null) return false;
     const { after, author, id, seq } = entry;
     this.#pending.delete(id);

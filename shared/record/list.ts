@@ -107,7 +107,9 @@ export function writeList(w: ByteWriter, { isSingle, style, options }: NewList):
 
 /** Reads a list, with no picks yet. */
 export function readList(r: ByteReader): List {
-  const [style, isSingle, count] = [LIST_STYLES[r.u8()], r.flag(), r.u8()];
+  const style = LIST_STYLES[r.u8()];
+  const isSingle = r.flag();
+  const count = r.u8();
   if (style === undefined) r.fail('unknown style');
   if (count < 1 || count > OPTIONS_MAX) r.fail('wrong number of options');
   const options = Array.from({ length: r.count(count, 3) }, (_, i): ListOption => {

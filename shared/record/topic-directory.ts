@@ -57,7 +57,8 @@ export class TopicDirectory {
     const { author, id, seq } = message;
     const action = this.#actionIn(message);
     if (action === null) return false;
-    const [person, isAdmin] = [rights.finalPersonOf(author), rights.isFinalAdmin(author, seq)];
+    const person = rights.finalPersonOf(author);
+    const isAdmin = rights.isFinalAdmin(author, seq);
     if (rights.isAuthorisedByFinalLog(author))
       apply(this.#final, { action, author: person, isAdmin });
     this.#pending.delete(id);

@@ -121,7 +121,8 @@ export function encodeTopicAction(action: TopicAction): Uint8Array {
 /** Null if malformed. */
 export function decodeTopicAction(content: Uint8Array): TopicAction | null {
   const r = new ByteReader(content);
-  const [topic, verb] = [topicIdIn(r.bytes(TOPIC_ID_BYTES)), VERBS[r.u8()]];
+  const topic = topicIdIn(r.bytes(TOPIC_ID_BYTES));
+  const verb = VERBS[r.u8()];
   const rest = r.bytes(r.remaining);
   if (r.error !== null || verb === undefined) return null;
   if (verb === 'close' || verb === 'reopen') return rest.length === 0 ? { topic, verb } : null;

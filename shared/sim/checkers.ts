@@ -184,7 +184,8 @@ export class Checkers {
     const canonical = this.canonical[entry.seq - 1];
     if (canonical === undefined) this.#extend(host, entry);
     else if (canonical !== entry && !isSame(canonical, entry)) {
-      const [delivered, final] = [describeEntry(entry), describeEntry(canonical)];
+      const delivered = describeEntry(entry);
+      const final = describeEntry(canonical);
       violated('agreement', `host ${host.name} delivers ${delivered}, but ${final} is final`);
     }
   }

@@ -59,7 +59,8 @@ export class FaultInjector {
         sim.network.lose(act.frame);
         return;
       case 'break': {
-        const [a, b] = [sim.hosts[act.a], sim.hosts[act.b]];
+        const a = sim.hosts[act.a];
+        const b = sim.hosts[act.b];
         const pair = a !== undefined && b !== undefined ? sim.network.pairOf(a, b) : undefined;
         if (pair !== undefined) sim.network.breakConnection(pair);
         return;
@@ -370,7 +371,8 @@ export class FaultInjector {
   #trigger(trap: Trap, from: Host, to: Host): boolean {
     const sim = this.#sim;
     const until = sim.now + trap.forMs;
-    const [sender, receiver] = [from.index, to.index];
+    const sender = from.index;
+    const receiver = to.index;
     const everyone = sim.hosts.map(({ index }) => index);
     switch (trap.act) {
       case 'kill-sender':

@@ -133,7 +133,8 @@ export abstract class SimCluster {
     if (onTrace === undefined) return undefined;
     return {
       sent: (direction, frame, message, due) => {
-        const [from, to] = [direction.from.id, direction.to.id];
+        const from = direction.from.id;
+        const to = direction.to.id;
         const content = frameContentOf(message, readText);
         onTrace({ kind: 'sent', at: this.now, frame, from, to, content, due });
       },

@@ -243,7 +243,8 @@ export class ScriptedCluster extends SimCluster {
 
   /** Opens a new connection between two running peers, unless the network between them is cut. */
   connect(a: PeerId, b: PeerId): void {
-    const [there, back] = [this.#direction(a, b), this.#direction(b, a)];
+    const there = this.#direction(a, b);
+    const back = this.#direction(b, a);
     if (there.blocked || back.blocked || !there.from.running || !there.to.running) return;
     for (const { from, to } of [there, back]) {
       if (!isRemoved(from, to.self.key)) continue;

@@ -249,7 +249,8 @@ export class Simulation extends SimCluster {
     const members = host.replica?.status().members ?? [];
     const hasVote = ({ self }: Host): boolean =>
       members.some(({ key, voter }) => voter && key === self.key);
-    const [newcomer, holder] = [newer.otherEnd(host), older.otherEnd(host)];
+    const newcomer = newer.otherEnd(host);
+    const holder = older.otherEnd(host);
     if (!hasVote(holder)) this.network.refuse(older, host, 'ID_CLASH');
     this.network.refuse(newer, host, 'ID_CLASH');
     if (hasVote(holder) || !hasVote(newcomer)) this.refuse(newcomer, 'ID_CLASH');

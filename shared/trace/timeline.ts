@@ -255,7 +255,8 @@ export function checkResultAt({ verdicts }: TraceTimeline, at: number): CheckRes
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */
 export function partitionPoint<T>(items: readonly T[], predicate: (item: T) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (predicate(items[middle] as T)) high = middle;

@@ -69,7 +69,8 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   const vertices = verticesOf(items, predecessors, context);
   capPredecessorTimes(vertices, predecessors);
   const link = (from: Item | undefined, to: Item, edges: 'successors' | 'dependents'): void => {
-    const [first, second] = [from && vertices.get(from), vertices.get(to)];
+    const first = from && vertices.get(from);
+    const second = vertices.get(to);
     if (first === undefined || second === undefined || first === second) return;
     first[edges].push(second);
     second.blockers += 1;

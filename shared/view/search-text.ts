@@ -280,7 +280,9 @@ function rangeIn(
   if (from === 0 && to === plain.length) return [start, end];
   const word = text.slice(start, end);
   if (isAscii(word)) return [start + from, start + to];
-  let [letters, markStart, markEnd] = [0, start, start];
+  let letters = 0;
+  let markStart = start;
+  let markEnd = start;
   for (const [letter] of word.matchAll(WITH_MARKS)) {
     if (letters >= to) break;
     if (letters <= from) markStart = markEnd;

@@ -300,7 +300,8 @@ function tellLeader(
 function tellSilence(silences: readonly ContactLoss[], nameOf: NameOf): string {
   const isEnded = silences.every((silence) => silence.isEnded);
   const sentences = groupContactLosses(silences).map(({ who, about }) => {
-    const [watchers, gone] = [people(who, nameOf), people(about, nameOf)];
+    const watchers = people(who, nameOf);
+    const gone = people(about, nameOf);
     return isEnded
       ? `${watchers} ${forms(who.length, 'merkt', 'merken')}, dass ${gone} weg ${forms(about.length, 'ist', 'sind')}: Die Verbindung ist zu.`
       : `${watchers} ${forms(who.length, 'hört', 'hören')} nichts mehr von ${gone}.`;

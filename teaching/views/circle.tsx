@@ -43,7 +43,8 @@ export function PeerCircle(props: PeerCircleProps) {
   const section = useRef<HTMLElement>(null);
   const size = useSize(section);
   const scale = scaleFor(size);
-  const [width, height] = [size.width / scale, size.height / scale];
+  const width = size.width / scale;
+  const height = size.height / scale;
   const places = circlePositions(lanes.length, width, height);
   const placeOf = (peer: PeerId): CirclePosition =>
     places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
@@ -53,7 +54,8 @@ export function PeerCircle(props: PeerCircleProps) {
   const colours = coloursOf(lanes.map(({ key }) => key));
   /** A frame in flight, drawn as a dot. */
   const dotOf = (frame: TracedFrame) => {
-    const [from, to] = [placeOf(frame.from), placeOf(frame.to)];
+    const from = placeOf(frame.from);
+    const to = placeOf(frame.to);
     const progress = frameProgress(frame, at);
     const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
     const transform = `translate(${from.x + progress * (to.x - from.x)} ${from.y + progress * (to.y - from.y)})`;
@@ -132,7 +134,8 @@ function ConnectionLines(props: {
       .slice(index + 1)
       .filter(({ side }) => side === peer.side)
       .map((other) => {
-        const [a, b] = [placeOf(peer.id), placeOf(other.id)];
+        const a = placeOf(peer.id);
+        const b = placeOf(other.id);
         return <line key={`${peer.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
       }),
   );

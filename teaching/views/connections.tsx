@@ -123,7 +123,9 @@ function roundTripText({ rttMs }: PeerHealth): string {
 
 /** A sparkline of the last ten seconds; the dashed line is the suspicion threshold. */
 function Suspicion({ levels }: { readonly levels: readonly number[] }) {
-  const [width, height, top] = [80, 24, 5];
+  const width = 80;
+  const height = 24;
+  const top = 5;
   const yOf = (phi: number): number =>
     height - 1 - (Math.min(phi, SUSPECT_AT * 1.2) / SUSPECT_AT) * (height - 1 - top);
   const first = SAMPLES - levels.length;

@@ -14,7 +14,8 @@ export function FrameExplanation(props: {
   readonly children?: ReactNode;
 }) {
   const { frame, nameOf, children } = props;
-  const [from, to] = [nameOf(frame.from), nameOf(frame.to)];
+  const from = nameOf(frame.from);
+  const to = nameOf(frame.to);
   return (
     <div className="caption">
       <p>

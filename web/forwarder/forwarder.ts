@@ -79,7 +79,8 @@ function replyHeaders(): Record<string, string> {
 
 async function readBody({ body }: Request, timeoutMs: number): Promise<Result<string, Refusal>> {
   if (body === null) return ok('');
-  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+  const reader = body.getReader();
+  const decoder = new TextDecoder();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const timeout = new Promise<null>((resolve) => (timer = setTimeout(resolve, timeoutMs, null)));
   try {

@@ -8,7 +8,8 @@ import { takeMousePress } from '../security/user-activation.ts';
 /** Size of the generic drag icon, pixels. A thumbnail of the file would mean decoding untrusted content. */
 const ICON_SIZE = { width: 24, height: 32 };
 /** The icon's grey levels. */
-const [FILL, BORDER] = [250, 110];
+const FILL = 250;
+const BORDER = 110;
 
 /**
  * Starts the drag only if the mouse button is still down. The user may have released it while a large file was copied, and a
@@ -19,7 +20,8 @@ export function startDrag(page: WebContents, file: string): void {
   const { height, width } = ICON_SIZE;
   const pixels = Buffer.alloc(4 * width * height, Uint8Array.of(BORDER, BORDER, BORDER, 255));
   for (let y = 1; y < height - 1; y += 1) {
-    const [from, to] = [4 * (y * width + 1), 4 * (y * width + width - 1)];
+    const from = 4 * (y * width + 1);
+    const to = 4 * (y * width + width - 1);
     pixels.fill(Uint8Array.of(FILL, FILL, FILL, 255), from, to);
   }
   page.startDrag({ file, icon: nativeImage.createFromBitmap(pixels, ICON_SIZE) });

@@ -20,6 +20,7 @@ export function tileBounds({ count, number }: Tile, screen: ScreenRect): ScreenR
   const width = Math.max(MIN_WINDOW_SIZE.width, Math.floor(screen.width / columns));
   const height = Math.max(MIN_WINDOW_SIZE.height, Math.floor(screen.height / rows));
   const rowStep = rows === 1 ? 0 : Math.floor(Math.max(0, screen.height - height) / (rows - 1));
-  const [column, row] = [(number - 1) % columns, Math.floor((number - 1) / columns)];
+  const column = (number - 1) % columns;
+  const row = Math.floor((number - 1) / columns);
   return { x: screen.x + column * width, y: screen.y + row * rowStep, width, height };
 }

@@ -40,7 +40,8 @@ export async function backUp(argv: readonly string[]): Promise<SubcommandResult>
   if (positional === '') return { code: 2, output: usage };
   const folder = parseDataFolder(others, usage);
   if (!folder.ok) return { code: 2, output: folder.error };
-  const [data, target] = [resolve(folder.value), resolve(positional)];
+  const data = resolve(folder.value);
+  const target = resolve(positional);
   try {
     const warnings = await writeBackup(data, target);
     const saved = `Saved in ${target}. It holds private keys: keep it to yourself.`;

@@ -116,7 +116,8 @@ async function changeMember(peer: Peer, nameOrId: string, command: string): Prom
     const who = found.map((person) => `${person.id} for ${displayNameOf(person)}`).join(', ');
     return usageError(`${found.length} people are called ${nameOrId}: say the number, ${who}`);
   }
-  const [who, name] = [member.key, displayNameOf(member)];
+  const who = member.key;
+  const name = displayNameOf(member);
   if (command === '/remove') {
     return report(
       peer.membership.removeMember({ who, revokesInvites: true }),

@@ -181,7 +181,8 @@ export class Linking {
   }
 
   async close(): Promise<void> {
-    const [initiator, responder] = [this.#initiator, this.#responder];
+    const initiator = this.#initiator;
+    const responder = this.#responder;
     [this.#initiator, this.#responder] = [null, null];
     await Promise.all([initiator?.end(), responder?.end()]);
   }

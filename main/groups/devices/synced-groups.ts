@@ -65,10 +65,8 @@ export class SyncedGroups {
   #find(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, settingsStore } = this.#deps;
     const session = manager.get(ref);
-    const [running, settings] = [
-      activeMembershipOf(session, session?.lastStatus),
-      settingsStore.group(ref),
-    ];
+    const running = activeMembershipOf(session, session?.lastStatus);
+    const settings = settingsStore.group(ref);
     if (running === null || settings === null) return null;
     const { status } = running;
     const syncState = deviceStore.group(ref);

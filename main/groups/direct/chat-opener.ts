@@ -87,7 +87,8 @@ export async function joinChat(
     inviterName: name,
     ...(hasOptedOut && { relays: [] }),
   });
-  const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
+  const ref = settingsStore.newRef();
+  const requested = identityIn(carrier, settingsStore);
   const join = { ref, requested, target: joinTargetOf({ inviteLink: invite }) };
   const opened = await beginJoin({ manager, settingsStore }, join, true);
   if (!opened.ok) return notReady(opened.error.message);

@@ -62,7 +62,8 @@ export class DirectInbox {
       inbox.invitations
         .flatMap((invitation) => (invitation.state === state ? [invitation.chat] : []))
         .slice(-ANSWERS_MAX);
-    const [ignored, closed] = [chatsInState('ignored'), chatsInState('closed')];
+    const ignored = chatsInState('ignored');
+    const closed = chatsInState('closed');
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
     const ownDeviceKeys = deviceKeysOf({ carrier, person: personKeyOf(status) });
     const to = ownDeviceKeys.filter((key) => key !== status.key && !inbox.told.includes(key));

@@ -393,7 +393,8 @@ export class DirectService {
   #notifyOfInvitation({ invitation, person, carrier }: ReceivedInvitation): void {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
-    const [sender, now] = [`${carrier.origin} ${person}`, monotonicNow()];
+    const sender = `${carrier.origin} ${person}`;
+    const now = monotonicNow();
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_INTERVAL_MS) return;
     this.#notifiedAt.set(sender, now);
     this.#deps.notifier.onChatInvitation(carrier.session.ref, personNameOf(person, carrier.status));
@@ -401,7 +402,8 @@ export class DirectService {
 
   #updateView(): void {
     const finder = this.#finder();
-    const [before, view] = [this.#view, directViewOf(finder)];
+    const before = this.#view;
+    const view = directViewOf(finder);
     this.#view = view;
     for (const received of finder.unanswered()) this.#notifyOfInvitation(received);
     for (const { chat, colour: partner, own } of view.chats)

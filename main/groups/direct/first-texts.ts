@@ -26,7 +26,8 @@ export async function sendFirstTexts(
   const first = (await ownTextsIn(chat, openGroup))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
-  const [texts, times] = [first.map(({ text }) => text), first.map(({ writtenAt }) => writtenAt)];
+  const texts = first.map(({ text }) => text);
+  const times = first.map(({ writtenAt }) => writtenAt);
   const current = deviceKeysOf({ carrier, person: sent.person });
   const to = sent.told.filter((key) => current.includes(key));
   const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };

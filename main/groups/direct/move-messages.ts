@@ -16,7 +16,8 @@ export async function moveMessages(
   to: ActiveMembership,
   store: DirectStore,
 ): Promise<boolean> {
-  const [source, target] = [from.session.openGroup, to.session.openGroup];
+  const source = from.session.openGroup;
+  const target = to.session.openGroup;
   if (source === null || target === null) return false;
   const moved = (store.data.moved[from.origin] ??= []);
   await from.peer.files.loaded;

@@ -367,7 +367,8 @@ export class GroupOpener implements OpenerState {
   }
 
   #enterOpenPhase(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {
-    const [phase, { groupSettings }] = [this.#phase, this.#context];
+    const phase = this.#phase;
+    const { groupSettings } = this.#context;
     const hasWaited =
       groupSettings === null && phase.kind === 'joining' && params.target.kind !== 'device';
     const { origin, id, key, port } = ready;

@@ -45,7 +45,8 @@ export class JoinProgress {
 
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
-    const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
+    const before = this.#byMail;
+    const mail = mailRequestStateOf(mailbox);
     const { notified, otherGreetings, teaser: preview, willNotify } = mailbox ?? {};
     this.#byMail = mail && {
       hint: null,

@@ -15,7 +15,8 @@ export function rememberGroup(
   status: PeerStatus,
 ): PeerProfile {
   const name = params.profile.name ?? selfMemberOf(status)?.name ?? groupSettings?.name ?? '';
-  const [profile, now] = [{ id, name, host, port }, wallNow()];
+  const profile = { id, name, host, port };
+  const now = wallNow();
   const known = groupSettings ?? {
     title: params.target.parsedLink?.groupName ?? '',
     readTo: null,

@@ -37,7 +37,8 @@ export class RecoveryFileMaker {
   /** Makes a file. Earlier files stay valid until {@link confirmSaved} is called. */
   async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
-    const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
+    const secret = secureRandomBytes(KEY_BYTES);
+    const madeAt = wallNow();
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;

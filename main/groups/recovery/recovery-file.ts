@@ -126,7 +126,8 @@ export async function openRecoveryFile(
   if (!body.ok) return body;
   const words = parseRecoveryWords(typed);
   if (!words.ok) return words;
-  const [salt, sealed] = [body.value.subarray(0, SALT_BYTES), body.value.subarray(SALT_BYTES)];
+  const salt = body.value.subarray(0, SALT_BYTES);
+  const sealed = body.value.subarray(SALT_BYTES);
   const plain = openWithKey(await deriveKey(words.value, salt), sealed);
   if (plain === null) return err({ kind: 'wrong-words' });
   const content = decodeNote(contentSchema, plain);

@@ -25,10 +25,8 @@ export function createConversationListener(
     },
     onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, wasSentWhileOffline, message, ...unread }) => {
-      const [summary, settings] = [
-        newestMessageOf(unread, context.lastStatus),
-        context.groupSettings,
-      ];
+      const summary = newestMessageOf(unread, context.lastStatus);
+      const settings = context.groupSettings;
       if (summary === null || settings === null) return;
       groupListPreferences.onReceived({ isMention });
       notifier.onMessage({

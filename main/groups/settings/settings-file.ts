@@ -55,7 +55,8 @@ export interface LoadedSettings {
  */
 export function readSettings(root: string, logger: Logger): LoadedSettings {
   files.documents.makeFolder(root);
-  const [backup, main] = [read(root, BACKUP_FILE, logger), read(root, MAIN_FILE, logger)];
+  const backup = read(root, BACKUP_FILE, logger);
+  const main = read(root, MAIN_FILE, logger);
   removeUnsent(root, logger);
   const isNew = main.kind === 'missing' && backup.kind === 'missing';
   const backedUp = contentOf(backup, emptySettingsJson);
@@ -114,7 +115,8 @@ function write(path: string, content: SettingsContent, logger: Logger): void {
 /** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
 function removeUnsent(root: string, logger: Logger): void {
   try {
-    const [main, backup] = [files.join(root, MAIN_FILE), files.join(root, BACKUP_FILE)];
+    const main = files.join(root, MAIN_FILE);
+    const backup = files.join(root, BACKUP_FILE);
     for (const path of [main, backup]) files.documents.removeLeftover(path);
     for (const path of [backup, ...setAsidePaths(main), ...setAsidePaths(backup)]) {
       const text = files.documents.read(path) ?? '';

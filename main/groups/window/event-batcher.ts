@@ -69,7 +69,8 @@ function* mergePendingEvents(events: readonly RendererEvent[]): Generator<Render
 /** Merges two adjacent row changes; null if they cannot be merged. */
 function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
-  const [before, after] = [first.payload, second.payload];
+  const before = first.payload;
+  const after = second.payload;
   if (first.group !== second.group || before.rowGeneration !== after.rowGeneration) return null;
   // Don't merge if rows were skipped: the second change may contain rows that the first counted as skipped.
   if (before.skipped !== null || after.skipped !== null) return null;

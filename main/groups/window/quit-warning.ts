@@ -21,7 +21,8 @@ export function quitWarning(groups: readonly UnreplicatedCounts[]): QuitWarning 
     count: groups.reduce((sum, group) => sum + group[kind], 0),
     names: groups.filter((group) => group[kind] > 0).map(({ name }) => sanitizeLine(name)),
   });
-  const [messages, files] = [tally('messages'), tally('files')];
+  const messages = tally('messages');
+  const files = tally('files');
   const { close, guests, keepRunning, question } = t.closing;
   const aboutFiles = files.count > 0 ? t.closing.files.question(files.count, files.names) : null;
   if (messages.count > 0) {

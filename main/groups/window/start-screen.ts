@@ -232,7 +232,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     port: number,
     start: (ref: GroupRef, mayUseOtherPort: boolean) => Promise<Result<null, FormError>>,
   ): Promise<Result<null, FormError>> {
-    const [ref, selectedBefore] = [this.#deps.settingsStore.newRef(), this.#window.selected];
+    const ref = this.#deps.settingsStore.newRef();
+    const selectedBefore = this.#window.selected;
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const mayUseOtherPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
     const opened = await start(ref, mayUseOtherPort);

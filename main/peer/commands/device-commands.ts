@@ -83,10 +83,8 @@ export class DeviceCommands {
     const { made, bearerInvite } = this.#createInvite({ device, until, uses });
     if (!(await outbox.sendWithoutEvent(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
-    const [invite, link] = [
-      group.roster.invites.get(made.key),
-      membership.inviteLinkOf(bearerInvite),
-    ];
+    const invite = group.roster.invites.get(made.key);
+    const link = membership.inviteLinkOf(bearerInvite);
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.toInviteView(invite), link });
   }

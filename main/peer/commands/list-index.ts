@@ -159,7 +159,8 @@ export class ListIndex implements MessageListener {
   #changesIn(records: readonly Entry[], list: Entry): readonly IndexedListChange[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const { group, history } = this.#deps;
-    const [view, verdicts] = [foldStateAfter(list.seq), group.roster.verdictsFrom(list.seq)];
+    const view = foldStateAfter(list.seq);
+    const verdicts = group.roster.verdictsFrom(list.seq);
     const { updates } = foldEntries(view, entries, history.hasValidSignature, verdicts);
     return updates.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];

@@ -232,7 +232,8 @@ export class MembershipCommands {
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
   inviteLinkOf(bearerInvite: BearerInvite): string | null {
-    const [group, listening] = [this.#deps.group.knownGroup, this.#deps.network.listening];
+    const group = this.#deps.group.knownGroup;
+    const listening = this.#deps.network.listening;
     if (group === null || listening === null) return null;
     const { groupName, id, members, peers } = this.#deps.status.current();
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));

@@ -117,7 +117,8 @@ export class MessageCommands {
   }
 
   #encodeList(text: string, list: NewList): EncodeResult {
-    const [checked, problem] = [this.#nonEmptyText(text), listProblem(list)];
+    const checked = this.#nonEmptyText(text);
+    const problem = listProblem(list);
     if (!checked.ok) return checked;
     if (problem !== null) return badCommand(problem);
     return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');

@@ -68,7 +68,8 @@ export class DetachedFile {
   }
 
   async #write(): Promise<void> {
-    const [added, needsRewrite] = [this.#unwritten, this.#needsRewrite];
+    const added = this.#unwritten;
+    const needsRewrite = this.#needsRewrite;
     this.#unwritten = [];
     this.#needsRewrite = false;
     if (!needsRewrite) {
@@ -108,7 +109,8 @@ async function readBatches(
   });
   const batches: Message[][] = [];
   for (const r = new ByteReader(bytes); r.remaining > 0;) {
-    const [crc, batch] = [r.u32(), r.bytes(r.u32())];
+    const crc = r.u32();
+    const batch = r.bytes(r.u32());
     const content = new ByteReader(batch);
     const messages =
       r.error === null && runtime.crc32(batch) === crc ? readMessages(content) : null;

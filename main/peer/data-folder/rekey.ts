@@ -29,7 +29,8 @@ export async function rekeyFolder(
     await store.close();
     return badCommand('this folder belongs to no group');
   }
-  const [copied, fresh] = [identityFromPrivateKey(metadata.privateKey), createIdentity()];
+  const copied = identityFromPrivateKey(metadata.privateKey);
+  const fresh = createIdentity();
   const bearerInvite = bearerInviteOf(
     copied,
     createInvite(copied, { until: 0, uses: 1, device: 'link' }),

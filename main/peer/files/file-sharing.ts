@@ -187,7 +187,8 @@ export class FileSharing implements QuotaTenant {
   }
 
   #assemble(blobs: BlobStore, markers: MarkerFiles): Components {
-    const [preferences, holders] = [new DownloadPreferences(markers), new HolderRegistry(markers)];
+    const preferences = new DownloadPreferences(markers);
+    const holders = new HolderRegistry(markers);
     const exchange: FileExchange = new FileExchange({
       blobs,
       onProgress: (digest) => this.#onFileChanged(digest),
@@ -408,7 +409,8 @@ export class FileSharing implements QuotaTenant {
   }
 
   #stateOf(digest: string): FileState {
-    const [components, known] = [this.#components, this.#index.files.get(digest)];
+    const components = this.#components;
+    const known = this.#index.files.get(digest);
     const holding = components?.blobs.presenceOf(digest) ?? null;
     const lacksRoom =
       this.#quota.isFull &&

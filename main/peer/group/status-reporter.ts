@@ -55,7 +55,8 @@ export class StatusReporter {
   /** Turns the replica's status into the peer's, by adding the fields from the roster, the directories, the network and the extensions. */
   extend(status: ReplicaStatus): PeerStatus {
     const { directories, group, memberDescriber, network } = this.#deps;
-    const [direct, founder] = [group.roster.direct, group.knownGroup?.roots.founder];
+    const direct = group.roster.direct;
+    const founder = group.knownGroup?.roots.founder;
     return this.#withExtensions({
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),

@@ -110,7 +110,8 @@ function encodeFork(fork: GroupFork): Uint8Array {
 }
 
 function readFork(r: ByteReader): GroupFork {
-  const [from, hash] = [r.u53(), r.bytes(DIGEST_BYTES)];
+  const from = r.u53();
+  const hash = r.bytes(DIGEST_BYTES);
   const count = r.u8();
   const former: FormerGroupId[] = [];
   while (former.length < count && r.error === null) {
@@ -130,7 +131,8 @@ export function encodeRoots({ fork, founder, salt }: GroupRoots): Uint8Array {
 
 /** Reads what {@link encodeRoots} has written, and leaves any following bytes. */
 export function readRoots(r: ByteReader): GroupRoots {
-  const [founder, salt] = [r.key(), r.bytes(SALT_BYTES)];
+  const founder = r.key();
+  const salt = r.bytes(SALT_BYTES);
   if (!r.flag()) return { founder, salt, fork: null };
   return { founder, salt, fork: readFork(r) };
 }

@@ -62,7 +62,8 @@ async function datedFile(path: string): Promise<{ path: string; modifiedAt: numb
 
 /** Atomic: a crash leaves the old invite or the new one. */
 async function writeInvite(folder: string, invite: NewInvite): Promise<Result<null, string>> {
-  const [origin, groupId] = [hexOf(invite.origin), hexOf(invite.groupId)];
+  const origin = hexOf(invite.origin);
+  const groupId = hexOf(invite.groupId);
   const path = files.join(folder, `${origin}${EXTENSION}`);
   try {
     await files.makeSecretFolder(folder);

@@ -252,8 +252,10 @@ function decodeBearerInvite(
   bytes: Uint8Array,
 ): Pick<ParsedInviteLink, 'bearerInvite' | 'person'> | null {
   const r = new ByteReader(bytes);
-  const [maker, terms] = [r.key(), readInviteTerms(r)];
-  const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
+  const maker = r.key();
+  const terms = readInviteTerms(r);
+  const signature = r.bytes(SIGNATURE_BYTES).slice();
+  const privateKey = r.bytes(KEY_BYTES).slice();
   const owner = terms.device && { person: r.key() };
   r.end();
   if (r.error !== null) return null;

@@ -36,7 +36,8 @@ export function fragmentsOf(
 ): readonly Uint8Array[] {
   const bytes = encodeLetter(letter);
   const signed = concatBytes(identity.sign(concatBytes(CONTEXT, bytes)), bytes);
-  const [id, bytesPerFragment] = [secureRandomBytes(ID_BYTES), capacity - HEADER_BYTES];
+  const id = secureRandomBytes(ID_BYTES);
+  const bytesPerFragment = capacity - HEADER_BYTES;
   const count = Math.ceil(signed.length / bytesPerFragment);
   assert(count <= FRAGMENTS_MAX, 'a letter has at most FRAGMENTS_MAX fragments');
   return Array.from({ length: count }, (_, index) =>

@@ -65,7 +65,8 @@ export class LetterComposer {
   async snapshot(): Promise<ReplicaSnapshot | null> {
     const { detachedMessages, group, history, mailStore, network, readReceipts, runner, topology } =
       this.#deps;
-    const [log, current] = [history.snapshot(), group.knownGroup];
+    const log = history.snapshot();
+    const current = group.knownGroup;
     if (log === null || current === null) return null;
     const { commit, hash, promised, uncommitted } = log;
     const pending = withoutDeletedContent(uncommitted, detachedMessages.all(), group);
@@ -193,7 +194,8 @@ export class LetterComposer {
 
   /** Adds consecutive committed entries, and a checkpoint for the last one. */
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
-    const [segment, last] = [await this.segmentOf(entries), entries.at(-1)];
+    const segment = await this.segmentOf(entries);
+    const last = entries.at(-1);
     if (segment === null || last === undefined) return letter;
     const newCheckpoints = this.checkpointsAt(letter.groupId, last).filter(
       ({ by, seq }) =>

@@ -339,7 +339,8 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const [path, text] = [this.#path, JSON.stringify(withRenamedKeys(this.#data, toFormat))];
+    const path = this.#path;
+    const text = JSON.stringify(withRenamedKeys(this.#data, toFormat));
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))

@@ -27,7 +27,8 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
   const markReplaced = (relay: RelayStatus): RelayStatus =>
     urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
-  const [transfers, choice] = [running?.transfers.status, topology.fileServerChoice];
+  const transfers = running?.transfers.status;
+  const choice = topology.fileServerChoice;
   const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
   const relays = isParticipating ? (running?.relays.map(markReplaced) ?? connecting) : [];
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');

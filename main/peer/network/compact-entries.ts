@@ -95,7 +95,8 @@ export function encodeCompactEntries(frame: Entries): Uint8Array {
   writer.u32(entries.length - 1);
   const authors = new Authors();
   for (let i = 1; i < entries.length; i++) {
-    const [before, entry] = [entries[i - 1] as Entry, entries[i] as Entry];
+    const before = entries[i - 1] as Entry;
+    const entry = entries[i] as Entry;
     authors.track(before);
     if (i < entries.length - 1 && writeShort(entry, before, authors)) continue;
     writer.u8(IN_FULL);
@@ -166,8 +167,11 @@ export function decodeCompactEntries(content: Uint8Array): CompactEntries | null
 function readAfter(reader: ByteReader, first: Entry, origin: Uint8Array): Entry[] | null {
   const count = reader.u32();
   if (first.seq + count > Number.MAX_SAFE_INTEGER) return null;
-  const [entries, authors, allocate] = [[first], new Authors(), blockAllocator()];
-  let [before, bytes] = [first, framedBytes(first.body)];
+  const entries = [first];
+  const authors = new Authors();
+  const allocate = blockAllocator();
+  let before = first;
+  let bytes = framedBytes(first.body);
   while (entries.length <= count) {
     authors.track(before);
     const form = reader.u8();
@@ -210,7 +214,8 @@ function readShort(reader: ByteReader, repeated: number, context: ShortContext):
   let from = 0;
   for (let part = 0; part < PARTS; part++) {
     if ((repeated & (1 << part)) === 0) continue;
-    const [start, end] = [PART_BOUNDS[part] as number, PART_BOUNDS[part + 1] as number];
+    const start = PART_BOUNDS[part] as number;
+    const end = PART_BOUNDS[part + 1] as number;
     if (end > body.length || end > earlier.length) return null;
     for (; from < start; from++) body[from] = reader.u8();
     for (; from < end; from++) body[from] = earlier[from] as number;
@@ -222,7 +227,8 @@ function readShort(reader: ByteReader, repeated: number, context: ShortContext):
 }
 
 function blockAllocator(): Allocate {
-  let [block, at] = [new Uint8Array(0), 0];
+  let block = new Uint8Array(0);
+  let at = 0;
   return (length) => {
     if (at + length > block.length)
       [block, at] = [new Uint8Array(Math.max(length, BLOCK_BYTES)), 0];

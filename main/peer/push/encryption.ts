@@ -19,7 +19,8 @@ export function encryptPush(
   ephemeralKey: Uint8Array = p256.utils.randomSecretKey(),
   salt: Uint8Array = randomBytes(16),
 ): Uint8Array {
-  const [receiver, sender] = [bytesOfBase64Url(p256dh), p256.getPublicKey(ephemeralKey, false)];
+  const receiver = bytesOfBase64Url(p256dh);
+  const sender = p256.getPublicKey(ephemeralKey, false);
   const sharedX = p256.getSharedSecret(ephemeralKey, receiver).subarray(1);
   const info = concatBytes(encodeUtf8('WebPush: info\0'), receiver, sender);
   const secret = hkdf(sha256, sharedX, bytesOfBase64Url(auth), info, 32);

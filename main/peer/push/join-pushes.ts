@@ -99,7 +99,8 @@ function seal(
   inviteUntil: number,
 ): JoinPush | null {
   const { navigate, target, waiting = '' } = subscription;
-  const [aud, sub] = [originOf(target.endpoint), originOf(navigate)];
+  const aud = originOf(target.endpoint);
+  const sub = originOf(navigate);
   if (aud === null || sub === null) return null;
   const payload = declarativePush(
     { ...subscription, notice: waiting, previews: false },

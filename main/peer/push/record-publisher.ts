@@ -47,7 +47,8 @@ export class PushRecordPublisher {
   reconcile(): void {
     const { directories, group, identity, mailbox, memberDescriber, status, transport } =
       this.#deps;
-    const [wanted, published] = [this.#encodedSubscription, directories.push.all.get(group.self)];
+    const wanted = this.#encodedSubscription;
+    const published = directories.push.all.get(group.self);
     if (this.#isWriting || !group.roster.isAuthorised(group.self)) return;
     const olderAppKeys = new Set(
       membersWithout(FEATURE.mailPush, status.current().members).map(({ key }) => key),

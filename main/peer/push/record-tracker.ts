@@ -96,7 +96,8 @@ export class PushRecordTracker {
 
   #apply(record: Message, tracked: TrackedRecord): void {
     const { group, history } = this.#deps;
-    const [payload, person] = [payloadOf(record.body), group.personOf(record.author)];
+    const payload = payloadOf(record.body);
+    const person = group.personOf(record.author);
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
     if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;

@@ -133,7 +133,8 @@ export class WebPushClient {
   /** Null if an address or a key is invalid, or the payload too long. */
   #seal({ page, payload, target, topic }: PushRequest, now: number): SealedPush | null {
     const { endpoint, vapidKey } = target;
-    const [audience, contact] = [originOf(endpoint), originOf(page)];
+    const audience = originOf(endpoint);
+    const contact = originOf(page);
     if (audience === null || contact === null || payload.length > PAYLOAD_BYTES_MAX) return null;
     try {
       const authorization = this.#tokenFor(vapidKey, audience, contact, now);

@@ -100,7 +100,8 @@ export class Sealer {
     const padded = new Uint8Array(4 + envelopeCapacity(shared.length, size));
     new DataView(padded.buffer).setUint32(0, content.length);
     padded.set(content, 4);
-    const [key, nonce] = [secureRandomBytes(KEY_BYTES), secureRandomBytes(NONCE_BYTES)];
+    const key = secureRandomBytes(KEY_BYTES);
+    const nonce = secureRandomBytes(NONCE_BYTES);
     const w = new ByteWriter();
     w.u8(VERSION);
     w.key(this.#ownKeys.box);
@@ -115,7 +116,9 @@ export class Sealer {
   /** `not-for-us`: well-formed, but without a box for this device. */
   open(envelope: Uint8Array): Result<OpenedEnvelope, 'malformed' | 'not-for-us'> {
     const r = new ByteReader(envelope);
-    const [version, box, nonce] = [r.u8(), r.key(), r.bytes(NONCE_BYTES)];
+    const version = r.u8();
+    const box = r.key();
+    const nonce = r.bytes(NONCE_BYTES);
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
     const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
     if (shared === null) return err('malformed');

@@ -19,8 +19,10 @@ export interface MailIdentity {
 export function mailIdentityOf(identity: Identity): MailIdentity {
   const derive = (purpose: string): Uint8Array => hmac(identity.privateKey, encodeUtf8(purpose));
   // The HMAC output is an invalid secp256k1 private key (not below the curve order) with a probability of only 2^-128.
-  const [signer, boxSecret] = [derive('lockstep nostr key\0'), derive('lockstep box key\0')];
-  const [nostr, box] = [schnorr.getPublicKey(signer), x25519.getPublicKey(boxSecret)];
+  const signer = derive('lockstep nostr key\0');
+  const boxSecret = derive('lockstep box key\0');
+  const nostr = schnorr.getPublicKey(signer);
+  const box = x25519.getPublicKey(boxSecret);
   return { identity, signer, nostr: hexOf(nostr), boxSecret, box: hexOf(box) };
 }
 

@@ -91,7 +91,8 @@ export class RecentMessagesExchange {
 
   /** False for a malformed frame, which closes the connection. */
   readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
-    const [frame, partner] = [decodeRecentFrame(content), this.#partners.get(from)];
+    const frame = decodeRecentFrame(content);
+    const partner = this.#partners.get(from);
     if (frame === null || partner === undefined) return frame !== null;
     if (frame.kind === 'request') {
       void this.#answer(from, partner.key, frame.after);
@@ -127,7 +128,8 @@ export class RecentMessagesExchange {
 }
 
 function* batchesOf(messages: readonly Message[]): Generator<readonly Message[]> {
-  let [from, bytes] = [0, 0];
+  let from = 0;
+  let bytes = 0;
   for (const [at, { body }] of messages.entries()) {
     bytes += framedBytes(body);
     if (bytes < REPLY_BYTES_MAX && at < messages.length - 1) continue;

@@ -187,7 +187,8 @@ export function* checkInSteps(
   for (let left = end; left > 0;) {
     const count = Math.min(ENTRIES_PER_STEP, to, left);
     // Provisional entries may have been truncated in the meantime.
-    const [from, last] = [to - count + 1, Math.min(to, log.lastSeq)];
+    const from = to - count + 1;
+    const last = Math.min(to, log.lastSeq);
     yield from > last ? null : checkChain(log.handle, from, last);
     left -= count;
     to = to > count ? to - count : end;

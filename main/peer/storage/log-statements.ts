@@ -10,7 +10,8 @@ import type { EntrySpan } from './write-codec.ts';
 export type LogStatements = Readonly<ReturnType<typeof prepareLogStatements>>;
 
 export function prepareLogStatements(db: SqlDatabase) {
-  const [seq, kind] = ['column5', 'column8'];
+  const seq = 'column5';
+  const kind = 'column8';
   const columns = {
     ...PACKED,
     seq,

@@ -29,7 +29,8 @@ import {
 /** Longest name of a visible group, UTF-8 bytes. Version 0.1 ignores a group whose name has more than 200 characters. */
 const NAME_BYTES_MAX = 200;
 /** Maximum number of discovered groups, per host and in total: anyone in the network can announce any number. */
-const [GROUPS_MAX_FROM_ONE, GROUPS_MAX] = [10, 100];
+const GROUPS_MAX_FROM_ONE = 10;
+const GROUPS_MAX = 100;
 /**
  * Expiry of an announcement, milliseconds, since a crashed host sends no goodbye. Longer than a group stays visible.
  */
@@ -44,7 +45,8 @@ const FIRST_QUERY_DELAY_MS = 100;
  * Datagrams get lost, so queries and announcements are repeated with exponential backoff: the delay starts at `REPEAT_MS`,
  * and triples up to `REPEAT_MS_MAX`.
  */
-const [REPEAT_MS, REPEAT_MS_MAX] = [1_000, 3_600_000];
+const REPEAT_MS = 1_000;
+const REPEAT_MS_MAX = 3_600_000;
 
 interface MdnsDiscoveryOptions {
   readonly logger: Logger;

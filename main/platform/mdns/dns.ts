@@ -18,7 +18,8 @@ const PARTS_MAX = 256;
 /** The longest label, bytes. A higher length byte starts a compression pointer. */
 const LABEL_BYTES_MAX = 63;
 /** The minimum sizes of a question and a record. */
-const [QUESTION_BYTES_MIN, RECORD_BYTES_MIN] = [5, 11];
+const QUESTION_BYTES_MIN = 5;
+const RECORD_BYTES_MIN = 11;
 /** The header flags of an authoritative response. */
 const RESPONSE = 0x8400;
 const CLASS_IN = 1;

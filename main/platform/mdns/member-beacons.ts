@@ -24,7 +24,8 @@ const ENTRIES_MAX = 64;
 /** Maximum number of addresses reported to one peer in one network: a hostile member could announce all of its ports. */
 const ADDRESSES_MAX = 64;
 /** An entry is a tag, the masked port, and a MAC of the port; these are the first two lengths, bytes. */
-const [TAG_BYTES, PORT_BYTES] = [8, 2];
+const TAG_BYTES = 8;
+const PORT_BYTES = 2;
 
 interface SentNonce {
   readonly at: number;

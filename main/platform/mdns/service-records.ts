@@ -137,7 +137,8 @@ function readGroups(records: readonly DnsRecord[]): DiscoveryMessage[] {
       const id = digitsIn(readName(reader), ID_DIGITS);
       return id === null ? [] : [{ kind: 'goodbye', id }];
     }
-    const [id, title] = [digitsIn(name, ID_DIGITS), titles.get(name)];
+    const id = digitsIn(name, ID_DIGITS);
+    const title = titles.get(name);
     if (type !== DNS_SRV || ttl === 0 || id === null || title === undefined) return [];
     // Priority and weight.
     reader.u32();

@@ -19,7 +19,8 @@ export function pickRespondingStunServer(
   const socket = createSocket('udp4');
   const ask = (): void => {
     for (const { id, server } of probes) {
-      const [host, port] = [server.replace(/:.*/, ''), Number(server.replace(/.*:/, ''))];
+      const host = server.replace(/:.*/, '');
+      const port = Number(server.replace(/.*:/, ''));
       // Skip an invalid port, on which `send` would throw.
       if (port > 0 && port < 2 ** 16) socket.send([REQUEST, id], port, host);
     }

@@ -50,7 +50,8 @@ export function ArchiveList(props: {
   function slide({ scrollTop, firstElementChild }: HTMLElement): void {
     const lines = [...(firstElementChild?.children ?? [])] as HTMLElement[];
     const at = lines.findIndex((line) => line.offsetTop + line.offsetHeight > scrollTop + 1);
-    const [top, index] = [lines[at], from + at];
+    const top = lines[at];
+    const index = from + at;
     if (top === undefined) return;
     props.onScroll(index);
     const start = startFor(index);

@@ -60,7 +60,8 @@ export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
         </p>
       )}
       {rows.map((row, index) => {
-        const [month, above] = [formatMonth(row.writtenAt), rows[index - 1]];
+        const month = formatMonth(row.writtenAt);
+        const above = rows[index - 1];
         const isFirst = above === undefined || formatMonth(above.writtenAt) !== month;
         return (
           <MessageLinks key={row.id} row={row} month={isFirst ? month : null} onClose={onClose} />

@@ -146,7 +146,8 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
  * a day gets its divider only once. A future timestamp starts no day.
  */
 function dayDividerFor(writtenAt: number, newestAbove: number, today: number) {
-  const [writtenDay, newestDay] = [dayOf(writtenAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
+  const writtenDay = dayOf(writtenAt);
+  const newestDay = newestAbove === 0 ? 0 : dayOf(newestAbove);
   return {
     beginsDay: writtenDay > newestDay && writtenDay <= today,
     isOfOtherDay: writtenDay < newestDay || writtenDay > today,

@@ -24,7 +24,8 @@ export function selectedRowRange(list: HTMLElement | null, last: RowIndex): RowR
   const slots = [...list.querySelectorAll<HTMLElement>('[data-row-index]')].filter((slot) =>
     range.intersectsNode(slot),
   );
-  const [top, bottom] = [slots[0], slots.at(-1)];
+  const top = slots[0];
+  const bottom = slots.at(-1);
   if (top === undefined || bottom === undefined) return null;
   const from = rowIndexOf(top) + (selectsTextIn(range, top) ? 0 : 1);
   const to = rowIndexOf(bottom) - (selectsTextIn(range, bottom) ? 0 : 1);

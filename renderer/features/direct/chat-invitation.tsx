@@ -46,7 +46,8 @@ export function InvitationLine(props: {
 }) {
   const { invitation } = props;
   const isShown = useChat(({ app }) => app.shownInvitation === invitation.chat);
-  const [newest, today] = [invitation.texts.at(-1), useToday()];
+  const newest = invitation.texts.at(-1);
+  const today = useToday();
   return (
     <li>
       <button

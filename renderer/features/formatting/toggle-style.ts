@@ -35,7 +35,10 @@ export function toggleStyle(text: string, selection: Range, style: TextStyle): S
   const spans = ranges.map((range) => spanFor(text, range, delimiter));
   const isOn = spans.every(({ delimiters }) => delimiters.includes(delimiter));
   const from = spans[0]?.from ?? 0;
-  let [result, at, start, end] = ['', from, -1, -1];
+  let result = '';
+  let at = from;
+  let start = -1;
+  let end = -1;
   for (const span of spans) {
     const wanted = NESTING.filter((candidate) =>
       candidate === delimiter ? !isOn : span.delimiters.includes(candidate),

@@ -39,7 +39,8 @@ export function useCropGestures(
       pointers.current.set(event.pointerId, pointOf(event));
     },
     onPointerMove: (event) => {
-      const [before, now] = [pointers.current.get(event.pointerId), pointOf(event)];
+      const before = pointers.current.get(event.pointerId);
+      const now = pointOf(event);
       if (before === undefined) return;
       const other = [...pointers.current.values()].find((point) => point !== before);
       pointers.current.set(event.pointerId, now);
@@ -57,7 +58,8 @@ export function useCropGestures(
     onPointerCancel: ({ pointerId }) => void pointers.current.delete(pointerId),
     onWheel: ({ deltaY }) => zoom(2 ** (-deltaY / WHEEL_PX)),
     onKeyDown: (event) => {
-      const [arrow, factor] = [ARROWS[event.key], ZOOM_KEYS[event.key]];
+      const arrow = ARROWS[event.key];
+      const factor = ZOOM_KEYS[event.key];
       if (event.ctrlKey || event.metaKey || event.altKey || (arrow ?? factor) === undefined) return;
       event.preventDefault();
       if (arrow !== undefined) move(arrow[0] * KEY_STEP, arrow[1] * KEY_STEP);

@@ -12,7 +12,8 @@ import './link-preview.css';
 
 /** Card height and range of thumbnail widths, pixels. */
 const HEIGHT = 76;
-const [WIDTH_MIN, WIDTH_MAX] = [56, 128];
+const WIDTH_MIN = 56;
+const WIDTH_MAX = 128;
 
 /** The card below a message's text. A click opens the link. */
 export function LinkCard(props: { readonly preview: LinkPreview; readonly isTabbable: boolean }) {

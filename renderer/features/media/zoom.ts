@@ -58,7 +58,8 @@ export function applyGesture(
   after: readonly Point[],
   sizes: ZoomSizes,
 ): Zoom {
-  const [from, to] = [spanOf(before), spanOf(after)];
+  const from = spanOf(before);
+  const to = spanOf(after);
   const times = from.length > 0 && to.length > 0 ? to.length / from.length : 1;
   return panned(zoomed(zoom, times, from, sizes), { x: to.x - from.x, y: to.y - from.y }, sizes);
 }

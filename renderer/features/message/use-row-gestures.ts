@@ -58,7 +58,8 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
     onPointerMove({ clientX, clientY, currentTarget: row }: PointerEvent<HTMLElement>): void {
       const active = gesture.current;
       if (active === null) return;
-      const [right, down] = [clientX - active.x, clientY - active.y];
+      const right = clientX - active.x;
+      const down = clientY - active.y;
       if (active.kind === 'resting' && Math.hypot(right, down) > SLOP) {
         clearTimeout(active.timer);
         active.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';

@@ -42,7 +42,8 @@ export function EarlyMessageList() {
   const isStalled = useChat(
     ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
   );
-  const [own, partnerTexts] = [useEarlyMessages(), chat?.texts ?? []];
+  const own = useEarlyMessages();
+  const partnerTexts = chat?.texts ?? [];
   const guestGreetings =
     useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
   const preview = useChat(({ phase }) =>

@@ -38,7 +38,8 @@ export function EarlyRow(
   const picture = useLoadableUrl(useChat((state) => pictureUrlOf(shownDirectChat(state), profile)));
   const isDirect = useChat((state) => shownDirectChat(state) !== undefined);
   const isTouch = useIsTouch();
-  const [name, isOwn] = [sanitizeLine(profile.name), tick !== null];
+  const name = sanitizeLine(profile.name);
+  const isOwn = tick !== null;
   const time = sentAt === undefined ? '' : formatTime(sentAt);
   const state = tick === null ? '' : t.delivery[tick];
   const number = <RowNumber text={isTouch ? time : ''} title={state} tick={tick} />;

@@ -8,7 +8,8 @@ import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { InvitedPeople } from './invited-people.tsx';
 
 export function InvitedHead({ invite }: { readonly invite: InviteLinkInfo }) {
-  const [name, by] = [sanitizeLine(invite.groupName), sanitizeLine(invite.inviterName)];
+  const name = sanitizeLine(invite.groupName);
+  const by = sanitizeLine(invite.inviterName);
   return (
     <header className="start-head start-invited">
       <Avatar name={name} colour={preferredColourOf(invite.groupId)} size="huge" isGroup />

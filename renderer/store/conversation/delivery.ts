@@ -56,7 +56,8 @@ function deliveryOfRecord(
   status: PeerStatus,
   row: ShownMessage,
 ): Delivery | null {
-  const [by, of] = [readersOf(inputs, row).length, recipientsOf(status).length];
+  const by = readersOf(inputs, row).length;
+  const of = recipientsOf(status).length;
   if (by > 0) return { kind: 'read', by, of };
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };

@@ -49,7 +49,8 @@ export function createSelectionActions(store: StateStore): SelectionActions {
     const rowIndexes = [first, last].map(
       (id) => rowIndexOf(conversation, id) ?? referencedRows.get(id)?.rowIndex ?? 0,
     );
-    const [from, to] = [Math.min(...rowIndexes), Math.max(...rowIndexes)];
+    const from = Math.min(...rowIndexes);
+    const to = Math.max(...rowIndexes);
     if (from === 0) {
       add([last], last);
       return;

@@ -118,7 +118,8 @@ export class FileSender {
     );
     const unsent = await this.#enqueue(() => this.#sendAll(group, batch, sending, true));
     if (unsent === '') return;
-    const [state, text] = [store.getState(), withoutSpoilerMarks(unsent)];
+    const state = store.getState();
+    const text = withoutSpoilerMarks(unsent);
     if (isDraftShown(state, first) && canSendToGroup(state.status))
       store.setFields({ textToAppend: `${state.textToAppend}\n${text}`.trim() });
     else await requests.returnToDraft({ group, text, topic });

@@ -21,7 +21,8 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   const { data } = context.getImageData(0, 0, width, height);
   // The native clipboard expects BGRA with premultiplied alpha.
   for (let at = 0; at < data.length; at += 4) {
-    const [red, blue] = [data[at] as number, data[at + 2] as number];
+    const red = data[at] as number;
+    const blue = data[at + 2] as number;
     const alpha = (data[at + 3] as number) / 255;
     data[at] = blue * alpha;
     data[at + 1] = (data[at + 1] as number) * alpha;

@@ -252,7 +252,8 @@ export function readMemberRows(reader: ByteReader): PeerInfo[] {
 /** Fails unless ids ascend strictly. */
 export function checkAscending(reader: ByteReader, ids: readonly { readonly id: number }[]): void {
   for (let i = 1; i < ids.length; i++) {
-    const [before, here] = [ids[i - 1], ids[i]];
+    const before = ids[i - 1];
+    const here = ids[i];
     if (before !== undefined && here !== undefined && before.id >= here.id) {
       reader.fail('list is not ascending');
       return;

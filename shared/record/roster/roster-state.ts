@@ -267,7 +267,8 @@ export class RosterState {
   }
 
   #appoint(by: Message, { isAdmin, who }: Appointment, seq: Seq): void {
-    const [author, person] = [this.personOf(by.author), this.personOf(who)];
+    const author = this.personOf(by.author);
+    const person = this.personOf(who);
     if (!this.adminRights.isAdmin(author, seq) || !this.isPersonAuthorised(who)) return;
     if (isAdmin) {
       this.adminRights.appoint(author, person, seq);

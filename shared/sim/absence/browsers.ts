@@ -39,7 +39,8 @@ export class SimBrowsers {
   }
 
   #actAtRandom(): void {
-    const [sim, random] = [this.#sim, this.#random];
+    const sim = this.#sim;
+    const random = this.#random;
     const { count, erases, freezes, gapMs } = this.#options;
     sim.queue.schedule(this.#next, sim.now + gapMs * 2 * random.unit() + 0.01);
     // Spare founders because of a known limit: losing a founder before it has handed over its vote also loses the quorum.

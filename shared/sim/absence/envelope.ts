@@ -43,7 +43,8 @@ export function messagesAmong(entries: readonly Entry[]): readonly Message[] {
 
 /** A copy of the envelope with its last entry altered. If `by` is given, that key signs a checkpoint over the altered entry. */
 export function forged(envelope: Envelope, chainHash: ChainHash, by: PeerKey | null): Envelope {
-  const [before, last] = [envelope.log.at(-2), envelope.log.at(-1)];
+  const before = envelope.log.at(-2);
+  const last = envelope.log.at(-1);
   if (before === undefined || last === undefined) return envelope;
   const changed = { ...last, sentAt: last.sentAt + 1 };
   const hash = by === null ? last.hash : chainHash(before.hash, changed);

@@ -87,7 +87,8 @@ export class SimMailbox {
   }
 
   #turn(): void {
-    const [sim, random] = [this.#sim, this.#random];
+    const sim = this.#sim;
+    const random = this.#random;
     sim.queue.schedule(this.#next, sim.now + this.#options.gapMs * 2 * random.unit() + 0.01);
     if (this.#options.meets === 'rarely' && !this.#isHealed) this.#maybeMeetOrSeparate();
     const up = sim.hosts.filter(({ state }) => state === 'up');
@@ -116,7 +117,8 @@ export class SimMailbox {
   }
 
   #post(host: Host): void {
-    const [sim, random] = [this.#sim, this.#random];
+    const sim = this.#sim;
+    const random = this.#random;
     const { doubled, lateMs, lost } = this.#options;
     const envelope = this.#maybeForged(envelopeOf(host));
     for (const to of sim.hosts) {
@@ -132,7 +134,8 @@ export class SimMailbox {
 
   /** A forger can sign only as itself: as an outsider, or as a learner that has never voted. */
   #maybeForged(envelope: Envelope): Envelope {
-    const [sim, random] = [this.#sim, this.#random];
+    const sim = this.#sim;
+    const random = this.#random;
     if (!random.chance(this.#options.forged)) return envelope;
     sim.coverage.forgedMail++;
     const learners = sim.hosts.filter(({ isLearner }) => isLearner).map(({ self }) => self.key);
@@ -154,7 +157,8 @@ export class SimMailbox {
   }
 
   #open(host: Host, envelope: Envelope): void {
-    const [sim, random] = [this.#sim, this.#random];
+    const sim = this.#sim;
+    const random = this.#random;
     // Unless the reader trusts the checkpoint, it treats the messages of final entries as pending.
     const final = envelope.log.slice(Math.max(0, host.delivered - random.below(30)));
     const all = [...messagesAmong(final), ...envelope.messages];

@@ -196,7 +196,8 @@ export class Visit {
   /** Returns whether there was anything to apply. */
   #apply(): boolean {
     const { member, replica } = this.device;
-    const [inbox, wasMember] = [this.#inbox, this.isMember];
+    const inbox = this.#inbox;
+    const wasMember = this.isMember;
     this.#inbox = [];
     const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
     const opened = inbox.filter(
@@ -320,7 +321,8 @@ export class Visit {
   #compose(job: PostJob): LetterSummary {
     const { member, replica } = this.device;
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
-    const [commit, ackRanges] = [replica.log.length, ackRangesOf(replica.pending, [], false)];
+    const commit = replica.log.length;
+    const ackRanges = ackRangesOf(replica.pending, [], false);
     const isWelcome = job.kind === 'welcome';
     const context = replica.detached.filter(({ body }) => isControlRecord(body));
     const all = { entries: [...replica.log], messages: [...replica.pending, ...context] };
@@ -345,8 +347,10 @@ export class Visit {
     targets: readonly SimRelay[],
     part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,
   ): PostedEvent {
-    const [world, author] = [this.#world, this.device.member.key];
-    const [id, createdAt] = [world.nextId(), this.machine.nextEventTime(this.now.wall)];
+    const world = this.#world;
+    const author = this.device.member.key;
+    const id = world.nextId();
+    const createdAt = this.machine.nextEventTime(this.now.wall);
     const event = { ...part, id, author, createdAt, postedAt: world.time };
     const first = world.random.below(Math.max(1, targets.length));
     const storedAt: string[] = [];

@@ -90,7 +90,9 @@ export class MailWorld {
   }
 
   write(device: SimDevice, type: number, subject?: PeerInfo): Message {
-    const [id, author, sentAt] = [this.nextId(), device.member.key, this.time + device.offsetMs];
+    const id = this.nextId();
+    const author = device.member.key;
+    const sentAt = this.time + device.offsetMs;
     const message = { id, author, after: device.last, sentAt, body: Uint8Array.of(type) };
     if (subject !== undefined) this.subjects.set(id, subject);
     device.last = id;

@@ -77,7 +77,8 @@ export class Model {
   }
 
   #amend(author: PeerKey, intent: Extract<Intent, { message: MessageId }>): void {
-    const [person, target] = [this.personOf(author), this.messages.get(intent.message)];
+    const person = this.personOf(author);
+    const target = this.messages.get(intent.message);
     if (target === undefined || target.text === null) return;
     if (intent.kind === 'react') target.reactors.add(person);
     else if (intent.kind === 'pick') {

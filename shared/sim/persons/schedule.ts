@@ -130,7 +130,8 @@ class Schedule {
 
   #intentOf(author: PeerKey, id: MessageId, kind: Intent['kind']): Intent | null {
     const random = this.#random;
-    const [who, text] = [random.pick(this.#active), `text ${this.#written}`];
+    const who = random.pick(this.#active);
+    const text = `text ${this.#written}`;
     const targets = kind === 'pick' ? this.#lists : this.#texts;
     const message = random.pick(targets);
     switch (kind) {
@@ -199,7 +200,8 @@ class Schedule {
 
   /** Delivers to an observer some pending records from its side of the partition and, on the side with the quorum, more log entries. */
   #deliver(index: number): void {
-    const [observer, random] = [this.#observers[index] as Observer, this.#random];
+    const observer = this.#observers[index] as Observer;
+    const random = this.#random;
     const isCutOff = this.#cutOff.has(index);
     for (const { wasCutOff, message } of this.#pending) {
       if ((wasCutOff === isCutOff || this.#cutOff.size === 0) && random.chance(0.7))

@@ -24,7 +24,8 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
   const { at, now, yOf, xOf, picked, onPick, onDrag } = scene;
   const { number, sentAt, from, to, content } = frame;
   const end = frame.end !== null && frame.end.at <= at ? frame.end : null;
-  const [start, target] = [xOf(from), xOf(to)];
+  const start = xOf(from);
+  const target = xOf(to);
   const side = Math.sign(target - start) * GAP;
   const fullLength = target - start - 2 * side;
   const y1 = yOf(sentAt);

@@ -60,7 +60,8 @@ export class TimeAxis {
   yOf(at: number): number {
     const next = partitionPoint(this.#times, (time) => time > at);
     const [time = this.since, y = 0] = [this.#times[next - 1], this.#places[next - 1]];
-    const [laterTime, laterY] = [this.#times[next], this.#places[next]];
+    const laterTime = this.#times[next];
+    const laterY = this.#places[next];
     if (next === 0) return 0;
     if (laterTime === undefined || laterY === undefined) {
       return y + Math.min(this.#gapMax, (at - time) * this.#pxPerMs);

@@ -28,7 +28,8 @@ function pipe<Message>(): WorkerPort<Message, Message> {
 export const workers: Workers = {
   async startStorage(folder, tail) {
     await mounted().databases.reserveFor(folder);
-    const [requests, replies] = [pipe<StorageRequest>(), pipe<StorageReply>()];
+    const requests = pipe<StorageRequest>();
+    const replies = pipe<StorageReply>();
     const closed = new Promise<void>((resolve) => {
       // In a later task, so that the last replies arrive first.
       const close = (): void => runtime.setImmediate(resolve);
@@ -37,7 +38,8 @@ export const workers: Workers = {
     return { post: requests.post, listen: replies.listen, closed, terminate: () => undefined };
   },
   startViews() {
-    const [requests, replies] = [pipe<ViewRequest>(), pipe<ViewReply>()];
+    const requests = pipe<ViewRequest>();
+    const replies = pipe<ViewReply>();
     // Verify lazily: a signature check takes milliseconds here, so a long history would keep the worker busy for minutes.
     serveViews({ post: replies.post, listen: requests.listen }, { verifiesLazily: true });
     return { post: requests.post, listen: replies.listen, terminate: () => Promise.resolve() };

@@ -276,7 +276,8 @@ export class BrowserHost {
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,
   ): AssembledGroups & { peers: SuspendablePeers } {
-    const [settingsStore, mailbox] = [this.#settingsStore, this.#mailbox];
+    const settingsStore = this.#settingsStore;
+    const mailbox = this.#mailbox;
     const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
     const mailServerProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc

@@ -39,7 +39,8 @@ export class LongHistories {
   /** A member cannot take part for long without the history, so declining it leaves the group. */
   async decide(ref: GroupRef, isWanted: boolean): Promise<void> {
     const { manager, settingsStore } = this.#options;
-    const [session, allow] = [manager().get(ref), this.#awaitingConsent.get(ref)];
+    const session = manager().get(ref);
+    const allow = this.#awaitingConsent.get(ref);
     this.#awaitingConsent.delete(ref);
     if (session === null || allow === undefined) return;
     if (!isWanted) return manager().leavePermanently(session);

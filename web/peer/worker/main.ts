@@ -33,7 +33,8 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
  * statements compile code.
  */
 function warmUp(): void {
-  const [identity, bytes] = [createIdentity(), new Uint8Array(0)];
+  const identity = createIdentity();
+  const bytes = new Uint8Array(0);
   verifySignature(identity.publicKey, bytes, identity.sign(bytes));
   const db = sql.openTemporary('memory');
   migrate(db);

@@ -232,7 +232,8 @@ export class HistoryDownloader {
    */
   #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
     const { runner } = this.#deps;
-    const [last, log] = [entries.at(-1), runner.replica?.inspect()];
+    const last = entries.at(-1);
+    const log = runner.replica?.inspect();
     if (last === undefined || log === undefined) return 'refused';
     const voters =
       log.commitIndex > 0

@@ -93,7 +93,8 @@ export class InvitePreviewPoster {
 
   async #update(): Promise<void> {
     const { mailStore } = this.#deps;
-    const [invites, usedUp] = [this.#usableInvites, this.#usedUpInvites];
+    const invites = this.#usableInvites;
+    const usedUp = this.#usedUpInvites;
     for (const key of Object.keys(mailStore.invitePreviews))
       if (![...invites, ...usedUp].some((invite) => invite.key === key))
         mailStore.setInvitePreview(key, null);
@@ -110,7 +111,8 @@ export class InvitePreviewPoster {
     if (previewOf === null) return;
     const pushVersion = joinPushes.cacheKey();
     const posts = invites.flatMap((invite) => {
-      const [preview, posted] = [previewOf(invite), mailStore.invitePreviews[invite.key]];
+      const preview = previewOf(invite);
+      const posted = mailStore.invitePreviews[invite.key];
       // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
       const digest = hexOf(
         hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),

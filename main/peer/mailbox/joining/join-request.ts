@@ -126,7 +126,9 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const opened = openWithKey(key, sealed);
   if (opened === null || opened.length > REQUEST_BYTES) return null;
   const r = new ByteReader(opened);
-  const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
+  const admission = readAdmission(r);
+  const keys = readMailKeys(r);
+  const isLearner = r.flag();
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.joiner) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
   const signed = readSubscriptions(r).find(({ owner }) => owner === admission.joiner);

@@ -192,7 +192,8 @@ export class MailJoiner {
 
   #notifyGuests(): void {
     const { joinPushes, network } = this.#deps;
-    const [greeting, guests] = [this.#greetingToPush, this.#otherGuests?.subscriptions ?? null];
+    const greeting = this.#greetingToPush;
+    const guests = this.#otherGuests?.subscriptions ?? null;
     if (greeting === undefined || guests === null || this.#isClosed) return;
     this.#greetingToPush = undefined;
     const message = {

@@ -111,7 +111,8 @@ export class RelayReader {
     const keptKeys = open.flatMap(({ keys }) => keys).filter((key) => wanted.has(key));
     const requests = liveRequestsOf(field, [...new Set([...keptKeys, ...wanted])]);
     for (const [index, filters] of requests.entries()) {
-      const [keys, previous] = [filters.flatMap((filter) => filter[field] ?? []), open[index]];
+      const keys = filters.flatMap((filter) => filter[field] ?? []);
+      const previous = open[index];
       if (previous?.keys.join() === keys.join()) continue;
       const id = await session.subscribe(filters, (event) => this.#receive(session, event));
       if (id === null) return;

@@ -112,7 +112,8 @@ export class OfferResponder {
 
   /** False for an offer that is stale, replayed, or over its source's rate. */
   #tryAccept({ replyKey, sentAt }: SdpOffer, source: string): boolean {
-    const [id, now] = [hexOf(replyKey), wallNow()];
+    const id = hexOf(replyKey);
+    const now = wallNow();
     for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
     if (Math.abs(now - sentAt) > OFFER_AGE_MS_MAX || this.#seen.has(id)) return false;
     const limits = source === GUESTS ? GUEST_LIMITS : MEMBER_LIMITS;

@@ -45,7 +45,9 @@ export function encodeOffer({ attempt, replyKey, sdp, sentAt }: SdpOffer): Uint8
 
 export function decodeOffer(content: Uint8Array): SdpOffer | null {
   const r = new ByteReader(content);
-  const [replyKey, seconds, attempt] = [r.bytes(KEY_BYTES), r.u32(), r.u8()];
+  const replyKey = r.bytes(KEY_BYTES);
+  const seconds = r.u32();
+  const attempt = r.u8();
   const sdp = sdpOf(r.bytes(r.remaining));
   if (r.error !== null || sdp === null) return null;
   return { replyKey, sentAt: seconds * 1_000, attempt, sdp };

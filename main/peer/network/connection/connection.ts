@@ -202,7 +202,8 @@ export class Connection {
 
   /** Whether this process has been running longer than the remote one. Breaks the tie between two processes with the same identity. */
   get hasLongerUptime(): boolean {
-    const [own, theirs] = [this.#ownHello?.upMs ?? 0, this.#hello?.upMs ?? 0];
+    const own = this.#ownHello?.upMs ?? 0;
+    const theirs = this.#hello?.upMs ?? 0;
     return own > theirs || (own === theirs && this.side === 'acceptor');
   }
 

@@ -86,7 +86,9 @@ export function decodeCredentials(payload: Uint8Array): Result<Credentials, stri
 function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials {
   switch (kind) {
     case 'member': {
-      const [roots, seq, length] = [readRoots(r), r.u53(), r.u8()];
+      const roots = readRoots(r);
+      const seq = r.u53();
+      const length = r.u8();
       const inviteChain: Admission[] = [];
       while (inviteChain.length < length && r.error === null) inviteChain.push(readAdmission(r));
       const [voucher] = r.remaining === 0 ? [] : readMessages(r);

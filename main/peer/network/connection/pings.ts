@@ -31,7 +31,8 @@ export class PingTracker {
    */
   probe(limitMs: number, lastReadAt: () => number): Promise<number | null> {
     this.ping();
-    const [sentAt, pingNumber] = [performance.now(), this.#pingsSent];
+    const sentAt = performance.now();
+    const pingNumber = this.#pingsSent;
     return new Promise((resolve) => {
       let timer: Timer;
       const settle = (isAnswered: boolean): void => {

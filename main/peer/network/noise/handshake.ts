@@ -84,7 +84,8 @@ export class HandshakeState {
 
   /** Returns the payload; null if the message is malformed or not authentic. */
   readMessage(message: Uint8Array): Uint8Array | null {
-    const [publicKey, ciphertext] = [message.subarray(0, KEY_BYTES), message.subarray(KEY_BYTES)];
+    const publicKey = message.subarray(0, KEY_BYTES);
+    const ciphertext = message.subarray(KEY_BYTES);
     try {
       this.#sharedSecret = x25519.getSharedSecret(this.#ephemeral, publicKey);
     } catch {

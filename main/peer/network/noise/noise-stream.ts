@@ -147,7 +147,8 @@ export class NoiseStream implements ByteStream {
   }
 
   #handle(plaintext: Uint8Array): boolean {
-    const [kind, data] = [plaintext[0], plaintext.subarray(1)];
+    const kind = plaintext[0];
+    const data = plaintext.subarray(1);
     if (kind === CREDIT) {
       this.#credit += GRANT_BYTES;
       if (this.#credit > NOISE_WINDOW_BYTES) return false;

@@ -56,7 +56,8 @@ export async function mount(
   // An open blob cannot be removed; the next start removes it, since the file tree no longer refers to it.
   const removeBlob = (id: string): void => void blobs.remove(id).catch(() => undefined);
   tree.onUnlinked = ({ id, kind }) => (kind === 'blob' ? removeBlob(id) : databases.remove(id));
-  const [namedBlobs, namedDatabases] = [tree.ids('blob'), tree.ids('database')];
+  const namedBlobs = tree.ids('blob');
+  const namedDatabases = tree.ids('database');
   for (const id of await blobs.ids()) if (!namedBlobs.has(id)) removeBlob(id);
   for (const id of databases.ids()) if (!namedDatabases.has(id)) databases.remove(id);
   storage = { retention, tree, blobs, databases };
