@@ -9,7 +9,15 @@ import { readKey } from '../../shared/protocol/wire/key.ts';
 import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../shared/record/record-types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
 import type { MessageVersion } from '../../shared/view/query-results.ts';
-import { AUTHOR, typeAndContentOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
+import {
+  AUTHOR,
+  typeAndContentOf,
+  idBytes,
+  keyBytes,
+  payloadIn,
+  TEXT_ROW,
+  textOf,
+} from './stored-row.ts';
 
 /** `type` is the record type. A reaction has an emoji; the others have a body. */
 export const CHANGES_LAYOUT = `
@@ -156,7 +164,7 @@ function prepare(db: SqlDatabase) {
       .raw(),
     versions: db
       .prepare(
-        `SELECT sent_at, body FROM rows WHERE id = ? AND kind = 0 UNION ALL
+        `SELECT sent_at, body FROM rows WHERE id = ? AND kind = ${TEXT_ROW} UNION ALL
          SELECT * FROM (
            SELECT changes.sent_at, changes.body FROM changes JOIN rows ON rows.id = message
            WHERE message = ? AND changes.author = ${AUTHOR} AND type = ${EDIT} ORDER BY changes.seq)`,

@@ -5,9 +5,10 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { LIST } from '../../shared/record/record-types.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ListChange, ListEvent } from '../../shared/view/seats.ts';
-import { AUTHOR, idBytes, keyBytes } from './stored-row.ts';
+import { AUTHOR, hasType, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */
 export const LISTS_LAYOUT = `
@@ -22,11 +23,11 @@ CREATE TABLE steps (
 CREATE INDEX steps_of ON steps (list, seq);
 CREATE INDEX steps_by ON steps (author, list);
 CREATE TABLE gone (seq INTEGER PRIMARY KEY, step TEXT NOT NULL) STRICT;
-CREATE INDEX rows_lists ON rows (place) WHERE substr(body, 1, 1) = x'04';
+CREATE INDEX rows_lists ON rows (row_index) WHERE ${hasType(LIST)};
 `;
 
 /** SQL for a message in `rows`: the option labels that its author has added, one per line; null if there are none. */
-export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
+export const ADDED_LABELS = `CASE WHEN ${hasType(LIST)} THEN (
   SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = ${AUTHOR}) END`;
 
 /** The kind with which a `MemberLeftEvent` is stored. */
@@ -90,11 +91,11 @@ function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
       `INSERT INTO steps (seq, id, list, author, label, step)
-       SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND substr(body, 1, 1) = x'04'`,
+       SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND ${hasType(LIST)}`,
     ),
     addDeparture: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
     listsWith: db
-      .prepare('SELECT place FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
+      .prepare('SELECT row_index FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
       .pluck(),
     of: db
       .prepare(
@@ -104,7 +105,7 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     rowIndexes: db
       .prepare(
-        `SELECT place FROM rows WHERE substr(body, 1, 1) = x'04' AND kind = 0 ORDER BY place DESC`,
+        `SELECT row_index FROM rows WHERE ${hasType(LIST)} AND kind = ${TEXT_ROW} ORDER BY row_index DESC`,
       )
       .pluck(),
     messageOf: db

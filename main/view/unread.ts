@@ -4,8 +4,9 @@
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../shared/model.ts';
+import { TEXT } from '../../shared/record/record-types.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
-import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
+import { hasType, HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
@@ -47,31 +48,36 @@ export class UnreadRows {
   }
 }
 
-const MAY_MENTION_OR_REPLY = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
+/** A plain text has neither mentions nor a parent. */
+const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)}, 0)`;
 
 /**
  * SQL for messages by others, except those that the user read while they were pending, and those that precede a text that
  * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
-  return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
+  return `SELECT row_index, ${MAY_MENTION_OR_REPLY} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
 function prepare(db: SqlDatabase) {
-  const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
+  const first = (select: string) => db.prepare(`${select} ORDER BY row_index LIMIT @limit`).raw();
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
   const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
-  const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
+  const movedIn =
+    'topic = @topic AND moved_at > @readTo AND row_index >= @from AND row_index < @next';
   return {
     inAll: first(
-      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`),
+      othersIn(
+        'rows',
+        `row_index >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`,
+      ),
     ),
     inTopic: first(
       `${othersIn('rows INDEXED BY rows_moved', movedIn)}
-       UNION ALL ${othersIn('rows', 'topic = @topic AND place >= @next')}`,
+       UNION ALL ${othersIn('rows', 'topic = @topic AND row_index >= @next')}`,
     ),
   };
 }
