@@ -1,4 +1,4 @@
-import { TokenBucket } from './token-bucket.ts';
+import { KeyedTokenBuckets, TokenBucket } from './token-bucket.ts';
 import { expect, test } from 'vitest';
 
 test('starts full, and refills at its rate up to its capacity', () => {
@@ -19,4 +19,24 @@ test('take leaves a debt, and drain does not', () => {
   drained.drain(8);
   expect([taken.left(0), drained.left(0)]).toEqual([-3, 0]);
   expect([taken.left(1_000), drained.left(1_000)]).toEqual([2, 5]);
+});
+
+test('each key has its own bucket, which other keys neither empty nor refill', () => {
+  const buckets = new KeyedTokenBuckets({ rate: 1, capacity: 2 });
+  const tries = [
+    ['a', 2, 0],
+    ['a', 1, 0],
+    ['b', 2, 500],
+    ['a', 2, 1_000],
+    ['b', 1, 2_000],
+    ['a', 2, 2_000],
+  ];
+  expect(tries.map((one) => buckets.tryTake(...one))).toEqual([
+    true,
+    false,
+    true,
+    false,
+    true,
+    true,
+  ]);
 });

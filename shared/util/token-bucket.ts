@@ -51,3 +51,26 @@ export class TokenBucket {
     this.#tokens = Math.max(0, this.#tokens - count);
   }
 }
+
+/** A rate limit for each key, such as a sender. Only the buckets that are not full take memory. */
+export class KeyedTokenBuckets<Key> {
+  readonly #limits: BucketLimits;
+  /** Least recently served first. */
+  readonly #buckets = new Map<Key, TokenBucket>();
+
+  constructor(limits: BucketLimits) {
+    this.#limits = limits;
+  }
+
+  tryTake(key: Key, count: number, now: number): boolean {
+    const bucket = this.#buckets.get(key) ?? new TokenBucket(this.#limits, now);
+    if (!bucket.tryTake(count, now)) return false;
+    this.#buckets.delete(key);
+    this.#buckets.set(key, bucket);
+    for (const [idleKey, idle] of this.#buckets) {
+      if (idle.left(now) < this.#limits.capacity) break;
+      this.#buckets.delete(idleKey);
+    }
+    return true;
+  }
+}

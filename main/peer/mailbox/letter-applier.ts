@@ -17,7 +17,7 @@ import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { CHECKPOINT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import { TokenBucket } from '../../../shared/util/token-bucket.ts';
+import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
@@ -56,7 +56,7 @@ export interface LetterApplierDeps extends Pick<
 export class LetterApplier {
   readonly #deps: LetterApplierDeps;
   readonly #entries = new EntryBuffer(chainHash);
-  readonly #rates = new Map<PeerKey, TokenBucket>();
+  readonly #rates = new KeyedTokenBuckets<PeerKey>(NON_VOTER_RATE);
   readonly #welcomeSigners = new Set<PeerKey>();
 
   constructor(deps: LetterApplierDeps) {
@@ -116,12 +116,8 @@ export class LetterApplier {
   #isWithinRate(letter: Letter): boolean {
     const { key } = letter.sender;
     if (this.#deps.runner.wasEverVoter(key)) return true;
-    const bucket = this.#rates.get(key) ?? new TokenBucket(NON_VOTER_RATE, monotonicNow());
-    this.#rates.set(key, bucket);
-    return bucket.tryTake(
-      recordsIn(letter).reduce((sum, record) => sum + sizeOf(record), 0),
-      monotonicNow(),
-    );
+    const bytes = recordsIn(letter).reduce((sum, record) => sum + sizeOf(record), 0);
+    return this.#rates.tryTake(key, bytes, monotonicNow());
   }
 
   /**

@@ -6,7 +6,7 @@
 import { network } from '#platform/network';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { TokenBucket } from '../../../shared/util/token-bucket.ts';
+import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { createNonce } from '../keys/identity.ts';
 import type { LimiterSlot } from './connection-limiter.ts';
 import { buildFrame, FRAME } from './connection/handshake.ts';
@@ -51,7 +51,10 @@ export class CircuitRelay {
   readonly #owner: CircuitRelayOwner;
   readonly #endpoints = new Map<string, Endpoint>();
   /** The rate limit of forwarded calls, by caller and callee. */
-  readonly #callBuckets = new Map<PeerId, Map<PeerId, TokenBucket>>();
+  readonly #callBuckets = new KeyedTokenBuckets<string>({
+    rate: RELAY_CALLS_PER_SECOND,
+    capacity: RELAY_CALLS_PER_SECOND,
+  });
   readonly #openTunnel = network.createTunnelOpener();
 
   constructor(owner: CircuitRelayOwner) {
@@ -82,8 +85,6 @@ export class CircuitRelay {
   /** The connection to this peer has closed: destroys all streams that it relayed. */
   onDisconnected(through: PeerId): void {
     for (const end of this.#endpoints.values()) if (end.through === through) end.stream.destroy();
-    this.#callBuckets.delete(through);
-    for (const byCallee of this.#callBuckets.values()) byCallee.delete(through);
   }
 
   #dial(to: PeerId, through: PeerId): Promise<Channel | null> {
@@ -159,12 +160,7 @@ export class CircuitRelay {
   }
 
   #mayCall(from: PeerId, to: PeerId): boolean {
-    const now = performance.now();
-    const byCallee = this.#callBuckets.get(from) ?? new Map<PeerId, TokenBucket>();
-    this.#callBuckets.set(from, byCallee);
-    const bucket = byCallee.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_PER_SECOND, now);
-    byCallee.set(to, bucket);
-    return bucket.tryTake(1, now);
+    return this.#callBuckets.tryTake(`${from} ${to}`, 1, performance.now());
   }
 }
 

@@ -7,7 +7,7 @@ import type { Features, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
-import { TokenBucket } from '../../../shared/util/token-bucket.ts';
+import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, sleep } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { FRAME_BYTES_MAX } from '../network/limits.ts';
@@ -44,7 +44,7 @@ export class RecentMessagesExchange {
   /** The connected peers that announce `FEATURE.recent`. */
   readonly #partners = new Map<PeerId, Partner>();
   /** The rate limit on answers to each member. Indexed by key, so that reconnecting does not refill a bucket. */
-  readonly #answerBuckets = new Map<PeerKey, TokenBucket>();
+  readonly #answerBuckets = new KeyedTokenBuckets<PeerKey>(ANSWER_RATE_LIMIT);
   /** The local commit index plus {@link LAG_THRESHOLD}, as last computed. A remote commit index up to this triggers no request. */
   #lagLimit: Seq = LAG_THRESHOLD;
   #answeredUpToSeq: Seq = 0;
@@ -111,11 +111,8 @@ export class RecentMessagesExchange {
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, recentSource } = this.#deps;
     if (!group.roster.isAuthorised(key)) return;
-    const bucket =
-      this.#answerBuckets.get(key) ?? new TokenBucket(ANSWER_RATE_LIMIT, monotonicNow());
-    this.#answerBuckets.set(key, bucket);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
-    if (isCongested || !bucket.tryTake(1, monotonicNow())) return;
+    if (isCongested || !this.#answerBuckets.tryTake(key, 1, monotonicNow())) return;
     const commit = this.#deps.runner.commitIndex;
     const selected = await recentSource.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;

@@ -2,7 +2,7 @@
  * A computer's side of WebRTC signalling: validates the SDP offers on the relays, waits for its turn, and answers unless another computer
  * already has.
  */
-import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
+import { KeyedTokenBuckets } from '../../../../shared/util/token-bucket.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type {
@@ -55,7 +55,8 @@ export class OfferResponder {
   #filter = '';
   /** The replay cache: until when each accepted offer could be replayed, by its reply key. */
   readonly #seen = new Map<string, number>();
-  readonly #buckets = new Map<string, TokenBucket>();
+  readonly #guestRate = new KeyedTokenBuckets<string>(GUEST_LIMITS);
+  readonly #memberRates = new KeyedTokenBuckets<string>(MEMBER_LIMITS);
   /** The offers that nobody has answered yet, each with the function that drops it. */
   readonly #waiting = new Map<SdpOffer, () => void>();
 
@@ -116,10 +117,8 @@ export class OfferResponder {
     const now = wallNow();
     for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
     if (Math.abs(now - sentAt) > OFFER_AGE_MS_MAX || this.#seen.has(id)) return false;
-    const limits = source === GUESTS ? GUEST_LIMITS : MEMBER_LIMITS;
-    const bucket = this.#buckets.get(source) ?? new TokenBucket(limits, monotonicNow());
-    this.#buckets.set(source, bucket);
-    if (!bucket.tryTake(1, monotonicNow())) return false;
+    const rates = source === GUESTS ? this.#guestRate : this.#memberRates;
+    if (!rates.tryTake(source, 1, monotonicNow())) return false;
     this.#seen.set(id, sentAt + OFFER_AGE_MS_MAX);
     return true;
   }
