@@ -187,16 +187,16 @@ export class MembershipCommands {
   }
 
   /**
-   * Revokes the invite that `person` joined with, because a removed member could rejoin with it under a new key. `revokesAll` also revokes
+   * Revokes the invite that `person` joined with, because a removed member could rejoin with it under a new key. `revokesInvites` also revokes
    * other members' invites for new people, whose links `person` may have seen. The removal itself invalidates `person`'s own invites.
    */
-  #revokeInvitesOf(person: PersonKey, revokesAll: boolean): void {
+  #revokeInvitesOf(person: PersonKey, revokesInvites: boolean): void {
     const roster = this.#deps.group.roster;
     const usedInvite = roster.admittedDevices.get(firstDeviceOf(person))?.admission?.invite.key;
     for (const invite of roster.invites.values()) {
       const mayHaveLink =
         invite.key === usedInvite ||
-        (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== person);
+        (revokesInvites && invite.device === undefined && roster.personOf(invite.maker) !== person);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.sendWithoutEvent(REVOCATION, encodeKey(invite.key));
     }

@@ -101,19 +101,17 @@ export class MessageCommands {
 
   /** `@name` mentions are resolved against the current names. */
   sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
-    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic));
+    return new Promise((settle) => this.#enqueue(this.#encodeText(text, replyTo), topic, settle));
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
   enqueueText({ replyTo, text, topic }: NewText, settle: (outcome: SendOutcome) => void): void {
-    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
-    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, { settle });
-    else settle(encoded);
+    this.#enqueue(this.#encodeText(text, replyTo), topic, settle);
   }
 
   /** Sends a list; the text is its question. */
   sendList({ text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>): Promise<SendOutcome> {
-    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeList(text, list), topic));
+    return new Promise((settle) => this.#enqueue(this.#encodeList(text, list), topic, settle));
   }
 
   #encodeList(text: string, list: NewList): EncodeResult {
@@ -124,26 +122,28 @@ export class MessageCommands {
     return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
   }
 
-  /** A message's topic is a separate record that precedes it. Enqueues that record if the message is valid. */
-  #enqueueTopicAssignmentFor(
+  /** A message's topic is a separate record that precedes it. */
+  #enqueue(
     encoded: EncodeResult,
-    topic: MessagePlacement['topic'],
-  ): EncodeResult {
-    const assigned = encoded.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : encoded;
-    return assigned.ok ? encoded : assigned;
-  }
-
-  #send(encoded: EncodeResult): Promise<SendOutcome> {
-    return encoded.ok
-      ? this.#deps.outbox.send(encoded.value.type, encoded.value.content)
-      : Promise.resolve(encoded);
+    topic: TopicRef | undefined,
+    settle: (outcome: SendOutcome) => void,
+  ): void {
+    if (!encoded.ok) return settle(encoded);
+    const assigned = this.#deps.topics.enqueueTopicAssignment(topic);
+    if (!assigned.ok) return settle(assigned);
+    this.#deps.outbox.enqueue(encoded.value, { settle });
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
   async sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
-    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
-    if (!encoded.ok) await this.#deps.files.dropUnsent(file.digest);
-    const sent = await this.#send(encoded);
+    const { files, outbox, topics } = this.#deps;
+    const reject = (rejection: SendOutcome): Promise<SendOutcome> =>
+      files.dropUnsent(file.digest).then(() => rejection);
+    const encoded = this.#encodeFile(file, caption);
+    if (!encoded.ok) return reject(encoded);
+    const assigned = topics.enqueueTopicAssignment(caption.topic);
+    if (!assigned.ok) return reject(assigned);
+    const sent = await outbox.send(encoded.value.type, encoded.value.content);
     if (sent.ok && caption.reducedPicture !== undefined)
       await this.#deps.reducedPictures.sendIfNeeded({
         message: sent.value,

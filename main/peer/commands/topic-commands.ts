@@ -89,7 +89,7 @@ export class TopicCommands {
     }
   }
 
-  /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
+  /** Assigns the user's next record to a topic. The caller must enqueue that record synchronously. */
   enqueueTopicAssignment(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#resolveOpenTopic(wanted);
