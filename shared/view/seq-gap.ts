@@ -8,7 +8,21 @@ import { type Payload, payloadOf } from '../record/payload.ts';
 /** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
 export const SEQ_GAP_READ_MAX = 200;
 
-const CAUSES = {
+export type SeqGapCause =
+  | 'message'
+  | 'reaction'
+  | 'edit'
+  | 'deletion'
+  | 'list'
+  | 'topic'
+  | 'invite'
+  | 'member'
+  | 'features'
+  | 'election'
+  | 'voters'
+  | 'other';
+
+const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   text: 'message',
   unknown: 'other',
   opaque: 'other',
@@ -45,9 +59,7 @@ const CAUSES = {
   'file-servers': 'other',
   'blob-pointer': 'other',
   browsers: 'other',
-} as const satisfies Record<Payload['kind'], string>;
-
-export type SeqGapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
+};
 
 /** The number of entries per cause, in order of first occurrence. */
 export type SeqGap = readonly { readonly cause: SeqGapCause; readonly times: number }[];
