@@ -23,7 +23,7 @@ function propertiesIn(head: Uint8Array): readonly Box[] {
   return ipco === undefined ? [] : childrenOf(head, ipco);
 }
 
-/** The size of the largest image, so that none of them exceeds what the caller allows. */
+/** Returns the largest image's size, so that one limit check covers all images in the file. */
 export function headerOfHeif(
   head: Uint8Array,
 ): { readonly size: Size; readonly isTurned: boolean } | null {

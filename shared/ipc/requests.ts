@@ -361,8 +361,8 @@ export const MEMBERSHIP_REQUESTS = {
   /** Creates a single-use join code, which is used together with this computer's address. */
   makeJoinCode: groupRequest({}, orError<JoinCode>),
   /**
-   * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites, since the member may
-   * hold any of them; otherwise only the one that they joined with.
+   * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites for new people, since the member
+   * may hold any of them; otherwise only the one that they joined with.
    */
   removeMember: groupRequest(
     { who: key, revokesInvites: v.optional(v.boolean()) },

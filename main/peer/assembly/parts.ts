@@ -17,7 +17,7 @@ import type { LazyPushSender } from '../push/lazy-push-sender.ts';
 import type { OwnSubscription } from '../push/own-subscription.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-/** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
+/** `ServiceParts`, plus the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
 export interface TopLayerParts extends ServiceParts {
   readonly cascadingDeletion: CascadingDeletion;
   readonly deviceDeletions: DeviceDeletions;

@@ -10,7 +10,7 @@ import type { PeerNetwork } from './network.ts';
 import type { OnlinePeers } from './online-peers.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
-/** Adds the group with its log, its connections and its members. */
+/** `RuntimeParts`, plus the group with its log, its connections and its members. */
 export interface GroupParts extends RuntimeParts {
   readonly authoriser: ConnectionAuthoriser;
   readonly detachedMessages: DetachedMessages;

@@ -10,7 +10,7 @@ import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
 import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';
 
-/** The statement that `device`, a key in the group `origin`, belongs to `person` in the direct chat `chat`. Both origins are hex. */
+/** Links two identities of one user: `device` in the group `origin`, and `person` in the direct chat `chat`. Both group ids are hex. */
 export interface AliasStatement {
   readonly origin: string;
   readonly device: PeerKey;

@@ -65,7 +65,7 @@ export class MailPoster {
   readonly #deps: MailPosterDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.#run());
-  /** The post under way, which may still wait for its relays. */
+  /** The in-flight post; some relays may not have answered yet. */
   #currentPost: {
     readonly relays: readonly string[];
     /** The group's relays when the post began. */

@@ -12,7 +12,7 @@ import type { RecentMessagesExchange } from './recent-exchange.ts';
 import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
 
-/** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
+/** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
   readonly accessEnforcer: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;

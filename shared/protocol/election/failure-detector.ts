@@ -108,7 +108,7 @@ export class FailureDetector {
     return this.phi(now) >= this.#config.phiThreshold;
   }
 
-  /** Samples are normalised to the shortest heartbeat interval. */
+  /** Subtracts the extra wait of a longer heartbeat interval, so that all samples are comparable. */
   #addSample(elapsedMs: number): void {
     const { heartbeatMs, quietFactor } = this.#config;
     const normalised = Math.max(0, elapsedMs - (this.#intervalMs - heartbeatMs));

@@ -35,7 +35,7 @@ import {
 import { encodeDeletion, SIGNATURE_BYTES } from '../../record/record.ts';
 import { unsigned } from '../../record/testing/unsigned.ts';
 
-/** How an admitter lies: it lacks the device's countersignature, or it claims that an ordinary invite is for a device. */
+/** A forged device admission: without the device's countersignature, or with an ordinary invite passed off as a device invite. */
 export type Forgery = 'no-consent' | 'upgraded';
 
 export type Intent =

@@ -39,7 +39,7 @@ export class WelcomeSightings {
     this.#waiting = [...this.#waiting, { id, tag, received }].slice(-WAITING_MAX);
   }
 
-  /** Call after the mail is applied. `isComplete` means that all mail was read, so no further recipient will turn up. */
+  /** Call after the mail is applied. With `isComplete` all mail was read, and welcomes for unknown recipients are dropped. */
   report(isComplete: boolean): void {
     const { group, machine, topology } = this.#deps;
     const id = group.knownGroup?.id;
