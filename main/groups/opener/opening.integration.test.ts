@@ -1,7 +1,9 @@
 import { linkOf, startPeer, valueOf } from '../../peer/testing/peers.ts';
+import { JoinProgress } from './join-progress.ts';
 import { joinTargetOf } from './join-target.ts';
-import { inviteSummary } from './open-params.ts';
 import { expect, test } from 'vitest';
+
+const inviteSummary = (target) => new JoinProgress(target).phase.invited;
 
 test('an invite names its inviter, and a link for a device names none', async () => {
   const { peer } = await startPeer(1, { name: 'Ben' });

@@ -64,7 +64,7 @@ async function identityIn(folder: string) {
 
 /** Lets a peer write any record, as a modified app would. */
 async function outboxOf(peer: Peer): Promise<Outbox> {
-  const spy = vi.spyOn(Outbox.prototype, 'send');
+  const spy = vi.spyOn(Outbox.prototype, 'enqueue');
   const sent = peer.messages.sendText({ text: 'hello' });
   const [outbox] = spy.mock.contexts;
   spy.mockRestore();

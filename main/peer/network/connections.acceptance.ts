@@ -128,7 +128,7 @@ export class TestPeer {
     return this;
   }
 
-  /** The connected peers, by the events. Also asserts that up and down events alternate. */
+  /** Derives the connected peers from the recorded events. Also asserts that up and down events alternate. */
   get up(): PeerId[] {
     const up = new Set<PeerId>();
     for (const note of this.notes) {
