@@ -53,6 +53,7 @@ const LEAVE_MS = 1_500;
 /** Refusal reasons that concern the whole process, not just one connection. */
 const FATAL_REFUSALS: ReadonlySet<RefusalReason> = new Set([
   'ROLLED_BACK',
+  'ID_IN_USE',
   'ID_TAKEN',
   'ID_CLASH',
   'REMOVED',

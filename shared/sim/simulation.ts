@@ -195,7 +195,7 @@ export class Simulation extends SimCluster {
     const { known } = host.disk;
     const hasVoted = known.get(by.self.key)?.bound === true;
     if (!(this.core.mayStop?.(by.self.key, host.self.key, known) ?? hasVoted)) return false;
-    return violated('refusal', `host ${host.name} ends because host ${by.name} says so`);
+    return violated('refusal', `host ${host.name} ends because host ${by.name} says ${reason}`);
   }
 
   protected override admit(pair: HostPair): boolean {

@@ -34,15 +34,17 @@ describe('a run', () => {
   });
 });
 
-test('detects a node that exits on the refusal of any peer', () => {
-  const credulous: CoreUnderTest = { ...core, mayStop: () => true };
-  const isNoticed = Array.from({ length: 100 }, (_, seed) => seed).some((seed) => {
-    return (
-      runSchedule(credulous, withByzantinePeer(drawOptions(seed, 600))).failure?.rule === 'refusal'
-    );
-  });
-  expect(isNoticed).toBe(true);
-});
+test.each(['ROLLED_BACK', 'ID_IN_USE'])(
+  'detects a node that exits when any peer says %s',
+  (reason) => {
+    const credulous: CoreUnderTest = { ...core, mayStop: () => true };
+    const isNoticed = Array.from({ length: 100 }, (_, seed) => seed).some((seed) => {
+      const { failure } = runSchedule(credulous, withByzantinePeer(drawOptions(seed, 600)));
+      return failure?.rule === 'refusal' && JSON.stringify(failure).includes(`says ${reason}`);
+    });
+    expect(isNoticed).toBe(true);
+  },
+);
 
 /** A faulty core: after forty commits, it commits one entry more than a quorum has stored. */
 class Hasty extends Replica {
