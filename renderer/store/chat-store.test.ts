@@ -410,3 +410,13 @@ test('a cached screen shows at once, and is reported as read only with the first
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 2 }]);
   chat.close();
 });
+
+test('a dialog can close itself after the same command has come again', () => {
+  const { actions, close, store } = createChatStore(openFake(1).bridge);
+  const dialog = { kind: 'poll' };
+  actions.openDialog(dialog);
+  actions.openDialog({ kind: 'poll' });
+  actions.closeDialog(dialog);
+  expect(store.getState().dialog).toBeNull();
+  close();
+});

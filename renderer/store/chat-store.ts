@@ -3,6 +3,7 @@
  * rows; reducer.ts interprets the events. Closing the store ends all subscriptions.
  */
 import type { StoreApi } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import type { AppView, GroupRef, GroupSnapshot, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
@@ -139,7 +140,10 @@ function createActions(requests: IpcRequests, store: StateStore) {
     },
     setConversationVisible: (isVisible) =>
       store.apply({ kind: 'visibility-changed', isVisible, now: Date.now() }),
-    openDialog: (dialog) => store.setFields({ dialog }),
+    openDialog: (dialog) => {
+      // A repeated command keeps the object, by which the open dialog will close itself.
+      if (!shallow(dialog, store.getState().dialog)) store.setFields({ dialog });
+    },
     closeDialog: (dialog) => {
       if (store.getState().dialog === dialog) store.setFields({ dialog: null });
     },

@@ -7,6 +7,7 @@ import type { ForwardedMessage } from '../../store/chat-state.ts';
 import { forwardTargetsFor, type PaletteItem } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useCommand } from '../../hooks/use-command.ts';
+import { useMounted } from '../../hooks/use-mounted.ts';
 import { Combobox } from '../palette/combobox.tsx';
 import { isDownloaded } from '../files/transfer.tsx';
 
@@ -17,6 +18,7 @@ export function ForwardDialog(props: {
   const { messages, onClose } = props;
   const { addLinkPreview, forwardFile, forwardText, getFile, selectGroup } = useActions();
   const { problem, run } = useCommand();
+  const mounted = useMounted();
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
   const forwardedCounts = useRef(new Map<GroupRef, number>());
   const state = useChat((chat) => chat);
@@ -26,6 +28,8 @@ export function ForwardDialog(props: {
     if (item.kind !== 'group') return;
     const { group } = item;
     const showGroup = (): void => {
+      // The user may have closed the dialog during a slow forward, and turned to something else.
+      if (!mounted.current) return;
       onClose();
       void selectGroup({ group });
     };

@@ -7,7 +7,6 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useCommand } from '../../hooks/use-command.ts';
-import { useMounted } from '../../hooks/use-mounted.ts';
 
 export function NameDialog(props: {
   readonly title: string;
@@ -23,7 +22,6 @@ export function NameDialog(props: {
   const [name, setName] = useState(props.name);
   const { clear, problem, run } = useCommand();
   const field = useRef<HTMLInputElement>(null);
-  const mounted = useMounted();
 
   // Select the old name, so that typing replaces it.
   useEffect(() => {
@@ -42,7 +40,7 @@ export function NameDialog(props: {
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          void run(save, () => mounted.current && onClose());
+          void run(save, onClose);
         }}
       >
         <Field
