@@ -131,10 +131,10 @@ function headersFolder() {
 
 async function requireAddonLoads() {
   const program =
-    "const D = require('better-sqlite3'); const d = new D(':memory:');" +
+    "const D = require('better-sqlite3'); const d = new D(':memory:', { nativeBinding: process.argv[1] });" +
     "if (d.prepare('select 1 as one').get().one !== 1) process.exit(2); d.close()";
   for (const node of new Set([projectNode, machineNode()])) {
-    const result = await capture(node, ['-e', program], { limitMs: 30_000 });
+    const result = await capture(node, ['-e', program, addonFile], { limitMs: 30_000 });
     if (result.code !== 0) {
       await rm(addonFolder, { recursive: true, force: true });
       throw new UserError(
