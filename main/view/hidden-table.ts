@@ -57,7 +57,7 @@ function prepare(db: SqlDatabase) {
     // The unary plus makes SQLite scan the few new rows instead of all hidden messages.
     apply: db.prepare(
       `UPDATE rows SET kind = ${HIDDEN_ROW}
-       WHERE row_index > ? AND kind = ${TEXT_ROW} AND +id IN (SELECT message FROM hidden)`,
+       WHERE place > ? AND kind = ${TEXT_ROW} AND +id IN (SELECT message FROM hidden)`,
     ),
   };
 }

@@ -23,7 +23,7 @@ CREATE TABLE steps (
 CREATE INDEX steps_of ON steps (list, seq);
 CREATE INDEX steps_by ON steps (author, list);
 CREATE TABLE gone (seq INTEGER PRIMARY KEY, step TEXT NOT NULL) STRICT;
-CREATE INDEX rows_lists ON rows (row_index) WHERE ${hasType(LIST)};
+CREATE INDEX rows_lists ON rows (place) WHERE ${hasType(LIST)};
 `;
 
 /** SQL for a message in `rows`: the option labels that its author has added, one per line; null if there are none. */
@@ -95,7 +95,7 @@ function prepare(db: SqlDatabase) {
     ),
     addDeparture: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
     listsWith: db
-      .prepare('SELECT row_index FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
+      .prepare('SELECT place FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
       .pluck(),
     of: db
       .prepare(
@@ -105,7 +105,7 @@ function prepare(db: SqlDatabase) {
       .pluck(),
     rowIndexes: db
       .prepare(
-        `SELECT row_index FROM rows WHERE ${hasType(LIST)} AND kind = ${TEXT_ROW} ORDER BY row_index DESC`,
+        `SELECT place FROM rows WHERE ${hasType(LIST)} AND kind = ${TEXT_ROW} ORDER BY place DESC`,
       )
       .pluck(),
     messageOf: db

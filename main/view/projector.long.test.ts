@@ -49,6 +49,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
 const GROUP = new Uint8Array(16).fill(7);
@@ -639,6 +640,21 @@ test('a message from a slow clock gets the corrected time and keeps a valid sign
   const again = await readAll(folder, said);
   expect(again.rows()[1]).toMatchObject({ text: 'just now', writtenAt: 1_005 });
   expect(again.rows()[1]).not.toHaveProperty('mayBeForged');
+});
+
+test('the view of a released app is continued, with the times that only it knows', async () => {
+  const folder = newFolder();
+  // 74bf3fa6's projector wrote this from the first five entries, while the second member's clock was a second slow.
+  const stored = readFileSync(new URL('testdata/74bf3fa6-view.db.gz', import.meta.url));
+  writeFileSync(join(folder, VIEW_FILE), gunzipSync(stored));
+  const before = [[1, 2], 'leader', [1], says(1, 2, 'from a slow clock'), 'leader'];
+  const log = story(...before, [1, 2], says(2, 1, 'after the update'));
+  const reader = await readAll(folder, log);
+  const rebuilt = await readAll(newFolder(), log);
+  const [founded, slow, after] = rebuilt.rows();
+  expect(reader.rows()).toEqual([founded, { ...slow, writtenAt: slow.writtenAt + 1_000 }, after]);
+  expect(reader.texts('slow')).toEqual(['from a slow clock']);
+  for (const { follower } of [reader, rebuilt]) follower.close();
 });
 
 test('a search by date finds a message on the day that its row shows', async () => {

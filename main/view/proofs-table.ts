@@ -17,7 +17,7 @@ import { AUTHOR, idBytes, idOf, keyBytes } from './stored-row.ts';
  * author; null if the author's own key signed.
  */
 export const PROOFS_LAYOUT = `
-CREATE TABLE proofs (row_index INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, signer BLOB) STRICT;
+CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, signer BLOB) STRICT;
 `;
 
 type UnverifiedText = [
@@ -77,15 +77,15 @@ export class ProofsTable {
 
 function prepare(db: SqlDatabase) {
   return {
-    add: db.prepare('INSERT INTO proofs (row_index, after, head, signer) VALUES (?, ?, ?, ?)'),
-    remove: db.prepare('DELETE FROM proofs WHERE row_index BETWEEN ? AND ?'),
-    first: db.prepare('SELECT min(row_index) FROM proofs').pluck(),
+    add: db.prepare('INSERT INTO proofs (place, after, head, signer) VALUES (?, ?, ?, ?)'),
+    remove: db.prepare('DELETE FROM proofs WHERE place BETWEEN ? AND ?'),
+    first: db.prepare('SELECT min(place) FROM proofs').pluck(),
     read: db
       .prepare(
-        `SELECT row_index, coalesce(signer, ${AUTHOR}), sent_at, after, CAST(head || substr(body, 2) AS BLOB)
-         FROM proofs CROSS JOIN rows USING (row_index) WHERE row_index BETWEEN ? AND ?`,
+        `SELECT place, coalesce(signer, ${AUTHOR}), sent_at, after, CAST(head || substr(body, 2) AS BLOB)
+         FROM proofs CROSS JOIN rows USING (place) WHERE place BETWEEN ? AND ?`,
       )
       .raw(),
-    markForged: db.prepare('UPDATE rows SET is_forged = 1 WHERE row_index = ?'),
+    markForged: db.prepare('UPDATE rows SET is_forged = 1 WHERE place = ?'),
   };
 }

@@ -198,7 +198,7 @@ export class RowWriter {
 function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
-      `INSERT INTO rows (row_index, seq, id, kind, author_number, sent_at, body, more, topic, final_at)
+      `INSERT INTO rows (place, seq, id, kind, author_number, sent_at, body, more, topic, final_at)
        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
     // The update changes nothing; without it, an existing row would not be returned.
@@ -208,8 +208,6 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
-    erase: db.prepare(
-      'UPDATE rows SET kind = ?, body = NULL, is_forged = NULL WHERE row_index = ?',
-    ),
+    erase: db.prepare('UPDATE rows SET kind = ?, body = NULL, is_forged = NULL WHERE place = ?'),
   };
 }

@@ -175,17 +175,17 @@ function dayOf(time: number): number {
 }
 
 /** SQL for each text row, with its latest edit, link preview and added options. */
-const TEXTS = `SELECT row_index, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = ${TEXT_ROW}`;
+const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = ${TEXT_ROW}`;
 
 /** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */
 const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
-  AND row_index NOT IN (SELECT value FROM json_each(@hidden))`;
+  AND place NOT IN (SELECT value FROM json_each(@hidden))`;
 
 function prepare(db: SqlDatabase) {
   return {
     addDays: db.prepare(
       `INSERT INTO days (day, first, last)
-       SELECT CAST(${WRITTEN_AT} / ${DAY_MS} AS INTEGER), min(row_index), max(row_index) FROM rows WHERE row_index > ? GROUP BY 1
+       SELECT CAST(${WRITTEN_AT} / ${DAY_MS} AS INTEGER), min(place), max(place) FROM rows WHERE place > ? GROUP BY 1
        ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
     ),
     // A range of row indexes that covers all rows written between two days, and possibly others.
@@ -197,27 +197,27 @@ function prepare(db: SqlDatabase) {
     written: db
       .prepare(
         `SELECT ${COLUMNS} FROM rows
-       WHERE kind = ${TEXT_ROW} AND row_index BETWEEN ? AND ? AND ${WRITTEN_AT} >= ? AND ${WRITTEN_AT} < ? AND ${IS_SEARCHED}
-       ORDER BY row_index DESC LIMIT ?`,
+       WHERE kind = ${TEXT_ROW} AND place BETWEEN ? AND ? AND ${WRITTEN_AT} >= ? AND ${WRITTEN_AT} < ? AND ${IS_SEARCHED}
+       ORDER BY place DESC LIMIT ?`,
       )
       .raw(),
     rowIndexFrom: db
       .prepare(
-        `SELECT row_index FROM rows
-         WHERE row_index >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND ${WRITTEN_AT} BETWEEN ? AND ?
-         ORDER BY row_index LIMIT 1`,
+        `SELECT place FROM rows
+         WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND ${WRITTEN_AT} BETWEEN ? AND ?
+         ORDER BY place LIMIT 1`,
       )
       .pluck(),
     // CROSS JOIN forces the index as the outer loop; the other order would scan all rows.
     withWords: db
       .prepare(
-        `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON row_index = words.rowid
+        `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
          WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND ${WRITTEN_AT} >= ? AND ${WRITTEN_AT} < ? AND ${IS_SEARCHED}
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),
     numberOf: db.prepare('SELECT number FROM authors WHERE key = ?').pluck(),
-    texts: db.prepare(`${TEXTS} AND row_index BETWEEN ? AND ? ORDER BY row_index`).raw(),
+    texts: db.prepare(`${TEXTS} AND place BETWEEN ? AND ? ORDER BY place`).raw(),
     text: db.prepare(`${TEXTS} AND id = ?`).raw(),
     addWords: db.prepare('INSERT INTO words (rowid, text, who, has) VALUES (?, ?, ?, ?)'),
     removeWords: db.prepare(

@@ -11,6 +11,7 @@ import { decodeContent, type Payload } from '../../shared/record/payload.ts';
 import { FILE, LIST, TEXT } from '../../shared/record/record-types.ts';
 import { decodeRecord } from '../../shared/record/record.ts';
 import { must } from '../../shared/util/assert.ts';
+import { fromFormat, toFormat } from '../../shared/util/rename-keys.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
@@ -40,9 +41,9 @@ export function isBy(key: string): string {
 }
 
 const HAS_VALID_SIGNATURE =
-  'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE row_index = rows.row_index) THEN is_forged IS NULL END';
+  'CASE WHEN NOT EXISTS (SELECT 1 FROM proofs WHERE place = rows.place) THEN is_forged IS NULL END';
 
-export const COLUMNS = `row_index, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic`;
+export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${HAS_VALID_SIGNATURE}, more, topic`;
 
 /**
  * Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages.
@@ -83,21 +84,31 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
   'writtenAt',
 ]);
 
+/** The keys in the `more` column, where they differ from a row's fields. */
+const MORE_NAMES = {
+  previousName: 'was',
+  protocolEventsBefore: 'protocol',
+  writtenAt: 'sentAt',
+} as const;
+
 /** SQL for a row's `writtenAt`. The column `sent_at` has the time that the author signed. */
-export const WRITTEN_AT = `coalesce(more ->> 'writtenAt', sent_at)`;
+export const WRITTEN_AT = `coalesce(more ->> '${MORE_NAMES.writtenAt}', sent_at)`;
 
 /** SQL that is true for a row whose record has this type. */
 export function hasType(type: number): string {
   return `substr(body, 1, 1) = x'${type.toString(16).padStart(2, '0')}'`;
 }
 
+/** The stored keys of a `ProtocolSummary`. */
+export const SUMMARY_NAMES = { droppedVoters: 'away', returnedVoters: 'back' } as const;
+
 /** The columns of a new row that need encoding. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
 export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number) {
   const id = idBytes(entry.id);
   const isText = row.kind === 'text';
-  const { protocolEventsBefore } = row;
+  const summary = row.protocolEventsBefore;
   const more = {
-    ...(protocolEventsBefore !== null && { protocolEventsBefore }),
+    ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== undefined && { arrivedAt }),
     ...(!isText &&
@@ -107,8 +118,19 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?:
     id: entry.kind === 'message' ? id : idWithSeq(id, row.seq),
     kind: KINDS.indexOf(row.kind),
     body: isText ? typeAndContentOf(entry.body) : null,
-    more: Object.keys(more).length === 0 ? null : JSON.stringify(more),
+    more: jsonOf(more),
   };
+}
+
+/** Null for an empty object: most rows have no extra fields. */
+function jsonOf(fields: object): string | null {
+  return Object.keys(fields).length === 0 ? null : JSON.stringify(toFormat(fields, MORE_NAMES));
+}
+
+function fieldsIn(more: string): object {
+  const { protocol, ...fields } = JSON.parse(more) as { readonly protocol?: object };
+  const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
+  return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }
 
 export function rowOf(stored: StoredRow): Row {
@@ -120,7 +142,7 @@ export function rowOf(stored: StoredRow): Row {
     author: readKey(author, 0),
     writtenAt: sentAt,
     protocolEventsBefore: null,
-    ...(more !== null && (JSON.parse(more) as object)),
+    ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
     kind: KINDS[kind],
   };

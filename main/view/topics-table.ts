@@ -18,14 +18,14 @@ const BLOCK = 1_024;
  * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `
-CREATE INDEX rows_in ON rows (topic, row_index) WHERE topic IS NOT NULL;
+CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
 CREATE INDEX rows_moved ON rows (topic, moved_at) WHERE moved_at IS NOT NULL;
 CREATE TABLE blocks (
   topic TEXT NOT NULL, block INTEGER NOT NULL, size INTEGER NOT NULL, PRIMARY KEY (topic, block)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE moves (
-  row_index INTEGER NOT NULL, seq INTEGER NOT NULL, id BLOB NOT NULL UNIQUE, author BLOB, topic TEXT,
-  PRIMARY KEY (row_index, seq)
+  place INTEGER NOT NULL, seq INTEGER NOT NULL, id BLOB NOT NULL UNIQUE, author BLOB, topic TEXT,
+  PRIMARY KEY (place, seq)
 ) STRICT, WITHOUT ROWID;
 `;
 
@@ -107,20 +107,16 @@ function blockOf(rowIndex: RowIndex): number {
 
 function prepare(db: SqlDatabase) {
   return {
-    addMove: db.prepare(
-      'INSERT INTO moves (row_index, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)',
-    ),
-    removeMove: db
-      .prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING row_index')
-      .pluck(),
+    addMove: db.prepare('INSERT INTO moves (place, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)'),
+    removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),
     topics: db
       .prepare(
-        `SELECT topic, (SELECT topic FROM moves WHERE row_index = rows.row_index ORDER BY seq DESC LIMIT 1)
-         FROM rows WHERE row_index = ?`,
+        `SELECT topic, (SELECT topic FROM moves WHERE place = rows.place ORDER BY seq DESC LIMIT 1)
+         FROM rows WHERE place = ?`,
       )
       .raw(),
     setTopic: db.prepare(
-      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE row_index = rows.row_index) WHERE row_index = ?',
+      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE place = rows.place) WHERE place = ?',
     ),
     count: db.prepare(
       `INSERT INTO blocks (topic, block, size) VALUES (?, ?, ?)
@@ -129,13 +125,13 @@ function prepare(db: SqlDatabase) {
     before: db
       .prepare(
         `SELECT (SELECT coalesce(sum(size), 0) FROM blocks WHERE topic = ? AND block < ?)
-              + (SELECT count(*) FROM rows WHERE topic = ? AND row_index >= ? AND row_index < ?)`,
+              + (SELECT count(*) FROM rows WHERE topic = ? AND place >= ? AND place < ?)`,
       )
       .pluck(),
     blocks: db.prepare('SELECT block, size FROM blocks WHERE topic = ? ORDER BY block').raw(),
     rowIndexes: db
       .prepare(
-        'SELECT row_index FROM rows WHERE topic = ? AND row_index >= ? ORDER BY row_index LIMIT ? OFFSET ?',
+        'SELECT place FROM rows WHERE topic = ? AND place >= ? ORDER BY place LIMIT ? OFFSET ?',
       )
       .pluck(),
   };

@@ -56,28 +56,24 @@ const MAY_MENTION_OR_REPLY = `coalesce(NOT ${hasType(TEXT)}, 0)`;
  * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
-  return `SELECT row_index, ${MAY_MENTION_OR_REPLY} FROM ${rows}
+  return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
 function prepare(db: SqlDatabase) {
-  const first = (select: string) => db.prepare(`${select} ORDER BY row_index LIMIT @limit`).raw();
+  const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
   const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
-  const movedIn =
-    'topic = @topic AND moved_at > @readTo AND row_index >= @from AND row_index < @next';
+  const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
   return {
     inAll: first(
-      othersIn(
-        'rows',
-        `row_index >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`,
-      ),
+      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`),
     ),
     inTopic: first(
       `${othersIn('rows INDEXED BY rows_moved', movedIn)}
-       UNION ALL ${othersIn('rows', 'topic = @topic AND row_index >= @next')}`,
+       UNION ALL ${othersIn('rows', 'topic = @topic AND place >= @next')}`,
     ),
   };
 }

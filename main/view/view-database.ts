@@ -54,7 +54,12 @@ import {
 } from './stored-row.ts';
 import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
-import { createViewSchema, openViewFile, type StoredFoldState } from './view-file.ts';
+import {
+  createViewSchema,
+  openViewFile,
+  stateAsStored,
+  type StoredFoldState,
+} from './view-file.ts';
 import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
@@ -195,7 +200,7 @@ export class ViewDatabase {
   /** Commits the open transaction, if any, together with the fold's state. */
   commit(): void {
     if (!this.#db.inTransaction) return;
-    this.#sql.saveState.run(JSON.stringify(this.#state));
+    this.#sql.saveState.run(JSON.stringify(stateAsStored(this.#state)));
     this.#sql.commit.run();
     this.#written = 0;
     if (!this.#writer.hasErased) return;
@@ -410,16 +415,16 @@ function prepare(db: SqlDatabase) {
     begin: db.prepare('BEGIN IMMEDIATE'),
     commit: db.prepare('COMMIT'),
     saveState: db.prepare('REPLACE INTO state (only, value) VALUES (1, ?)'),
-    read: rowsWhere('row_index BETWEEN ? AND ? ORDER BY row_index'),
-    readAt: rowsWhere('row_index IN (SELECT value FROM json_each(?)) ORDER BY row_index'),
+    read: rowsWhere('place BETWEEN ? AND ? ORDER BY place'),
+    readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
-    list: rowsWhere(`row_index = ? AND ${hasType(LIST)}`),
-    newest: rowsWhere(`kind = ${TEXT_ROW} ORDER BY row_index DESC LIMIT 1`),
-    seqAt: db.prepare('SELECT seq FROM rows WHERE row_index = ?').pluck(),
+    list: rowsWhere(`place = ? AND ${hasType(LIST)}`),
+    newest: rowsWhere(`kind = ${TEXT_ROW} ORDER BY place DESC LIMIT 1`),
+    seqAt: db.prepare('SELECT seq FROM rows WHERE place = ?').pluck(),
     between: db
       .prepare(
-        `SELECT count(*), min(row_index) FROM rows
-         WHERE row_index > ? AND row_index < ? AND kind < ${HIDDEN_ROW} AND NOT ${isBy('?')}`,
+        `SELECT count(*), min(place) FROM rows
+         WHERE place > ? AND place < ? AND kind < ${HIDDEN_ROW} AND NOT ${isBy('?')}`,
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),

@@ -1,18 +1,23 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
+import { fromFormat, mapValues, toFormat } from '../../shared/util/rename-keys.ts';
 import { EMPTY_FOLD_STATE, type FoldState } from '../../shared/view/fold.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
 import { PROOFS_LAYOUT } from './proofs-table.ts';
+import { SUMMARY_NAMES } from './stored-row.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
 export const VIEW_FILE = 'view.db';
 
-/** Version of the schema and of the fold. A view with another version is rebuilt. */
-const VERSION = 18;
+/**
+ * Version of the schema and of the fold. A view with another version is rebuilt, and loses what the log lacks: times corrected for
+ * clock skew, and when a message arrived and became final.
+ */
+const VERSION = 17;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -25,9 +30,9 @@ const WORDS_BYTES = 16 * 1024 * 1024;
 
 const LAYOUT = `
 CREATE TABLE authors (number INTEGER PRIMARY KEY, key BLOB NOT NULL UNIQUE) STRICT;
--- Seqs ascend with the row index, so they need no index of their own.
+-- The column "place" is the row index. Seqs ascend with it, so they need no index of their own.
 CREATE TABLE rows (
-  row_index     INTEGER PRIMARY KEY,
+  place         INTEGER PRIMARY KEY,
   seq           INTEGER NOT NULL,
   id            BLOB    NOT NULL UNIQUE,
   kind          INTEGER NOT NULL,
@@ -129,5 +134,26 @@ function configure(db: SqlDatabase): void {
 function storedState(db: SqlDatabase): StoredFoldState | null {
   if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
-  return value === undefined ? null : (JSON.parse(value) as StoredFoldState);
+  if (value === undefined) return null;
+  const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
+  const view = fromFormat(state.view, FOLD_STATE_NAMES);
+  const people = mapValues(view.people, (person) => fromFormat(person, PERSON_NAMES));
+  const protocolEventsAfter =
+    view.protocolEventsAfter && fromFormat(view.protocolEventsAfter, SUMMARY_NAMES);
+  return { ...state, view: { ...view, people, protocolEventsAfter } };
+}
+
+const FOLD_STATE_NAMES = {
+  rowCount: 'places',
+  topicAssignments: 'filings',
+  protocolEventsAfter: 'end',
+} as const;
+const PERSON_NAMES = { hasOwnName: 'hasSaid', wasVoter: 'hasJoined' } as const;
+
+/** The state with the keys of the released file format. */
+export function stateAsStored({ view, ...state }: StoredFoldState) {
+  const people = mapValues(view.people, (person) => toFormat(person, PERSON_NAMES));
+  const protocolEventsAfter =
+    view.protocolEventsAfter && toFormat(view.protocolEventsAfter, SUMMARY_NAMES);
+  return { ...state, view: toFormat({ ...view, people, protocolEventsAfter }, FOLD_STATE_NAMES) };
 }

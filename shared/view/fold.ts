@@ -19,7 +19,7 @@ import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
-/** The fold's accumulator. It is stored in `view.db` as JSON, so a change of its keys needs a new `VERSION` in main/view/view-file.ts. */
+/** The fold's accumulator. It is stored in `view.db` as JSON, so a renamed key must be mapped in `stateAsStored`. */
 export interface FoldState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
