@@ -44,7 +44,7 @@ export function mailJoinWith(settingsStore: SettingsStore, target: JoinTarget): 
   return settingsStore.joins().filter(isOwnMailJoin).find(hasSameInvite)?.ref ?? null;
 }
 
-/** Continues an unfinished join by mail with another invite to its group; null if there is no such join. */
+/** Gives a join that waits in the mailbox a new invite to the same group; null if none waits. */
 export function renewMailJoin(
   { manager, settingsStore }: JoinsDeps,
   { requested, target }: Omit<NewJoin, 'ref'>,

@@ -116,7 +116,7 @@ export interface ViewAnswers {
 }
 
 export type ViewQuery =
-  /** Rows from a row index on. In every query that has a `topic`, row indexes are positions within that topic. */
+  /** Rows starting at an index. In every query that has a `topic`, row indexes are positions within that topic. */
   | {
       readonly kind: 'rows';
       readonly from: RowIndex;

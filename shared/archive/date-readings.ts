@@ -77,8 +77,8 @@ function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
     return { order, dayOf, days, stepsBack, faults: dates.length - days.length };
   });
   const fewestFaults = Math.min(...all.map(({ faults }) => faults));
-  // A line pasted from another chat must not decide the date order alone. An order that can parse such a line finds it out of
-  // sequence, so steps backwards offset the other orders' invalid dates.
+  // A line pasted from another chat must not decide the date order alone. Such a line is an invalid date in one order and a step
+  // backwards in another, so an order with more invalid dates stays if it has at least that many fewer steps backwards.
   const possible = all.filter(({ faults, stepsBack }) =>
     all.every(
       (other) =>

@@ -32,7 +32,7 @@ export function isWorthAdding(
   return same.length < TURNED_AWAY_PER_INVITE_MAX && same.every((listed) => listed.who !== who);
 }
 
-/** Keeps only the entries of the newest invites. */
+/** Keeps the refusals for the last `INVITES_MAX` invites. */
 export function ofLatestInvites<One extends TurnedAway>(list: readonly One[]): readonly One[] {
   const latest = [...new Set(list.map(({ invite }) => invite))].slice(-INVITES_MAX);
   return list.filter(({ invite }) => latest.includes(invite));

@@ -10,7 +10,7 @@ import {
   SENT_BYTE_WEIGHT,
 } from './limits.ts';
 
-/** The traffic to charge: what a series of reads has received, and the bytes sent since the previous charge. */
+/** Traffic to charge to a connection's read budget: what was received, and what was sent since the previous charge. */
 export interface ReadTraffic {
   readonly reads: number;
   readonly bytes: number;

@@ -72,7 +72,7 @@ export class PushSender implements MailPushSender {
   readonly #subscribers: PushRecipients;
   readonly #scheduler: PushScheduler;
   readonly #client: WebPushClient | null;
-  /** Each device's alert whose note is not posted yet. */
+  /** Pushes about direct chats, by device, held until their note reaches the relays. */
   readonly #unposted = new Map<PeerKey, PushAlert>();
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;

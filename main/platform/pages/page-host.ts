@@ -23,7 +23,7 @@ export class PageHost {
   readonly #options: PageHostOptions;
   readonly #listener = new SharedListener();
   #running: { readonly server: PageServer; readonly at: Address } | null = null;
-  /** For `PeerOptions.pages`. */
+  /** Lets a group's peer accept browsers on the shared listener (`PeerOptions.pages`). */
   readonly attach = this.#listener.attach;
 
   constructor(options: PageHostOptions) {

@@ -1,5 +1,5 @@
 /**
- * The renderer's cache of the conversation: pages of final rows by row index, with pending messages on top. Pure. Rows
+ * The renderer's paginated cache of the conversation: pages of final rows by row index, with pending messages on top. Pure. Rows
  * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */

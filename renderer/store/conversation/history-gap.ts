@@ -6,8 +6,8 @@ import { type PeerKey, signerOf } from '../../../shared/model.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
 /**
- * True if messages may be missing: a detached record lacks its predecessor. One gap after each picture does not count, because a
- * welcome (main/peer/mailbox/joining/welcome.ts) may omit the picture's reduced copy.
+ * True if messages may be missing: a detached record lacks its predecessor. A welcome (main/peer/mailbox/joining/welcome.ts) may omit
+ * a picture's reduced copy, so one missing record after a picture is not a missing message.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const pendingIds = new Set(pending.map(({ id }) => id));

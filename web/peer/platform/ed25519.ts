@@ -12,7 +12,7 @@ import { createMemo } from './memo.ts';
 const { Point } = ed25519;
 const POINT_BYTES = 32;
 
-/** A check takes milliseconds, and signatures recur: an invite's in each of its admissions, a record's when it becomes final. */
+/** Cached, because a check takes milliseconds and the same signature is checked repeatedly, as when a pending record becomes final. */
 const verifyMemo = createMemo<boolean>(1_000);
 
 /** Accepts if S is reduced and [S]B − [k]A encodes to the very bytes of R. */
