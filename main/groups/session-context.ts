@@ -24,7 +24,7 @@ export interface OpenerState {
     readonly peerHandle: PeerHandle | null;
     readonly openGroup: OpenGroup | null;
     /** The renderer has this attempt's conversation. */
-    readonly isLoaded: boolean;
+    readonly isOpen: boolean;
   } | null;
   /** The key that identifies the user across their devices; null until a peer has known its group. */
   readonly selfPerson: PersonKey | null;

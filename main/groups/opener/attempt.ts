@@ -1,5 +1,5 @@
 /** One attempt to open a group: a peer, and later a conversation, that start and end together. */
-import type { PeerError } from '../../../shared/model.ts';
+import type { PeerError, TopicId } from '../../../shared/model.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
@@ -10,23 +10,30 @@ import type { OpenParams } from './open-params.ts';
 
 export type PeerReadyEvent = Extract<PeerEvent, { kind: 'ready' }>;
 
+/** The stages in order. An attempt skips `seeking-group` if its peer knows the group already. */
+type AttemptStage =
+  /** The peer is starting. It may report `ready` before that is done. */
+  | { readonly kind: 'starting'; readonly ready: PeerReadyEvent | null }
+  /** The peer runs, and looks for its group. */
+  | { readonly kind: 'seeking-group'; readonly peerHandle: PeerHandle }
+  /** The peer knows its group. */
+  | { readonly kind: 'group-known'; readonly peerHandle: PeerHandle }
+  /** The conversation loads. Until the stage is `open`, the renderer may still show the previous attempt's conversation. */
+  | {
+      readonly kind: 'loading' | 'open';
+      readonly peerHandle: PeerHandle;
+      readonly openGroup: OpenGroup;
+    };
+
 /** Timeout for stopping a peer. `Peer.stop` takes at most 3 s; the rest is for closing files. */
 const STOP_MAX_MS = 3_500;
 
 export class OpeningAttempt {
   readonly params: OpenParams;
   readonly joinProgress: JoinProgress;
-  /** Null until the peer has started. */
-  peerHandle: PeerHandle | null = null;
-  /** Null until the peer knows its group, which it may report while it is still starting. */
-  ready: PeerReadyEvent | null = null;
-  /** Null until the peer has started and knows its group. */
-  openGroup: OpenGroup | null = null;
-  /** The conversation has loaded. Until then the renderer may still show that of the previous attempt. */
-  isLoaded = false;
-  /** The first fatal error. After it the attempt never loads. */
-  fatalError: PeerError | null = null;
+  #stage: AttemptStage = { kind: 'starting', ready: null };
   #started: Promise<unknown> = Promise.resolve();
+  #fatalError: PeerError | null = null;
 
   constructor(params: OpenParams) {
     this.params = params;
@@ -40,14 +47,70 @@ export class OpeningAttempt {
     return started;
   }
 
+  /** Leaves `starting`. Returns the peer's `ready` event if that has come already. */
+  markStarted(peerHandle: PeerHandle): PeerReadyEvent | null {
+    const ready = this.#stage.kind === 'starting' ? this.#stage.ready : null;
+    this.#stage = { kind: ready === null ? 'seeking-group' : 'group-known', peerHandle };
+    return ready;
+  }
+
+  markGroupKnown(ready: PeerReadyEvent): void {
+    const { peerHandle } = this;
+    this.#stage =
+      peerHandle === null ? { kind: 'starting', ready } : { kind: 'group-known', peerHandle };
+  }
+
+  /** Loads the conversation. False if the attempt has failed or was cancelled meanwhile. */
+  async load(
+    openGroup: OpenGroup,
+    topic: TopicId | undefined,
+    isCurrent: () => boolean,
+  ): Promise<boolean> {
+    const { peerHandle } = openGroup;
+    this.#stage = { kind: 'loading', peerHandle, openGroup };
+    await openGroup.load(topic);
+    if (!isCurrent() || this.#fatalError !== null) return false;
+    this.#stage = { kind: 'open', peerHandle, openGroup };
+    return true;
+  }
+
+  /** Records a fatal error, after which the attempt never opens. Returns false if it had failed already: only the first error is kept. */
+  markFailed(error: PeerError): boolean {
+    if (this.#fatalError !== null) return false;
+    this.#fatalError = error;
+    return true;
+  }
+
+  get stage(): AttemptStage['kind'] {
+    return this.#stage.kind;
+  }
+
   /** Settles once the peer has started, or failed to. */
   get started(): Promise<unknown> {
     return this.#started;
   }
 
-  /** The peer runs, and is looking for its group. */
-  get isJoining(): boolean {
-    return this.peerHandle !== null && this.ready === null;
+  get fatalError(): PeerError | null {
+    return this.#fatalError;
+  }
+
+  get peerHandle(): PeerHandle | null {
+    return 'peerHandle' in this.#stage ? this.#stage.peerHandle : null;
+  }
+
+  get openGroup(): OpenGroup | null {
+    return 'openGroup' in this.#stage ? this.#stage.openGroup : null;
+  }
+
+  /** The renderer has this attempt's conversation. */
+  get isOpen(): boolean {
+    return this.#stage.kind === 'open';
+  }
+
+  get knowsGroup(): boolean {
+    return this.#stage.kind === 'starting'
+      ? this.#stage.ready !== null
+      : this.#stage.kind !== 'seeking-group';
   }
 
   /** Stops the peer, gracefully if the others answer in time. If the peer is still starting, waits until its startup has finished. */

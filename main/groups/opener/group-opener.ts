@@ -163,7 +163,7 @@ export class GroupOpener implements OpenerState {
   }
 
   async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
-    if (attempt?.isJoining === true) return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
     if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.
     await attempt?.stop(mode);
@@ -205,11 +205,11 @@ export class GroupOpener implements OpenerState {
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peerHandle = opened.value;
-    attempt.peerHandle = peerHandle;
+    const ready = attempt.markStarted(peerHandle);
     this.#listener.onStarted(peerHandle);
     if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
-    else if (attempt.ready !== null) await this.#load(attempt, peerHandle, attempt.ready);
+    else if (ready !== null) await this.#load(attempt, peerHandle, ready);
     else {
       attempt.joinProgress.applyMailboxStatus(peerHandle.status().mailbox);
       this.#setPhase(attempt.joinProgress.phase);
@@ -243,17 +243,17 @@ export class GroupOpener implements OpenerState {
   }
 
   #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
-    attempt.ready = ready;
+    attempt.markGroupKnown(ready);
     if (attempt.peerHandle !== null) void this.#load(attempt, attempt.peerHandle, ready);
   }
 
-  #showJoinProgress({ isJoining, joinProgress }: OpeningAttempt, { mailbox }: PeerStatus): void {
-    const isWaiting = isJoining && this.#phase.kind === 'joining';
+  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
+    const isWaiting = stage === 'seeking-group' && this.#phase.kind === 'joining';
     if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {
-    if (attempt.ready === null || attempt.fatalError !== null) return;
+    if (!attempt.knowsGroup || attempt.fatalError !== null) return;
     void attempt.openGroup?.conversation.close();
     this.#attempt = null;
     this.#setPhase({ kind: 'ended', error: null });
@@ -287,10 +287,9 @@ export class GroupOpener implements OpenerState {
   }
 
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
-    if (attempt.fatalError !== null) return;
-    attempt.fatalError = error;
     // While the peer is starting, `#start` handles the error.
-    if (attempt.peerHandle !== null) void this.#retryOrFail(attempt, error);
+    if (attempt.markFailed(error) && attempt.stage !== 'starting')
+      void this.#retryOrFail(attempt, error);
   }
 
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
@@ -334,39 +333,37 @@ export class GroupOpener implements OpenerState {
     return err(failure.error);
   }
 
-  /** Loads the conversation and enters the phase `open`, unless the attempt ends meanwhile. */
+  /** Takes an attempt from `group-known` to `open`, unless it ends meanwhile. */
   async #load(
     attempt: OpeningAttempt,
     peerHandle: PeerHandle,
     ready: PeerReadyEvent,
   ): Promise<void> {
-    const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
+    const isCurrent = (): boolean => this.#isCurrent(attempt);
     // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
     // also stay in the pending list.
     await (await peerHandle.whenRunning()).greetings.whenStored();
-    if (hasEnded()) return;
+    if (!isCurrent() || attempt.fatalError !== null) return;
     const isForked = attempt.params.options?.fork !== undefined;
     if (isForked) this.#listener.onForked(peerHandle.status().commit);
     const stored = this.#context.groupSettings;
     if (stored !== null && stored.origin !== ready.origin) {
       // The data folder was empty, so the peer has founded a new group in it.
-      attempt.fatalError = DATA_IS_GONE;
+      attempt.markFailed(DATA_IS_GONE);
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
     const selfPerson = (this.#selfPerson = personKeyOf(ready));
     const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
-    attempt.openGroup = this.#deps.createOpenGroup({
+    const openGroup = this.#deps.createOpenGroup({
       peerHandle,
       origin: ready.origin,
       selfPerson,
       wasTruncated: isForked,
       onFailed,
     });
-    await attempt.openGroup.load(stored?.topic);
-    if (hasEnded()) return;
-    attempt.isLoaded = true;
-    this.#enterOpenPhase(attempt.params, peerHandle, ready);
+    if (await attempt.load(openGroup, stored?.topic, isCurrent))
+      this.#enterOpenPhase(attempt.params, peerHandle, ready);
   }
 
   #enterOpenPhase(params: OpenParams, peerHandle: PeerHandle, ready: PeerReadyEvent): void {

@@ -36,7 +36,7 @@ export class ReadState {
 
   /** True while the group is being reopened. Read marks are then ignored, because the seqs on screen may now belong to other messages. */
   get #isRendererStale(): boolean {
-    return this.#context.attempt?.isLoaded === false;
+    return this.#context.attempt?.isOpen === false;
   }
 
   markRead({ seq, topic }: GroupArgs<'markRead'>): null {

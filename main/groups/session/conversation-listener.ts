@@ -19,7 +19,7 @@ export function createConversationListener(
   return {
     onRowsChanged: (update) => {
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
-      if (attempt !== context.attempt || attempt?.isLoaded !== true) return;
+      if (attempt !== context.attempt || attempt?.isOpen !== true) return;
       emit({ kind: 'rows-changed', payload: update });
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
