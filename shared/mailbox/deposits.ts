@@ -47,7 +47,7 @@ export class Deposits {
     this.#deposit(sighting);
   }
 
-  /** Records that the events `ids` make up one letter with these contents. */
+  /** Remembers that the Nostr events `ids` carry one letter with these contents. */
   trackLetter(ids: readonly string[], contents: LetterContents): void {
     const events = ids.map((id) => this.#sighting(id));
     for (const event of events) event.letter = { contents, events };

@@ -14,7 +14,7 @@ import type { MessageRowContent, Row } from './row.ts';
 /** The messages that pending records hide, and the admin who hid each. */
 export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 
-/** Finds the messages that pending records hide. `messages` must be in their current order, and their hidings must be by admins. */
+/** Finds the messages that pending records hide. Pass them in display order, without hidings by non-admins. */
 export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
   for (const [messageId, changes] of changesIn(messages)) {

@@ -48,7 +48,7 @@ export class MailboxSetup {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
-    // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
+    // Switching the mailbox on with the default relays also enables the default file servers. A later change of relays does not.
     const search =
       customUrls === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
     if (search !== null || customUrls !== null) this.#fileServerSearch = search;

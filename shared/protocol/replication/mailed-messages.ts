@@ -1,4 +1,4 @@
-/** Messages that arrive by mail: each is ordered or queued if its predecessor is here, and otherwise goes back to the host (M2). */
+/** Orders or queues a mailed message if its author's previous one is known, and otherwise reports it as detached (M2). */
 import { trackGroupActivity } from '../election/idle.ts';
 import { emit } from '../output.ts';
 import type { ReplicaState } from '../state.ts';

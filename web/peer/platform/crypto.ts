@@ -1,4 +1,4 @@
-/** `Crypto` on the noble libraries. Of WebCrypto, a page on plain http has only `getRandomValues`. */
+/** `Crypto` on the noble libraries, because a page on plain http lacks `crypto.subtle`. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { equalBytes } from '@noble/curves/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
