@@ -5,6 +5,7 @@
 import { CalendarDays, X } from 'lucide-react';
 import { type KeyboardEvent, type RefObject, useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { searchableTextOf } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
@@ -229,7 +230,7 @@ function Hints(props: {
 
   const exampleName = useChat(({ status }) => {
     const other = status?.members.find(
-      ({ departed, key }) => !isSelfPerson(status, key) && !departed,
+      (member) => !isSelfPerson(status, member.key) && !isFormerMember(member),
     );
     return authorName(status, other?.key ?? status?.key ?? '');
   });

@@ -39,3 +39,16 @@ test('the author holds a pending message, and online members report what they ha
     lacking: [ben],
   });
 });
+
+test('a removed member is not listed as lacking a message', () => {
+  const members = status().members.map((one) =>
+    one.key === ben ? { ...one, excluded: true } : one,
+  );
+  const lastSeen = { [ben]: { at: 1, storedTo: 6 } };
+  const state = {
+    deliveries: [],
+    presence: { ...presence, lastSeen },
+    status: status({ members, peers: [] }),
+  };
+  expect(holdersOf(state, { author: ann, seq: 7 }).lacking).toEqual([]);
+});

@@ -28,9 +28,7 @@ export function holdersOf(
   const mail = deliveries.find(({ message }) => message === id);
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
   const others = status.members
-    .filter(
-      ({ departed, key, retired }) => key !== status.key && departed !== true && retired !== true,
-    )
+    .filter((member) => member.key !== status.key && !isFormerMember(member))
     .map(({ key }) => key);
   const storedSeqOf = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
