@@ -77,7 +77,7 @@ function formatDayAndMonth(at: number, now: number, month: 'short' | 'long'): st
   return formatLocalTime(at, { day: 'numeric', month, ...(!isThisYear && { year: 'numeric' }) });
 }
 
-/** “Thu”. */
+/** The short weekday, such as “Thu”. */
 export function formatWeekday(at: number): string {
   return formatLocalTime(at, { weekday: 'short' });
 }

@@ -40,7 +40,7 @@ export class AccessEnforcer {
 
   /** Call when a pending record may have changed the roster or a directory. */
   onPendingChange(message: Message): void {
-    this.#deps.ownExclusion.persist({ message, isFinal: false }, 'back');
+    this.#deps.ownExclusion.persistIfOwn({ message, isFinal: false }, 'back');
     this.#onChange();
   }
 

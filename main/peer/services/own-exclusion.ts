@@ -31,10 +31,11 @@ export class OwnExclusion {
     });
     const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldExclude(message)) {
-      if (directories.applyEvidence(message, 'pending')) this.persist(evidence, 'back');
+      if (directories.applyEvidence(message, 'pending')) this.persistIfOwn(evidence, 'back');
     } else if (isFinal && !roster.excluded.has(self)) {
       // If two admins remove each other, the committed record beats this peer's pending one.
-      if (directories.applyEvidence(message, 'final-elsewhere')) this.persist(evidence, 'front');
+      if (directories.applyEvidence(message, 'final-elsewhere'))
+        this.persistIfOwn(evidence, 'front');
     }
     if (!roster.excluded.has(self)) return false;
     this.#deps.lifecycle.stopAsExcluded();
@@ -48,7 +49,7 @@ export class OwnExclusion {
    * The order decides which of two mutual removals wins, since the next start applies the pending records as they are stored. A removal that
    * is already final goes to the 'front', ahead of this peer's own; 'back' keeps the order of arrival.
    */
-  persist(evidence: ExclusionEvidence, at: 'front' | 'back'): void {
+  persistIfOwn(evidence: ExclusionEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;
     const { group, runner } = this.#deps;
     if (group.roster.excluded.get(group.self)?.id !== message.id) return;

@@ -42,7 +42,7 @@ export class FileTree {
   readonly #unlinked: FileNode[] = [];
   /** The latest transaction. */
   #saving: Promise<void> = Promise.resolve();
-  /** The latest transaction has not begun, so further changes will be part of it. */
+  /** True while a save is queued; new changes join it. */
   #isCollecting = false;
   #isFailing = false;
 
