@@ -1,0 +1,38 @@
+/**
+ * The addresses of a *club server*: a peer that runs with `--serve`, and hosts the page, a relay, a file server and the forwarder on one
+ * origin. Storing there takes its *pass*, a bearer secret. The pass is part of the relay's URL, so it reaches whoever learns a group's
+ * relays, from an invite link or from the log, and apps of every version present it.
+ */
+
+export const PASS_BYTES = 16;
+/** The pass follows, in hex. */
+export const RELAY_PATH = '/lockstep-relay/';
+export const FORWARDER_PATH = '/push';
+/** A file server's URL can have no path, so an upload presents the pass in this tag of its Blossom token. */
+export const PASS_TAG = 'pass';
+/**
+ * An app that sends {@link PASS_TAG} appends this when it dials the relay. An older app doesn't, so the server accepts uploads from its
+ * IP address while it is connected to the relay.
+ */
+export const SENDS_PASS_QUERY = '?uploads=pass';
+
+const RELAY_URL = new RegExp(`^ws(s?://[^/]+)${RELAY_PATH}([0-9a-f]{${2 * PASS_BYTES}})$`);
+
+export interface ClubServer {
+  /** The address of both the page and the file server. */
+  readonly origin: string;
+  /** Hex. */
+  readonly pass: string;
+}
+
+export function relayUrlOf({ origin, pass }: ClubServer): string {
+  return `${origin.replace(/^http/, 'ws')}${RELAY_PATH}${pass}`;
+}
+
+/** The club servers among these relays, in their order. */
+export function clubServersIn(relays: readonly string[]): readonly ClubServer[] {
+  return relays.flatMap((url) => {
+    const [, rest, pass] = RELAY_URL.exec(url) ?? [];
+    return pass === undefined ? [] : { origin: `http${rest}`, pass };
+  });
+}
