@@ -4,11 +4,11 @@
  *     node scripts/test-relay.mjs [--port 7447] [--faults '{"drop":true}']
  *     node scripts/test-relay.mjs --kind file-server [--port 7448]
  *
- * The faults are the `RelayFaults` of main/platform/test-relay/relay-core.ts.
+ * The faults are the `RelayFaults` of main/server/testing/relay-core.ts.
  */
 import { parseArgs } from 'node:util';
-import { startTestFileServer } from '../main/platform/test-relay/test-file-server.ts';
-import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
+import { startTestFileServer } from '../main/server/testing/test-file-server.ts';
+import { startTestRelay } from '../main/server/testing/test-relay.ts';
 
 const { values } = parseArgs({
   options: {

@@ -19,8 +19,8 @@ runScript(async () => {
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
-  const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
-  const { startTestFileServer } = await import('../main/platform/test-relay/test-file-server.ts');
+  const { startTestRelay } = await import('../main/server/testing/test-relay.ts');
+  const { startTestFileServer } = await import('../main/server/testing/test-file-server.ts');
   const { serveForwarder } = await import('../web/forwarder/node-server.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;

@@ -6,7 +6,7 @@ import '../set-up.ts';
 import { type AppDriver, AppLauncher } from '../../e2e/app/electron-app.ts';
 import { Cluster } from '../../e2e/processes/cluster.ts';
 import { leaves } from '../../e2e/processes/fixtures/mailbox.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { must } from '../../shared/util/assert.ts';
 import { percentilesOf } from '../measure.ts';
 import { untilBothHaveMailKeys } from './mail-keys.ts';

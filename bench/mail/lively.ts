@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../e2e/free-port.ts';
 import { Cluster } from '../../e2e/processes/cluster.ts';
 import { reads } from '../../e2e/processes/fixtures/mailbox.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { assert } from '../../shared/util/assert.ts';
 import { percentilesOf } from '../measure.ts';
 import { untilBothHaveMailKeys } from './mail-keys.ts';

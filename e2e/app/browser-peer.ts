@@ -7,7 +7,7 @@ import type { PeerOptions } from '../../main/peer/peer-options.ts';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { linkOf, SILENT, startPeer } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';

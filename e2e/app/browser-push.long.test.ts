@@ -5,7 +5,7 @@ import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { PUSH } from '../../shared/record/record-types.ts';
 import { english } from '../../web/peer/i18n/en.ts';

@@ -7,7 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';

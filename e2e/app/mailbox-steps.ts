@@ -1,7 +1,7 @@
 /** Steps for windows that use the mailbox, with two test relays and a local DHT. */
 import { expect, onTestFinished } from 'vitest';
 import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
-import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay, type TestRelay } from '../../main/server/testing/test-relay.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 

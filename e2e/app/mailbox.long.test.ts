@@ -1,6 +1,6 @@
 /** The mailbox in real windows: three people who are never online together, and its settings and diagnostics. */
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { describeProbe } from '../../shared/mailbox/relay-text.ts';
 import { axeViolations } from './axe.ts';

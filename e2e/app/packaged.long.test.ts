@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openLocalDht, type LocalDht } from '../../main/platform/network/testing/local-dht.ts';
-import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay, type TestRelay } from '../../main/server/testing/test-relay.ts';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { projectNode, root } from '../../scripts/lib/paths.mjs';
 import { capture } from '../../scripts/lib/processes.mjs';

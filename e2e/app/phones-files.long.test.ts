@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { finalAt, linkOf } from '../../main/peer/testing/peers.ts';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { english } from '../../web/peer/i18n/en.ts';

@@ -1,7 +1,7 @@
 /** The people of an organiser's week: her laptop with the app's defaults, and phones that are open for one visit at a time. */
 import { expect, onTestFinished } from 'vitest';
 import { ringsAt } from '../../main/peer/push/testing/phones.ts';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { startForwarder } from '../../web/forwarder/testing/start-forwarder.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import Database from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { decodeRecord } from '../../shared/record/record.ts';
 import { Cluster, historyViolations } from './cluster.ts';
 import { copyFrom, makeFile, saved, sendFile } from './fixtures/files.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { MEMBER_JSON_NAMES } from '../../shared/status/json.ts';
 import { home, root, start, startAlone } from './fixtures/headless-contract.ts';
 import { twoRelays } from './fixtures/mailbox.ts';

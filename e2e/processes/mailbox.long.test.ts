@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { independentRelay } from '../../main/platform/test-relay/testing/independent-relay.mjs';
+import { independentRelay } from '../../main/server/testing/independent-relay.mjs';
 import { clockAhead } from './clock-skew.ts';
 import { Cluster } from './cluster.ts';
 import { converseApart, groupOf, leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';

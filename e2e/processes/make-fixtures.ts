@@ -8,7 +8,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startVitest } from 'vitest/node';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';

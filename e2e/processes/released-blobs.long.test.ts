@@ -7,8 +7,8 @@ import { DAY_MS, finalTexts } from '../../main/peer/mailbox/scenarios/testing/wo
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
 import { copyOfFolder, startPeer, until } from '../../main/peer/testing/peers.ts';
 import * as http from '../../main/platform/http.ts';
-import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { mailboxAt, setClockAfter } from './fixtures/frozen-mailbox.ts';
 import { releasesSince } from './releases.ts';

@@ -8,7 +8,7 @@ import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { finalTexts, pendingTexts, quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
 import { copyOfFolder, startPeer, until, valueOf } from '../../main/peer/testing/peers.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { isFormerMember } from '../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../shared/persons.ts';

@@ -8,7 +8,7 @@ import {
   quit,
 } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { copyOfFolder, startPeer, until } from '../../main/peer/testing/peers.ts';
-import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../main/server/testing/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { MAIL_ONLY, mailboxAt, setClockAfter } from './fixtures/frozen-mailbox.ts';
 

@@ -15,7 +15,7 @@ import {
   until,
   valueOf,
 } from '../../peer/testing/peers.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';

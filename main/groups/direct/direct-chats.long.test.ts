@@ -3,7 +3,7 @@ import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { MailServerProvider } from '../mailbox/mail-server-provider.ts';
 import { writeNote } from '../user/note-bus.ts';

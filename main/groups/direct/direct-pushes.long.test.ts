@@ -2,7 +2,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { subscriptionAt } from '../../peer/push/testing/phones.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { MailServerProvider } from '../mailbox/mail-server-provider.ts';

@@ -1,6 +1,6 @@
 /** Web Push among real peers, with a test relay and a mock push service. */
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';

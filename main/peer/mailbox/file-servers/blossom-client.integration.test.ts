@@ -1,4 +1,4 @@
-import { startTestFileServer } from '../../../platform/test-relay/test-file-server.ts';
+import { startTestFileServer } from '../../../server/testing/test-file-server.ts';
 import { BlossomClient, hashOfPart, probeFileServer, HEDGE_MS } from './blossom-client.ts';
 import { randomBytes } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';

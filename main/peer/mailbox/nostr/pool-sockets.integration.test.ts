@@ -1,6 +1,6 @@
 /** The pool on real sockets. */
-import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
-import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
+import { startTestRelay } from '../../../server/testing/test-relay.ts';
+import { independentRelay } from '../../../server/testing/independent-relay.mjs';
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { createRelayPool } from './pool.ts';
 import { authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';

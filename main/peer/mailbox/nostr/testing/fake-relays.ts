@@ -1,5 +1,5 @@
 /** Test relays behind in-memory sockets, for tests with fake timers. */
-import { RelayCore, type RelayFaults } from '../../../../platform/test-relay/relay-core.ts';
+import { RelayCore, type RelayFaults } from '../../../../server/testing/relay-core.ts';
 import type { WebSockets } from '../../../platform/websocket.ts';
 
 const LATENCY_MS = 10;

@@ -5,8 +5,8 @@ import { must } from '../../../../../shared/util/assert.ts';
 import {
   startTestFileServer,
   type TestFileServer,
-} from '../../../../platform/test-relay/test-file-server.ts';
-import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
+} from '../../../../server/testing/test-file-server.ts';
+import { startTestRelay, type TestRelay } from '../../../../server/testing/test-relay.ts';
 import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
 import { identityFromPrivateKey } from '../../../keys/identity.ts';
 import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
