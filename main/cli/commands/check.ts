@@ -38,7 +38,7 @@ async function checkServers(args: readonly string[]): Promise<SubcommandResult> 
   const relays = await openRelayPool(relayUrls.value, createLogger({ level: 'silent' }));
   const probes = await Promise.all([
     ...relayUrls.value.map((url) => relays.probe(url)),
-    ...servers.value.map((url) => probeFileServer(url, servers.value)),
+    ...servers.value.map((url) => probeFileServer(url, servers.value, relayUrls.value)),
   ]);
   relays.close();
   return resultOf(probes);

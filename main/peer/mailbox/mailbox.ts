@@ -87,7 +87,7 @@ export class Mailbox implements StatusExtension {
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const allowed = this.#deps.mailboxOptions?.fileServers?.allowed ?? [];
-    return Promise.all(urls.map((url) => probeFileServer(url, allowed)));
+    return Promise.all(urls.map((url) => probeFileServer(url, allowed, this.topology.relays)));
   }
 
   deliveries(): readonly MailDelivery[] {

@@ -1,6 +1,7 @@
 /** A client for Blossom servers (BUD-01 and BUD-02). It trusts only bytes with the right hash, and bounds each request's time and size. */
 import { crypto } from '#platform/crypto';
 import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
+import { clubServersIn, PASS_TAG } from '../../../../shared/mailbox/club-server.ts';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
@@ -37,16 +38,25 @@ export async function hashOfPart(part: Uint8Array): Promise<string> {
 export class BlossomClient {
   readonly #allowed: readonly string[] | RegExp;
   readonly #secret: Uint8Array;
+  readonly #relays: () => readonly string[];
   readonly #running = new Set<AbortController>();
   readonly #timedOutAt = new Map<string, number>();
   /** How long each server's last download took; Infinity if it failed. */
   readonly #downloadMs = new Map<string, number>();
   #isClosed = false;
 
-  /** `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads. */
-  constructor(allowed: readonly string[] | RegExp, secret: Uint8Array) {
+  /**
+   * `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads.
+   * A club server among the group's `relays` is shown its own pass.
+   */
+  constructor(
+    allowed: readonly string[] | RegExp,
+    secret: Uint8Array,
+    relays: () => readonly string[] = () => [],
+  ) {
     this.#allowed = allowed;
     this.#secret = secret;
+    this.#relays = relays;
   }
 
   /** Downloads a part and verifies its hash. Tries the fastest server first, and hedges with the next one if no data arrives. */
@@ -133,6 +143,7 @@ export class BlossomClient {
     // Sign with a separate key per server, so that a token is useless at any other server. A `server` tag would do the same, but servers
     // that don't know their own name reject it.
     const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${server}\0${hash}`));
+    const club = clubServersIn(this.#relays()).find(({ origin }) => origin === server);
     const send = (
       now: number,
       backdateMs = TOKEN_BACKDATE_MS,
@@ -140,6 +151,7 @@ export class BlossomClient {
     ): Promise<HttpOutcome> => {
       const expiration = String(secondsOf(now + expiryMs));
       const tags = Object.entries({ t: verb, x: hash, expiration });
+      if (club !== undefined) tags.push([PASS_TAG, club.pass]);
       const fields = {
         kind: TOKEN_KIND,
         created_at: secondsOf(now - backdateMs),
@@ -202,12 +214,13 @@ function isTransient(status: number): boolean {
   return status === 429 || status >= 500;
 }
 
-/** Tests whether a server accepts an encrypted upload from an unknown user, and serves it back. */
+/** Tests whether a server accepts an encrypted upload from an unknown user, and serves it back. `relays` may hold its pass. */
 export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
+  relays: readonly string[] = [],
 ): Promise<ServerProbe> {
-  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES));
+  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES), () => relays);
   const key = secureRandomBytes(BLOB_KEY_BYTES);
   const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(0));
   const hash = await hashOfPart(part);

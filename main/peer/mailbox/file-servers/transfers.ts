@@ -85,7 +85,7 @@ export class FileServerTransfers implements FileServerPort {
       logger,
       topology,
       mailStore,
-      client: new BlossomClient(allowed, identity.privateKey),
+      client: new BlossomClient(allowed, identity.privateKey, () => topology.relays),
       directory: directories.blobPointers,
       self: group.self,
       announce: () => {

@@ -1,6 +1,7 @@
 /** One WebSocket to a relay. It parses replies within the relay's budget, a few per turn of the event loop. */
 import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
+import { clubServersIn, SENDS_PASS_QUERY } from '../../../../shared/mailbox/club-server.ts';
 import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import { coalesced } from './coalesced.ts';
@@ -51,7 +52,7 @@ export class RelaySocket {
     this.#frames = frames;
     this.#listener = listener;
     this.#client = webSockets.connect(
-      url,
+      clubServersIn([url]).length > 0 ? url + SENDS_PASS_QUERY : url,
       { isPublicOnly, messageBytesMax: MESSAGE_BYTES_MAX },
       {
         opened: listener.onOpen,
