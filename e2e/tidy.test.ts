@@ -27,6 +27,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0007-copies.ts': 'c48d6974b759902ebe37c91dbc700e2e362910a95cfeae9ba9b41fbd7b959721',
   '0008-notes.ts': 'a042f4c177ad33c2b18b93829b1d03001dbea2ecce9500e808928b78655b4f54',
   '0009-reduced-pictures.ts': '9321d3be995afaa910fe79131b4683dc44796d98835fb25cfde36198e86bb6d7',
+  '0010-schedules.ts': 'c018e21120e14d32cfd7ceeff4482a41f97c88a7f61fe90b63b35fb25d739b6e',
 };
 
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], {

@@ -96,6 +96,7 @@ function begin(): void {
       close: () => {},
       onMessage: (one) => void news.push(one),
       onCorrection: (_, one) => void corrections.push(one),
+      onAppointed: () => undefined,
       onAdmitted: (_, title) => void entered.push(title),
       onRead: () => undefined,
       onListNotice: () => undefined,

@@ -9,6 +9,7 @@ import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/pa
 import { textIn } from '../../shared/record/record.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { assertNever } from '../../shared/util/assert.ts';
+import { isoScheduleOf } from './iso-schedule.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -79,6 +80,12 @@ export function payloadFields(payload: Payload): {
     }
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
+    case 'schedule': {
+      const { asAdmin, isCancelled: cancelled, message, schedule } = payload;
+      return { schedules: { message, ...isoScheduleOf(schedule), cancelled, asAdmin } };
+    }
+    case 'seat-notice':
+      return { movedUp: { message: payload.message, who: payload.who } };
     case 'topic-assignment':
       return { nextTopic: payload.topic };
     case 'move':

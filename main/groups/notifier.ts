@@ -163,6 +163,12 @@ export class Notifier {
     this.#showNotice(ref, title === '' ? 'Lockstep' : sanitizeLine(title), t.joining.isIn);
   }
 
+  /** Notifies that the user has become an admin. */
+  onAppointed(ref: GroupRef, title: string): void {
+    if (this.#deps.isFocused() && this.#deps.isSelected(ref)) return;
+    this.#showNotice(ref, sanitizeLine(title), t.rows.personal.appointment);
+  }
+
   /** Shows a notification that is about no message, unless notifications are off. */
   #showNotice(ref: GroupRef, title: string, body: string): void {
     if (this.#deps.settings().notifications === 'off') return;

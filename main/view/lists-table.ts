@@ -1,5 +1,5 @@
 /**
- * The table of the steps of lists (polls and sign-up sheets): picks, added options, closings, and members' departures. A list's result
+ * The table of the steps of lists (polls and sign-up sheets): picks, added options, closings, schedules, and members' departures. A list's result
  * is recomputed from its steps on every read, because an author can delete an added option, which is then treated as never added.
  */
 import type { SqlDatabase } from '#platform/sql';
@@ -71,7 +71,7 @@ export class ListsTable {
   }
 
   /**
-   * The list of added option `id`; null unless `author` added it. Other steps are control records, and cannot be
+   * The list of the added option or the schedule `id`; null unless `author` wrote it. Other steps are control records, and cannot be
    * deleted.
    */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
@@ -109,7 +109,8 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     messageOf: db
-      .prepare('SELECT list FROM steps WHERE id = ? AND author = ? AND label IS NOT NULL')
+      .prepare(`SELECT list FROM steps WHERE id = ? AND author = ?
+         AND (label IS NOT NULL OR step ->> 'kind' = 'schedule' AND NOT step ->> 'asAdmin')`)
       .pluck(),
     remove: db.prepare('DELETE FROM steps WHERE id = ?'),
     removeAllOf: db.prepare('DELETE FROM steps WHERE list = ?'),

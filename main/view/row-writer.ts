@@ -131,6 +131,7 @@ export class RowWriter {
       case 'pick':
       case 'option':
       case 'closing':
+      case 'schedule':
         if (change.kind === 'option') this.#tables.search.beforeTextChange(message);
         this.#tables.lists.add(change, entry);
         break;

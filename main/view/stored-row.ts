@@ -64,6 +64,8 @@ const KINDS = [
   'mailbox',
   'retirement',
   'group-info',
+  'appointment',
+  'seat-notice',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');

@@ -10,6 +10,7 @@ import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { LIST } from '../../shared/record/record-types.ts';
 import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
 import { type Deletion, rowAfter } from '../../shared/view/changes.ts';
+import { isCurrentList } from '../../shared/view/events.ts';
 import { rowHiddenBy } from '../../shared/view/fold-pending.ts';
 import {
   EMPTY_FOLD_STATE,
@@ -34,6 +35,7 @@ import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/vi
 import { listNotificationFor } from '../../shared/view/seats.ts';
 import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
+import { wallNow } from '../util/clock.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
@@ -299,12 +301,12 @@ export class ViewDatabase {
     return this.#tables.topics.shiftsIn(topic);
   }
 
-  /** The newest lists that are not closed, the newest first. */
+  /** The newest open lists and coming events, the newest first. */
   openLists(limit: number): Row[] {
     const open: Row[] = [];
     for (const rowIndex of this.#tables.lists.rowIndexes()) {
       const [row] = this.rows(rowIndex, 1);
-      if (row?.kind === 'text' && row.list?.isClosed === false) open.push(row);
+      if (row?.kind === 'text' && row.list && isCurrentList(row.list, wallNow())) open.push(row);
       if (open.length === limit) break;
     }
     return open;

@@ -19,6 +19,7 @@ import { conversation } from './de/conversation.ts';
 import { delivery } from './de/delivery.ts';
 import { devices } from './de/devices.ts';
 import { direct } from './de/direct.ts';
+import { events } from './de/events.ts';
 import { fileServerErrors } from './de/file-server-errors.ts';
 import { formatting } from './de/formatting.ts';
 import { groupInfo } from './de/group-info.ts';
@@ -53,6 +54,7 @@ export const german = {
   ...delivery,
   ...devices,
   ...direct,
+  ...events,
   ...recovery,
   ...formatting,
   ...groupInfo,

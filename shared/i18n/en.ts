@@ -9,6 +9,7 @@ import { conversation } from './en/conversation.ts';
 import { delivery } from './en/delivery.ts';
 import { devices } from './en/devices.ts';
 import { direct } from './en/direct.ts';
+import { events } from './en/events.ts';
 import { fileServerErrors } from './en/file-server-errors.ts';
 import { formatting } from './en/formatting.ts';
 import { groupInfo } from './en/group-info.ts';
@@ -42,6 +43,7 @@ export const english = {
   ...delivery,
   ...devices,
   ...direct,
+  ...events,
   ...recovery,
   ...formatting,
   ...groupInfo,

@@ -10,6 +10,7 @@ import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import type { MessageRowContent, Row } from '../view/row.ts';
 import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
+import { describeSchedule, optionLabelOf } from './event-text.ts';
 import { t } from './texts.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
@@ -28,18 +29,21 @@ export function describeCount({ style }: List, option: ListOption): string {
   return style === 'poll' ? t.lists.votes(people) : t.lists.people(people);
 }
 
-/** A list's result as text, one line per option. `nameOf` returns a person's display name. */
+/** A list's result as text, one line per option, below an event's time and place. `nameOf` returns a person's display name. */
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
     const seated = seatedIn(option).map(nameOf);
     const waiting = waitingListOf(option).map(nameOf);
     return [
-      `${option.number}. ${option.label === '' ? count : `${sanitizeLine(option.label)} (${count})`}`,
+      `${option.number}. ${option.label === '' ? count : `${optionLabelOf(list, option)} (${count})`}`,
       seated.length === 0 ? '' : `: ${seated.join(', ')}`,
       waiting.length === 0 ? '' : `; ${t.lists.inLine}: ${waiting.join(', ')}`,
     ].join('');
   });
+  const { event } = list;
+  if (event !== undefined) lines.unshift(describeSchedule(event, 'anywhere'));
+  if (event?.isCancelled === true) return [...lines, t.events.cancelled];
   return list.isClosed ? [...lines, t.lists.closed] : lines;
 }
 
@@ -88,6 +92,10 @@ export function rowAsText(
       return t.rows.removed(nameOf(row.author), nameOf(row.who));
     case 'retirement':
       return t.rows.retired(nameOf(row.author), nameOf(row.who));
+    case 'appointment':
+      return t.rows.appointed(nameOf(row.author), nameOf(row.who));
+    case 'seat-notice':
+      return t.rows.movedUp(nameOf(row.who));
     case 'departure':
       return t.rows.departed(nameOf(row.author));
     case 'forked':

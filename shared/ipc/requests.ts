@@ -59,6 +59,7 @@ import {
   newOption,
   option,
   positiveInteger,
+  schedule,
   settings,
   startForm,
   text,
@@ -295,13 +296,14 @@ export const MAILBOX_REQUESTS = {
 export const MESSAGE_REQUESTS = {
   /** Forwards a text from another group. Names in it do not become mentions. */
   forwardText: groupRequest({ text }, orError<MessageId>),
-  /** Sends a list; the text is its question. */
+  /** Sends a list; the text is its question. With a schedule it is an event. */
   sendList: groupRequest(
     {
       text,
       style: v.picklist(LIST_STYLES),
       isSingle: v.boolean(),
       options: listOf(v.strictObject(newOption), OPTIONS_MAX),
+      schedule: v.optional(schedule),
       topic: v.optional(topic),
     },
     orError<MessageId>,
@@ -326,6 +328,9 @@ export const LIST_REQUESTS = {
   addOption: groupRequest({ message, ...newOption }, orError<MessageId>),
   /** Closes a list. Its author or an admin only. */
   closeList: groupRequest({ message }, orError<MessageId>),
+  /** These two tell the group in a reply to the event. Its author or an admin only. */
+  moveEvent: groupRequest({ message, schedule }, orError<MessageId>),
+  cancelEvent: groupRequest({ message }, orError<MessageId>),
 };
 
 /** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */

@@ -7,6 +7,7 @@ import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
 import { parseSite } from '../invites/site.ts';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
+import { EVENT_TIME_MAX } from '../record/schedule.ts';
 import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
 import * as v from 'valibot';
 
@@ -76,6 +77,12 @@ export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
 export const option = integer(1, OPTIONS_MAX);
 
 export const newOption = { label: shortString, seats: integer(0, SEATS_MAX) };
+export const schedule = v.strictObject({
+  isAllDay: v.boolean(),
+  start: integer(0, EVENT_TIME_MAX),
+  end: v.nullable(integer(0, EVENT_TIME_MAX)),
+  place: text,
+});
 
 /** The public key of a member or an invite. */
 export const key = v.pipe(v.string(), v.regex(PEER_KEY));

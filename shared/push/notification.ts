@@ -37,6 +37,17 @@ export function payloadOfPush(
       { ...subscription, notice: admitted ?? notice, previews: false },
       { ...names, text: '' },
     );
+  if (shown.personal !== undefined) {
+    const words = (subscription.personal ?? t.rows.personal)[shown.personal.kind];
+    return declarativePush(
+      {
+        ...subscription,
+        notice: previews ? words : notice,
+        previews: previews && shown.text !== '',
+      },
+      { groupName: names.groupName, author: words, text: shown.text },
+    );
+  }
   const summary = alerts.length > 1 ? several?.replace('#', String(alerts.length)) : undefined;
   return declarativePush(
     {

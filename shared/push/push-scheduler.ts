@@ -6,6 +6,7 @@
 import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
+import type { PayloadOfKind } from '../record/payload.ts';
 import { shortKeyOf } from '../short-key.ts';
 import type { Now } from '../util/durations.ts';
 import { ClaimLedger, type ClaimState, TEXTS_MAX } from './claim-ledger.ts';
@@ -66,6 +67,8 @@ export type PushAlert = {
       readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
+      /** The record is no message, but news for the mentioned person alone. `text` is then the question of the list that it is about. */
+      readonly personal?: PayloadOfKind<'appointment' | 'seat-notice'>;
     }
   | { readonly kind: 'direct'; readonly news: DirectNews }
   | { readonly kind: 'admission' }
@@ -139,8 +142,10 @@ function wantedBy(
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
   return alerts.filter((alert) => {
-    const isTopicMuted = alert.kind === 'text' && subscription.muted.includes(alert.topic);
-    const level = isTopicMuted ? 'calls' : subscription.level;
+    const needsMention =
+      alert.kind === 'text' &&
+      (alert.personal !== undefined || subscription.muted.includes(alert.topic));
+    const level = needsMention ? 'calls' : subscription.level;
     return notifies(level, isMention(alert, subscriber)) && !knows(alert) && alert.isValid();
   });
 }

@@ -46,6 +46,8 @@ const subscription = v.object({
   waiting: v.optional(text(64)),
   /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older web apps. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
+  /** The localised “You are an admin now” and “The seat is yours now”; absent from older web apps. */
+  personal: v.optional(v.object({ appointment: text(64), 'seat-notice': text(64) })),
 });
 
 export type PushTarget = v.InferOutput<typeof target>;

@@ -7,11 +7,13 @@
  *     an added option    list 16 · number 1 · option
  *     a pick             list 16 · number of the option 1 · is on 1
  *     a closing          list 16
+ *     a seat notice      list 16 · person 32
  */
 import type { MessageId, PersonKey } from '../model.ts';
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import type { CalendarEvent } from './schedule.ts';
 
 /** How a list is displayed. All styles follow the same rules. */
 export const LIST_STYLES = ['poll', 'task', 'list', 'queue'] as const;
@@ -59,6 +61,7 @@ export interface ListOption extends NewOption {
 export interface List extends NewList {
   readonly options: readonly ListOption[];
   readonly isClosed: boolean;
+  readonly event?: CalendarEvent;
 }
 
 /** A member picks an option. */
@@ -78,6 +81,12 @@ export interface AddedOption extends NewOption {
 /** Closes a list: later picks have no effect. */
 export interface Closing {
   readonly message: MessageId;
+}
+
+/** Says that a person has moved up from a waiting list to a seat. */
+export interface SeatNotice {
+  readonly message: MessageId;
+  readonly who: PersonKey;
 }
 
 /** Returns why the list is invalid, or null if it is valid. */
@@ -183,4 +192,16 @@ export function encodeClosing({ message }: Closing): Uint8Array {
 /** Null if malformed. */
 export function decodeClosing(content: Uint8Array): Closing | null {
   return decodeWhole(content, (r) => ({ message: r.uuid() }));
+}
+
+export function encodeSeatNotice({ message, who }: SeatNotice): Uint8Array {
+  writer.reset();
+  writer.uuid(message);
+  writer.key(who);
+  return writer.take();
+}
+
+/** Null if malformed. */
+export function decodeSeatNotice(content: Uint8Array): SeatNotice | null {
+  return decodeWhole(content, (r) => ({ message: r.uuid(), who: r.key() }));
 }

@@ -57,7 +57,9 @@ import {
   decodeClosing,
   decodeOption,
   decodePick,
+  decodeSeatNotice,
   type OptionPick,
+  type SeatNotice,
 } from './list.ts';
 import {
   type CheckpointRecord,
@@ -78,6 +80,7 @@ import {
 } from './membership.ts';
 import * as types from './record-types.ts';
 import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
+import { decodeScheduleChange, type ScheduleChange } from './schedule.ts';
 import {
   decodeTopicAssignment,
   decodeMove,
@@ -123,6 +126,9 @@ export type Payload =
   | ({ readonly kind: 'option' } & AddedOption)
   /** Closes a list of the same author, or, with `asAdmin`, any list. */
   | ({ readonly kind: 'closing'; readonly asAdmin: boolean } & Closing)
+  /** Schedules a list of the same author, or, with `asAdmin`, changes any event. */
+  | ({ readonly kind: 'schedule'; readonly asAdmin: boolean } & ScheduleChange)
+  | ({ readonly kind: 'seat-notice' } & SeatNotice)
   | ({ readonly kind: 'topic-assignment' } & TopicAssignment)
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
@@ -270,6 +276,13 @@ export function decodeContent(type: number, content: Uint8Array): Payload {
         closing && { ...closing, asAdmin: type === types.ADMIN_LIST_CLOSING },
       );
     }
+    case types.SCHEDULE:
+    case types.ADMIN_SCHEDULE: {
+      const change = decodeScheduleChange(content);
+      return withKind('schedule', change && { ...change, asAdmin: type === types.ADMIN_SCHEDULE });
+    }
+    case types.SEAT_NOTICE:
+      return withKind('seat-notice', decodeSeatNotice(content));
     case types.TOPIC_ASSIGNMENT:
       return withKind('topic-assignment', decodeTopicAssignment(content));
     case types.TOPIC_MOVE:

@@ -77,6 +77,8 @@ export const TOPIC_MOVE = define(37, 'member');
 export const NOTE = define(38, 'member');
 /** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
 export const REDUCED_PICTURE = define(39, 'member', ['deleted-with-message']);
+/** Makes a list of the same author an event, or moves or cancels that event (schedule.ts). */
+export const SCHEDULE = define(40, 'member', ['deleted-with-message']);
 
 // Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who
 // join later need them.
@@ -159,3 +161,7 @@ export const FILE_SERVERS = define(97, 'admin-or-direct', ['welcome']);
 export const BLOB_POINTER = define(98, 'member');
 /** A sole voter that leaves has given up its vote, and names the device that takes over (handover.ts). */
 export const HANDOVER = define(99, 'custom');
+/** An admin moves or cancels another member's event. */
+export const ADMIN_SCHEDULE = define(100, 'admin');
+/** A voter tells a person who has moved up to a seat. It has a row and causes a push, but changes no list. */
+export const SEAT_NOTICE = define(101, 'custom', ['bookkeeping']);

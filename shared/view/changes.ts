@@ -5,6 +5,8 @@
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { containsUrl } from '../record/link-preview.ts';
 import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.ts';
+import { withoutDateLine } from '../record/schedule.ts';
+import { listWithSchedules } from './events.ts';
 import { isMessageRow, type MessageRowContent, type Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
@@ -15,11 +17,10 @@ import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 export type MessageChange = { readonly author: PersonKey } & ChangePayload;
 
 const AUTHOR_CHANGE_KINDS = ['deletion', 'edit', 'link-preview', 'reduced-picture'] as const;
+const LIST_CHANGE_KINDS = ['pick', 'option', 'closing', 'schedule'] as const;
 const CHANGE_KINDS = [
   ...AUTHOR_CHANGE_KINDS,
-  'pick',
-  'option',
-  'closing',
+  ...LIST_CHANGE_KINDS,
   'hiding',
   'move',
   'reaction',
@@ -60,7 +61,7 @@ export function isCorrection(change: MessageChange): change is Correction {
 
 export function isListEvent(change: MessageChange | MemberLeftEvent): change is ListEvent {
   const { kind } = change;
-  return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'member-left';
+  return kind === 'member-left' || (LIST_CHANGE_KINDS as readonly string[]).includes(kind);
 }
 
 /** Only a message's author or an admin may move it to another topic. */
@@ -90,8 +91,11 @@ export function contentAfterChanges(
   if (current.kind !== 'text') return current;
   const hiddenBy = hiderAfter(changes);
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
-  if (current.list)
-    current = { ...current, list: listAfter(current.list, author, changes.filter(isListEvent)) };
+  if (current.list) {
+    const steps = changes.filter(isListEvent);
+    const list = listWithSchedules(listAfter(current.list, author, steps), author, steps);
+    current = { ...current, list, text: list.event ? withoutDateLine(current.text) : current.text };
+  }
   const { linkPreview, reactions: _, ...text } = current;
   const isUrlInText = linkPreview !== undefined && containsUrl(text.text, linkPreview.address);
   const others = isUrlInText ? { ...text, linkPreview } : text;

@@ -195,12 +195,19 @@ function foldMessage(
       const isEffective = members.get(who)?.[0] === entry.seq;
       return isEffective ? foldAdmission(state, entry, who) : null;
     }
+    case 'appointment': {
+      const who = personAt(verdicts, firstDeviceOf(payload.who), entry.seq);
+      return adminRecordSeqs.has(entry.seq)
+        ? addRow(state, entry, { kind: 'appointment', who })
+        : null;
+    }
+    case 'seat-notice':
+      return state.people[signed.author]?.wasVoter === true ? addRow(state, entry, payload) : null;
     case 'learner':
       return foldLearner(state, payload);
     case 'member-picture':
     case 'invite':
     case 'revocation':
-    case 'appointment':
     case 'features':
     case 'mailbox-key':
     case 'checkpoint':

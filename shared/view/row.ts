@@ -41,7 +41,9 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'removal'>
+  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'removal' | 'seat-notice'>
+  /** The author made this person an admin. */
+  | { readonly kind: 'appointment'; readonly who: PersonKey }
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `previousName` is empty if no earlier name was known. */

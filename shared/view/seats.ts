@@ -8,7 +8,7 @@ import type { PayloadOfKind } from '../record/payload.ts';
 
 /** A member's action on a list. */
 export type ListChange = { readonly author: PersonKey } & PayloadOfKind<
-  'pick' | 'option' | 'closing'
+  'pick' | 'option' | 'closing' | 'schedule'
 >;
 
 /** A member was removed or has left the group, which affects all lists. */
@@ -44,7 +44,7 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListEven
       const { label, option: number, seats } = step;
       if (author !== owner || options.has(number)) continue;
       options.set(number, { number, label, seats, by: new Set() });
-    } else {
+    } else if (step.kind === 'pick') {
       const by = options.get(step.option)?.by;
       if (!step.isOn) by?.delete(author);
       else if (by !== undefined && !by.has(author)) {
@@ -66,6 +66,34 @@ export function seatedIn({ by, seats }: ListOption): readonly PersonKey[] {
 /** The waiting list of an option, in order. */
 export function waitingListOf({ by, seats }: ListOption): readonly PersonKey[] {
   return seats === 0 ? [] : by.slice(seats);
+}
+
+/** The people who have moved up to a seat that they still hold, and whom no notice among the steps has told since. */
+export function owedSeatNotices(
+  blank: List,
+  owner: PersonKey,
+  steps: readonly (ListEvent | PayloadOfKind<'seat-notice'>)[],
+): readonly PersonKey[] {
+  let list = blank;
+  let owed: readonly { readonly who: PersonKey; readonly index: number }[] = [];
+  for (const step of steps) {
+    if (step.kind === 'seat-notice') {
+      owed = owed.filter(({ who }) => who !== step.who);
+      continue;
+    }
+    // One step frees at most one seat of an option.
+    const firstInLine = list.options.flatMap((option, index) =>
+      waitingListOf(option)
+        .slice(0, 1)
+        .map((who) => ({ who, index })),
+    );
+    list = listAfter(list, owner, [step]);
+    const seated = list.options.map(seatedIn);
+    owed = [...owed, ...firstInLine].filter(
+      ({ index, who }) => seated[index]?.includes(who) === true,
+    );
+  }
+  return [...new Set(owed.map(({ who }) => who))];
 }
 
 /** Whether all seats of all options are taken. */
@@ -93,7 +121,7 @@ export function listNotificationFor(
     if (was === undefined) continue;
     const hasMovedUp =
       waitingListOf(was).includes(selfPerson) && seatedIn(option).includes(selfPerson);
-    if (hasMovedUp) return { kind: 'seated', label: option.label };
+    if (hasMovedUp) return { kind: 'seated', label: now.event === undefined ? option.label : '' };
     if (now.style === 'queue' && was.by.indexOf(selfPerson) > 0 && option.by[0] === selfPerson) {
       return { kind: 'next' };
     }

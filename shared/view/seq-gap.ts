@@ -37,6 +37,8 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   pick: 'list',
   option: 'list',
   closing: 'list',
+  schedule: 'list',
+  'seat-notice': 'list',
   'topic-assignment': 'topic',
   move: 'topic',
   topic: 'topic',

@@ -20,7 +20,12 @@ import {
 } from '../../../shared/record/contents.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
 import { encodeBrowserPolicy, encodeLearner } from '../../../shared/record/learner.ts';
-import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
+import {
+  encodeClosing,
+  encodeOption,
+  encodePick,
+  encodeSeatNotice,
+} from '../../../shared/record/list.ts';
 import {
   encodeCheckpointRecord,
   encodeMailKeys,
@@ -28,35 +33,38 @@ import {
 } from '../../../shared/record/mailbox.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
-  ADMIN_LIST_CLOSING,
   ADMIN_GROUP_INFO,
+  ADMIN_LIST_CLOSING,
+  ADMIN_SCHEDULE,
   ADMIN_TOPIC_MOVE,
+  BLOB_POINTER,
   CHECKPOINT,
-  LIST_CLOSING,
   DELETION,
   EDIT,
   FEATURES,
   FILE,
-  TOPIC_ASSIGNMENT,
+  FILE_SERVERS,
   GROUP_INFO,
   GROUP_NAME,
   HIDING,
   LINK_PREVIEW,
   LIST,
-  BLOB_POINTER,
-  FILE_SERVERS,
+  LIST_CLOSING,
+  LIST_OPTION,
+  LIST_PICK,
   MAILBOX,
   MAILBOX_KEY,
   MEMBER_NAME,
   MEMBER_PICTURE,
-  TOPIC_MOVE,
-  LIST_OPTION,
-  LIST_PICK,
   REACTION,
   REDUCED_PICTURE,
-  TEXT_WITH_REFERENCES,
+  SCHEDULE,
+  SEAT_NOTICE,
   TEXT,
+  TEXT_WITH_REFERENCES,
   TOPIC,
+  TOPIC_ASSIGNMENT,
+  TOPIC_MOVE,
 } from '../../../shared/record/record-types.ts';
 import {
   chainedPart,
@@ -72,6 +80,7 @@ import {
   NODE_BYTES,
   MERKLE_DEPTH_MAX,
 } from '../../../shared/record/record.ts';
+import { encodeScheduleChange } from '../../../shared/record/schedule.ts';
 import {
   encodeTopicAssignment,
   encodeMove,
@@ -179,6 +188,14 @@ function listsAndTopics(): readonly Uint8Array[] {
     ),
     record(LIST_PICK, encodePick({ message, option: 2, isOn: true })),
     record(LIST_OPTION, encodeOption({ message, option: 3, label: 'Zug', seats: 0 })),
+    ...[SCHEDULE, ADMIN_SCHEDULE].map((type) => {
+      const schedule = { isAllDay: type === SCHEDULE, start: 0, end: 86_400_000, place: 'Kai 3' };
+      return record(
+        type,
+        encodeScheduleChange({ message, schedule, isCancelled: false, notice: message }),
+      );
+    }),
+    record(SEAT_NOTICE, encodeSeatNotice({ message, who: 'ab'.repeat(32) })),
     record(LIST_CLOSING, encodeClosing({ message })),
     record(ADMIN_LIST_CLOSING, encodeClosing({ message })),
     record(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic })),
@@ -274,6 +291,10 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
       return encodeOption(payload);
     case 'closing':
       return encodeClosing(payload);
+    case 'schedule':
+      return encodeScheduleChange(payload);
+    case 'seat-notice':
+      return encodeSeatNotice(payload);
     case 'topic-assignment':
       return encodeTopicAssignment(payload);
     case 'move':

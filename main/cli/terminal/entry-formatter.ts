@@ -1,4 +1,5 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
+import { describeSchedule } from '../../../shared/i18n/event-text.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import { type MessageId, personKeyFrom, type Seq, type TopicId } from '../../../shared/model.ts';
@@ -132,6 +133,12 @@ export class EntryFormatter {
         return ` added option ${payload.option} to ${this.#referenceTo(payload.message)}: ${printable(payload.label)}`;
       case 'closing':
         return ` closed ${this.#referenceTo(payload.message)}`;
+      case 'schedule':
+        return payload.isCancelled
+          ? ` cancelled ${this.#referenceTo(payload.message)}`
+          : ` scheduled ${this.#referenceTo(payload.message)} for ${printable(describeSchedule(payload.schedule, 'here'))}`;
+      case 'seat-notice':
+        return ` says that ${this.#names.ofKey(payload.who)} has moved up to a seat on ${this.#referenceTo(payload.message)}`;
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':

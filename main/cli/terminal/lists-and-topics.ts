@@ -1,13 +1,17 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
-import type { PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
+import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import type { PeerError, PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
 import {
   type List,
   type ListStyle,
   type NewOption,
   LIST_PRESETS,
 } from '../../../shared/record/list.ts';
+import type { Schedule } from '../../../shared/record/schedule.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
+import type { Result } from '../../../shared/util/result.ts';
+import { parseIsoSchedule } from '../../export/iso-schedule.ts';
 import { NO_LIST } from '../../peer/commands/list-commands.ts';
 import { badCommand } from '../../peer/command-errors.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/commands/topic-commands.ts';
@@ -17,6 +21,8 @@ import { printable } from './status-lines.ts';
 
 export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
   /task QUESTION     something that one person takes; /queue is a line of raised hands
+  /event TITLE | START[/END] [| PLACE]   START is like 2027-03-27 18:00, or a day; "TITLE =8" has eight seats
+  /move-event #SEQ START[/END] [| PLACE]   gives it another time and place; /cancel-event #SEQ cancels it
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
   /result #SEQ       who is on that list
   /option #SEQ TEXT  adds an option to that list of yours; /close #SEQ closes the list
@@ -25,7 +31,16 @@ export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has
   /rename-topic NAME, /close-topic, /reopen-topic   for the topic that you write in
 `;
 
-const MESSAGE_COMMANDS = ['/pick', '/unpick', '/result', '/option', '/close', '/move'];
+const MESSAGE_COMMANDS = [
+  '/pick',
+  '/unpick',
+  '/result',
+  '/option',
+  '/close',
+  '/move',
+  '/move-event',
+  '/cancel-event',
+];
 const TOPIC_COMMANDS = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reopen-topic'];
 
 /** Runs the commands for lists and topics, and remembers the topic that the user writes in. */
@@ -48,6 +63,7 @@ export class TerminalListsAndTopics {
     const style = name.slice(1);
     if (Object.hasOwn(LIST_PRESETS, style))
       return report(this.#sendList(peer, style as ListStyle, argument));
+    if (name === '/event') return report(this.#sendEvent(peer, argument));
     if (MESSAGE_COMMANDS.includes(name)) return this.#runMessageCommand(peer, name, argument);
     return TOPIC_COMMANDS.includes(name) ? this.#runTopicCommand(peer, name, argument) : null;
   }
@@ -71,12 +87,32 @@ export class TerminalListsAndTopics {
     return messages.sendList({ text, style, isSingle, options, topic: this.#topic });
   }
 
+  async #sendEvent({ messages }: Peer, argument: string): Promise<SendOutcome> {
+    const [title = '', ...rest] = argument.split('|');
+    const { label: text, seats } = parseOption(title.trim(), 0);
+    const schedule = parseSchedule(rest.join('|'));
+    if (!schedule.ok) return schedule;
+    return messages.sendList({
+      ...eventListOf(seats),
+      text,
+      schedule: schedule.value,
+      topic: this.#topic,
+    });
+  }
+
   async #runMessageCommand(peer: Peer, name: string, argument: string): Promise<Lines> {
     const { lists, topics } = peer;
     const [entry, rest] = await parseTarget(peer, argument);
     if (entry === null) return usageError(`${name} takes the number of a message`);
     const message = entry.id;
     if (name === '/close') return report(lists.closeList({ message }));
+    if (name === '/cancel-event') return report(lists.cancelEvent({ message }));
+    if (name === '/move-event') {
+      const schedule = parseSchedule(rest);
+      return schedule.ok
+        ? report(lists.moveEvent({ message, schedule: schedule.value }))
+        : [errorLine(schedule.error)];
+    }
     if (name === '/move')
       return report(topics.moveMessage({ message, topic: rest === '' ? null : { name: rest } }));
     if (name === '/pick' || name === '/unpick') {
@@ -122,6 +158,13 @@ export class TerminalListsAndTopics {
 function parseOption(typed: string, defaultSeats: number): NewOption {
   const [, label = typed, seats = defaultSeats] = /^(.*\S)\s+=(\d{1,9})$/.exec(typed) ?? [];
   return { label, seats: Number(seats) };
+}
+
+/** Parses `START[/END] [| PLACE]`. */
+function parseSchedule(typed: string): Result<Schedule, PeerError> {
+  const [times = '', ...place] = typed.split('|');
+  const [start = '', ...end] = times.split('/').map((time) => time.trim());
+  return parseIsoSchedule({ start, end: end.join('/') || null, place: place.join('|').trim() });
 }
 
 function topicLine({ isClosed, name }: TopicView): string {

@@ -44,6 +44,7 @@ function appAt(root = temporaryFolder()) {
       close: () => {},
       onMessage: (message) => void news.push(message),
       onCorrection: nothing,
+      onAppointed: nothing,
       onAdmitted: nothing,
       onRead: nothing,
       onListNotice: nothing,

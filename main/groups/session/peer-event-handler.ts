@@ -33,13 +33,13 @@ export interface SessionParts {
 export class PeerEventHandler implements GroupOpenerListener {
   readonly #context: SessionContext;
   readonly #parts: SessionParts;
-  readonly #notifier: Pick<Notifier, 'onAdmitted'>;
+  readonly #notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed'>;
   readonly #pollThrottle = new StatusPollThrottle();
 
   constructor(
     context: SessionContext,
     parts: SessionParts,
-    notifier: Pick<Notifier, 'onAdmitted'>,
+    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed'>,
   ) {
     this.#context = context;
     this.#parts = parts;
@@ -75,6 +75,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const { mailboxSetup, presence, readTracker, turnedAway } = this.#parts;
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
+    const isAppointed = hasBecomeAdmin(context.lastStatus, status);
     context.setStatus(status);
     if (hasTopicCountChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
@@ -84,6 +85,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (title !== null) context.updateSettingsLater({ title });
     if (name !== null) context.updateSettingsLater({ name });
     if (context.phase.kind === 'open') {
+      if (isAppointed) this.#notifier.onAppointed(context.ref, title ?? 'Lockstep');
       mailboxSetup.onStatus(status);
       readTracker.sync.onStatus(status);
       context.emit({ kind: 'status-changed', payload: status });
@@ -148,6 +150,12 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isNewest = isText && message.writtenAt > (this.#context.groupSettings?.activeAt ?? 0);
     groupListPreferences.onActivity(isNewest ? message : null);
   }
+}
+
+/** False for a device that only learns from the history that its user is an admin. */
+function hasBecomeAdmin(before: PeerStatus | null, now: PeerStatus): boolean {
+  if (before === null || before.commit === 0 || before.progress !== null) return false;
+  return selfMemberOf(before)?.admin !== true && selfMemberOf(now)?.admin === true;
 }
 
 /** Members that are online but connected only to other peers. */

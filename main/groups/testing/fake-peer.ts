@@ -273,7 +273,13 @@ export function fakeListsAndTopics(
       setPicture: answer,
       restrictInfo: answer,
     },
-    lists: { pick: answer, addOption: answer, closeList: answer },
+    lists: {
+      pick: answer,
+      addOption: answer,
+      closeList: answer,
+      moveEvent: answer,
+      cancelEvent: answer,
+    },
     topics: {
       getOrCreateTopic: answer,
       renameTopic: answer,

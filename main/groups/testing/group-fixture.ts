@@ -40,6 +40,7 @@ export function createGroupFixture(
       onCorrection: nothing,
       onMessage: nothing,
       onAdmitted: nothing,
+      onAppointed: nothing,
       onRead: nothing,
       onListNotice: nothing,
     },

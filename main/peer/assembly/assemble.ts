@@ -16,6 +16,7 @@ import { MembershipCommands } from '../commands/membership-commands.ts';
 import { MessageCommands } from '../commands/message-commands.ts';
 import { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import { ReducedPictures } from '../commands/reduced-pictures.ts';
+import { SeatNotices } from '../commands/seat-notices.ts';
 import { TopicCommands } from '../commands/topic-commands.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
 import { FileSharing } from '../files/file-sharing.ts';
@@ -267,6 +268,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       topics,
     }),
     notes: new Notes(services),
+    seatNotices: new SeatNotices({ ...services, listIndex }),
     ownSubscription: new OwnSubscription({ ...services, mailbox, transport }),
   };
 

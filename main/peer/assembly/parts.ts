@@ -8,6 +8,7 @@ import type { ListIndex } from '../commands/list-index.ts';
 import type { MembershipCommands } from '../commands/membership-commands.ts';
 import type { MessageCommands } from '../commands/message-commands.ts';
 import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
+import type { SeatNotices } from '../commands/seat-notices.ts';
 import type { TopicCommands } from '../commands/topic-commands.ts';
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoIndex } from '../group-info/info-index.ts';
@@ -28,6 +29,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly info: InfoCommands;
   readonly infoIndex: InfoIndex;
   readonly listIndex: ListIndex;
+  readonly seatNotices: SeatNotices;
   readonly lists: ListCommands;
   readonly mailbox: Mailbox;
   readonly membership: MembershipCommands;

@@ -38,6 +38,7 @@ export class RecordApplier {
     this.#messageListeners = [
       deps.infoIndex,
       deps.listIndex,
+      deps.seatNotices,
       files,
       deps.deviceDeletions,
       deps.notes,
@@ -77,6 +78,7 @@ export class RecordApplier {
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
     if (hasStatusChanged || committed.length > 0) this.#deps.succession.onStatus();
+    this.#deps.seatNotices.onStatus();
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);
   }

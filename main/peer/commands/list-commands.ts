@@ -1,5 +1,7 @@
-/** Commands on existing lists (polls, tasks, queues). */
+/** Commands on existing lists (polls, tasks, queues, events). */
+import { mentionsIn } from '../../../shared/mentions.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import { encodeEdit, encodeText } from '../../../shared/record/contents.ts';
 import {
   type Closing,
   encodeClosing,
@@ -12,25 +14,43 @@ import {
 } from '../../../shared/record/list.ts';
 import {
   ADMIN_LIST_CLOSING,
-  LIST_CLOSING,
+  ADMIN_SCHEDULE,
+  EDIT,
   LIST,
+  LIST_CLOSING,
   LIST_OPTION,
   LIST_PICK,
+  SCHEDULE,
+  TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import {
+  encodeScheduleChange,
+  isSameSchedule,
+  type Schedule,
+  type ScheduleChange,
+  scheduleProblem,
+} from '../../../shared/record/schedule.ts';
 import { badCommand } from '../command-errors.ts';
+import type { RecordRequest } from '../record/record-writer.ts';
+import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import { changeNoticeOf, datedText } from './event-texts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 
 export type { ListResult };
 
-export interface ListCommandsDeps extends Pick<ServiceParts, 'group' | 'history' | 'outbox'> {
+export interface ListCommandsDeps extends Pick<
+  ServiceParts,
+  'group' | 'history' | 'outbox' | 'status'
+> {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
 }
 
 export const NO_LIST = badCommand('wrong-kind', 'that message is no list');
+const NO_EVENT = badCommand('wrong-kind', 'that message is no event');
 export const CLOSED_REJECTION = badCommand('list-closed', 'that list is closed');
 
 export class ListCommands {
@@ -85,6 +105,65 @@ export class ListCommands {
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can close a list');
     return outbox.send(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, encodeClosing({ message }));
+  }
+
+  /** Gives an event another time or place. The picks stay. */
+  async moveEvent({
+    message,
+    schedule,
+  }: Pick<ScheduleChange, 'message' | 'schedule'>): Promise<SendOutcome> {
+    const problem = scheduleProblem(schedule);
+    return problem === null
+      ? this.#changeEvent(message, schedule)
+      : badCommand('invalid-argument', problem);
+  }
+
+  /** Cancels an event for good, and closes its list. */
+  cancelEvent({ message }: Closing): Promise<SendOutcome> {
+    return this.#changeEvent(message, null);
+  }
+
+  /** Only the event's author and admins may change it. Resolves with the id of the notice. */
+  async #changeEvent(message: MessageId, movedTo: Schedule | null): Promise<SendOutcome> {
+    const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
+    const result = await listIndex.resultSoFar(message);
+    const event = result?.list.event;
+    if (result === null || event === undefined || cascadingDeletion.hasDeleted(message))
+      return NO_EVENT;
+    const isOwn = group.isSelfPerson(result.author);
+    if (!isOwn && !group.isAdmin)
+      return badCommand('not-owner', 'only its author and admins can change an event');
+    if (event.isCancelled) return badCommand('list-closed', 'that event is cancelled');
+    if (movedTo !== null && isSameSchedule(movedTo, event))
+      return badCommand('no-change', 'the event has that time and place');
+    const { members } = status.current();
+    const change = { message, schedule: movedTo ?? event, isCancelled: movedTo === null };
+    const title = datedText(
+      { text: result.text, mentions: mentionsIn(result.text, members) },
+      change.schedule,
+    );
+    // Older apps ignore the schedule. They get the closing, or the new date line, which only the author can write.
+    const forOlderApps: Pick<RecordRequest, 'content' | 'type'>[] = [];
+    if (change.isCancelled)
+      forOlderApps.push({
+        type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
+        content: encodeClosing({ message }),
+      });
+    else if (isOwn && title.ok)
+      forOlderApps.push({ type: EDIT, content: encodeEdit({ message, ...title.value }) });
+    const followUps: SendCompletion['followUps'] = (notice) => [
+      {
+        type: isOwn ? SCHEDULE : ADMIN_SCHEDULE,
+        content: encodeScheduleChange({ ...change, notice }),
+      },
+      ...forOlderApps,
+    ];
+    const content = encodeText(
+      changeNoticeOf(change, result.list, { members, selfPerson: group.selfPerson }),
+    );
+    return new Promise((settle) =>
+      outbox.enqueue({ type: TEXT_WITH_REFERENCES, content }, { followUps, settle }),
+    );
   }
 
   resultOf(messageId: MessageId): Promise<ListResult | null> {

@@ -2,27 +2,31 @@
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_LIST_CLOSING,
-  LIST_CLOSING,
   DELETION,
   DEPARTURE,
+  DEVICE_DELETION,
   HIDING,
   LIST,
+  LIST_CLOSING,
   LIST_OPTION,
-  DEVICE_DELETION,
   REMOVAL,
+  SEAT_NOTICE,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   changesIn,
   contentAfterChanges,
+  isListEvent,
   type MessageChange,
 } from '../../../shared/view/changes.ts';
+import { isCurrentList, listWithSchedules } from '../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { formerMemberIn } from '../../../shared/view/row.ts';
-import type { MemberLeftEvent } from '../../../shared/view/seats.ts';
+import { type MemberLeftEvent, owedSeatNotices } from '../../../shared/view/seats.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -88,13 +92,60 @@ export class ListIndex implements MessageListener {
     const list = await this.#find(messageId);
     if (list === null) return null;
     const { commit } = this.#deps.status.current();
+    // A pending event has its first schedule, as a pending list has its options.
     const changes = isFinal(list)
       ? this.#changesIn(await this.#entriesUpTo(list, commit), list)
-      : [];
+      : this.#pendingChangesOf(messageId).filter(
+          (change) => change.kind === 'schedule' && change.notice === null,
+        );
     return this.#resultAfter(list, changes, commit);
   }
 
-  /** A list's options and closed state, pending records included, without picks and edits. Null for an unknown, deleted or hidden list. */
+  /** Like {@link resultOf}, with the pending records applied too. */
+  async resultSoFar(messageId: MessageId): Promise<ListResult | null> {
+    const list = await this.#find(messageId);
+    if (list === null) return null;
+    const { commit } = this.#deps.status.current();
+    const pending = this.#pendingChangesOf(messageId);
+    const final = isFinal(list) ? this.#changesIn(await this.#entriesUpTo(list, commit), list) : [];
+    return this.#resultAfter(list, [...final, ...pending], commit);
+  }
+
+  #pendingChangesOf(messageId: MessageId): readonly MessageChange[] {
+    const pending = this.#deps.history.pending((body) => isAbout(body, messageId));
+    return changesIn(pending).get(messageId) ?? [];
+  }
+
+  /** The people who have moved up on a list by its committed steps, and whom no seat notice names yet, not even a pending one. */
+  async untoldOn(messageId: MessageId): Promise<readonly PersonKey[]> {
+    const { history, status } = this.#deps;
+    const list = await this.#find(messageId);
+    if (list === null || !isFinal(list)) return [];
+    const { commit } = status.current();
+    const pending = history.pending(
+      (body) => recordTypeOf(body) === SEAT_NOTICE && isAbout(body, messageId),
+    );
+    const entries = (await this.#entriesUpTo(list, commit)).toSorted((a, b) => a.seq - b.seq);
+    const noticeIn = (payload: Payload) => (payload.kind === 'seat-notice' ? [payload] : []);
+    const steps = entries.flatMap((entry) => [
+      ...noticeIn(payloadOf(entry.body)),
+      ...this.#changesIn([entry], list).filter(isListEvent),
+    ]);
+    const blank = this.#resultAfter(list, [], commit);
+    if (blank === null) return [];
+    const scheduled = listWithSchedules(
+      blank.list,
+      blank.author,
+      steps.filter((step) => step.kind === 'schedule'),
+    );
+    if (!isCurrentList(scheduled, wallNow())) return [];
+    return owedSeatNotices(blank.list, blank.author, [
+      ...steps,
+      ...pending.flatMap(({ payload }) => noticeIn(payload)),
+    ]);
+  }
+
+  /** A list's options and closed state, pending records included, without picks, edits and schedules. Null for an unknown, deleted or hidden list. */
   async listStateOf(messageId: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
     const list = await this.#find(messageId);
@@ -136,12 +187,7 @@ export class ListIndex implements MessageListener {
   async #entriesUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
     const controls = this.#deps.history.read({ only: 'control-records', from: list.seq, to });
     const read = await Promise.all([controls, this.#additionsTo(list, to)]);
-    return read.flat().filter(({ body }) => {
-      const payload = payloadOf(body);
-      return 'message' in payload
-        ? payload.message === list.id
-        : recordTypeOf(body) === DEPARTURE || recordTypeOf(body) === REMOVAL;
-    });
+    return read.flat().filter(({ body }) => isAbout(body, list.id) || freesAllSeats(body));
   }
 
   /** The committed additions by all devices of the list's author, to any message. */
@@ -168,6 +214,16 @@ export class ListIndex implements MessageListener {
       return author === null ? [] : [{ kind: 'member-left', author }];
     });
   }
+}
+
+function isAbout(body: Uint8Array, messageId: MessageId): boolean {
+  const payload = payloadOf(body);
+  return 'message' in payload && payload.message === messageId;
+}
+
+/** Whether the record is a departure or a removal. */
+export function freesAllSeats(body: Uint8Array): boolean {
+  return recordTypeOf(body) === DEPARTURE || recordTypeOf(body) === REMOVAL;
 }
 
 /** An entry's bytes are a slice of a large buffer, which a retained entry would keep alive. */

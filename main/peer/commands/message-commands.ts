@@ -44,14 +44,22 @@ import {
   LINK_PREVIEW,
   LIST,
   REACTION,
-  TEXT_WITH_REFERENCES,
+  SCHEDULE,
   TEXT,
+  TEXT_WITH_REFERENCES,
 } from '../../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX } from '../../../shared/record/record.ts';
+import {
+  encodeScheduleChange,
+  type Schedule,
+  scheduleProblem,
+} from '../../../shared/record/schedule.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
+import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import { datedText } from './event-texts.ts';
 import { CLOSED_REJECTION } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
@@ -78,6 +86,10 @@ interface NewText extends MessagePlacement {
   readonly text: string;
 }
 
+interface NewListMessage extends NewList, Omit<NewText, 'replyTo'> {
+  readonly schedule?: Schedule | undefined;
+}
+
 interface FileCaption extends NewText {
   readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
@@ -98,37 +110,42 @@ export class MessageCommands {
 
   /** `@name` mentions are resolved against the current names. */
   sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
-    return new Promise((settle) => this.#enqueue(this.#encodeText(text, replyTo), topic, settle));
+    return new Promise((settle) =>
+      this.#enqueue(this.#encodeText(text, replyTo), topic, { settle }),
+    );
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
   enqueueText({ replyTo, text, topic }: NewText, settle: (outcome: SendOutcome) => void): void {
-    this.#enqueue(this.#encodeText(text, replyTo), topic, settle);
+    this.#enqueue(this.#encodeText(text, replyTo), topic, { settle });
   }
 
-  /** Sends a list; the text is its question. */
-  sendList({ text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>): Promise<SendOutcome> {
-    return new Promise((settle) => this.#enqueue(this.#encodeList(text, list), topic, settle));
+  /** Sends a list; the text is its question. With a schedule it is an event, and the text is its title. */
+  sendList({ schedule, text, topic, ...list }: NewListMessage): Promise<SendOutcome> {
+    const followUps: SendCompletion['followUps'] = (message) => {
+      if (schedule === undefined) return [];
+      const change = { message, schedule, isCancelled: false, notice: null };
+      return [{ type: SCHEDULE, content: encodeScheduleChange(change) }];
+    };
+    const encoded = this.#encodeList(text, list, schedule);
+    return new Promise((settle) => this.#enqueue(encoded, topic, { followUps, settle }));
   }
 
-  #encodeList(text: string, list: NewList): EncodeResult {
+  #encodeList(text: string, list: NewList, schedule: Schedule | undefined): EncodeResult {
     const checked = this.#nonEmptyText(text);
-    const problem = listProblem(list);
+    const problem = listProblem(list) ?? (schedule ? scheduleProblem(schedule) : null);
     if (!checked.ok) return checked;
     if (problem !== null) return badCommand('invalid-argument', problem);
-    return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
+    const dated = datedText(checked.value, schedule);
+    return dated.ok ? withinSizeLimit(LIST, encodeList(dated.value, list), 'these options') : dated;
   }
 
   /** A message's topic is a separate record that precedes it. */
-  #enqueue(
-    encoded: EncodeResult,
-    topic: TopicRef | undefined,
-    settle: (outcome: SendOutcome) => void,
-  ): void {
-    if (!encoded.ok) return settle(encoded);
+  #enqueue(encoded: EncodeResult, topic: TopicRef | undefined, completion: SendCompletion): void {
+    if (!encoded.ok) return completion.settle(encoded);
     const assigned = this.#deps.topics.enqueueTopicAssignment(topic);
-    if (!assigned.ok) return settle(assigned);
-    this.#deps.outbox.enqueue(encoded.value, { settle });
+    if (!assigned.ok) return completion.settle(assigned);
+    this.#deps.outbox.enqueue(encoded.value, completion);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
@@ -182,12 +199,14 @@ export class MessageCommands {
   async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const listState = await this.#deps.listIndex.listStateOf(message);
+    const listState = await this.#deps.listIndex.resultSoFar(message);
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
+    const dated = datedText(checked.value, listState?.list.event);
+    if (!dated.ok) return dated;
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated.value }));
     this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }

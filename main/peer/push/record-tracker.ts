@@ -1,5 +1,5 @@
 /**
- * Tracks the newest records, from letters or from the replica. Turns each chat message among them into an alert (a reason for a push
+ * Tracks the newest records, from letters or from the replica. Turns each chat message, appointment and seat notice among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it.
  */
 import type { AckRange } from '../../../shared/mailbox/letter.ts';
@@ -8,14 +8,17 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
+import { withoutDateLine } from '../../../shared/record/schedule.ts';
 import type { GroupState } from '../group/group-state.ts';
 import type { History } from '../group/history.ts';
+import type { GroupParts } from '../group/parts.ts';
 
 const RECORDS_MAX = 2_000;
 
 export interface PushRecordTrackerDeps {
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
-  readonly history: Pick<History, 'find' | 'isTrusted'>;
+  readonly history: Pick<History, 'find' | 'hiderOf' | 'isTrusted'>;
+  readonly status: Pick<GroupParts['status'], 'current'>;
 }
 
 type Source = 'letter' | 'replica';
@@ -36,7 +39,7 @@ interface TrackedRecord {
 export class PushRecordTracker {
   readonly #deps: PushRecordTrackerDeps;
   readonly #tracked = new Map<MessageId, TrackedRecord>();
-  /** The replies whose addressee is not looked up yet, with their targets. */
+  /** The replies and seat notices whose target is not looked up yet, with its id. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
   #resolving: Promise<unknown> = Promise.resolve();
 
@@ -59,15 +62,27 @@ export class PushRecordTracker {
     });
   }
 
-  /** Adds to each reply's `mentioned` the person that it answers. */
+  /** Adds to each reply's `mentioned` the person that it answers, and to each seat notice its list's question. */
   async resolveReplies(): Promise<void> {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
+      if (alert.personal !== undefined) {
+        alert.text = await this.#questionOf(target);
+        return;
+      }
       const found =
         this.#tracked.get(target)?.alert ?? (await history.find(target).catch(() => null));
       if (found !== null) alert.mentioned.push(group.personOf(found.author));
     });
     await (this.#resolving = Promise.all([this.#resolving, ...lookups]).then(() => null));
+  }
+
+  async #questionOf(list: MessageId): Promise<string> {
+    const { history } = this.#deps;
+    const found =
+      history.hiderOf(list) === null ? await history.find(list).catch(() => null) : null;
+    const payload = found && payloadOf(found.body);
+    return payload?.kind === 'text' ? withoutDateLine(payload.text) : '';
   }
 
   isPosted(id: MessageId): boolean {
@@ -99,14 +114,38 @@ export class PushRecordTracker {
     const payload = payloadOf(record.body);
     const person = group.personOf(record.author);
     if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
+    if (payload.kind === 'seat-notice' || (payload.kind === 'appointment' && payload.isAdmin))
+      tracked.alert = this.#personalAlertOf(record, payload);
     if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
     if (!history.isTrusted(record)) return;
     const target = this.#trackedOf(payload.message);
     if (payload.kind === 'hiding') target.isHidden = payload.isHidden;
     else if (payload.kind === 'deletion') target.deleters = [...(target.deleters ?? []), person];
-    else if (target.alert && group.personOf(target.alert.author) === person)
+    else if (
+      target.alert &&
+      !target.alert.personal &&
+      group.personOf(target.alert.author) === person
+    )
       target.alert.text = payload.text;
+  }
+
+  #personalAlertOf(record: Message, personal: NonNullable<TextAlert['personal']>): TextAlert {
+    const { group, status } = this.#deps;
+    const isEntitled = (): boolean => {
+      if (personal.kind === 'appointment') return group.roster.admins.has(record.author);
+      const { members, voters } = status.current();
+      return members.some(({ id, key }) => key === record.author && voters.includes(id));
+    };
+    const plain = this.#alertOf(record, { text: '' }, { sources: new Set() });
+    const mentioned = [group.personOf(personal.who)];
+    const alert = { ...plain, personal, mentioned, isValid: () => isEntitled() && plain.isValid() };
+    if (personal.kind === 'seat-notice') this.#lookUpLater(alert, personal.message);
+    return alert;
+  }
+
+  #lookUpLater(alert: TextAlert, target: MessageId): void {
+    this.#replies = [...this.#replies, [alert, target] as const].slice(-RECORDS_MAX);
   }
 
   #alertOf(
@@ -132,8 +171,7 @@ export class PushRecordTracker {
         group.roster.isAuthorised(author) &&
         (isTrusted ??= history.isTrusted(record)),
     };
-    if (replyTo !== undefined)
-      this.#replies = [...this.#replies, [alert, replyTo] as const].slice(-RECORDS_MAX);
+    if (replyTo !== undefined) this.#lookUpLater(alert, replyTo);
     return alert;
   }
 }

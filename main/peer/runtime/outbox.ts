@@ -23,6 +23,8 @@ export interface SendCompletion {
   readonly settle: (outcome: SendOutcome) => void;
   /** No `durable` event is emitted for the record. */
   readonly omitsEvent?: true;
+  /** Records that need this one's id. The same flush submits them, so all are stored in one transaction. */
+  readonly followUps?: (id: MessageId) => readonly Pick<RecordRequest, 'type' | 'content'>[];
 }
 
 export interface OutboxOwner {
@@ -115,7 +117,13 @@ export class Outbox {
       const completion = queued[i]?.completion;
       if (completion !== undefined) this.#submitted.set(submission.id, completion);
       this.#owner.submit(submission);
+      if (completion?.followUps === undefined) continue;
+      for (const unsigned of completion.followUps(submission.id)) {
+        const record = { ...unsigned, sentAt: this.#clock.next(wallNow()) };
+        this.#queue.push({ record, completion: { settle: () => undefined } });
+      }
     }
+    this.flush();
   }
 
   /** Called when a submitted message is durable. */

@@ -12,7 +12,7 @@ import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { chainHash } from '../record/verification.ts';
 import { ENTRY_KINDS, isValidLogRow, LOG_COLUMNS, type LogRow } from './log-row.ts';
 import { IS_ACT } from './migrations/0006-indexes.ts';
-import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
+import { IS_ADDITION } from './migrations/0010-schedules.ts';
 import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { loadChainPoint, loadKnown, loadLastSeq, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';

@@ -3,7 +3,7 @@ import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { LOG_COLUMNS, storedId } from './log-row.ts';
 import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
-import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
+import { IS_ADDITION } from './migrations/0010-schedules.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
@@ -53,7 +53,7 @@ export function prepareLogStatements(db: SqlDatabase) {
       files: select(IS_FILE, 'log_files'),
       notes: select(IS_NOTE, 'log_notes'),
       'lists-and-changes': select(
-        "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25')",
+        "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25', x'28')",
       ),
     },
     readAdditions: select(`${IS_ADDITION} AND author = ?`, 'log_edits'),

@@ -65,8 +65,8 @@ export interface EntryRange {
   readonly to: Seq;
   /**
    * Selects entries; without it, all are read. `control-records` are defined in shared/record/record-types.ts, and `files` are the
-   * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options and reduced pictures.
-   * `lists-and-changes` selects all lists, edits, added options and authors' moves; it is used rarely, and has no index.
+   * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options, schedules and reduced pictures.
+   * `lists-and-changes` selects all lists, edits, added options, and authors' schedules and moves; it is used rarely, and has no index.
    */
   readonly only?:
     | 'voters'

@@ -1,5 +1,16 @@
 /** One row of the conversation, with the dividers above it. */
-import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert, Vote } from 'lucide-react';
+import {
+  Armchair,
+  Flag,
+  LogIn,
+  LogOut,
+  Mailbox,
+  PenLine,
+  Pin,
+  ShieldCheck,
+  TriangleAlert,
+  Vote,
+} from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -226,6 +237,8 @@ const SYSTEM_ICONS = {
   removal: LogOut,
   retirement: LogOut,
   forked: Flag,
+  appointment: ShieldCheck,
+  'seat-notice': Armchair,
   mailbox: Mailbox,
   'group-name': PenLine,
   'group-info': PenLine,

@@ -26,7 +26,7 @@ import {
   type RowIndex,
 } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
+import { authorName, canSendToGroup, isSelfPerson, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -311,6 +311,8 @@ export function effectiveStateOf(
 /** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: PeerStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeJoin(status, row.people);
+  if ((row.kind === 'appointment' || row.kind === 'seat-notice') && isSelfPerson(status, row.who))
+    return t.rows.personal[row.kind];
   if (status?.direct !== undefined) {
     if (row.kind === 'founded') return t.direct.began(authorName(status, row.author));
     if (row.kind === 'mailbox' && row.isOn) return t.direct.mailboxOn;

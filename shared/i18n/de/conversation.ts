@@ -43,6 +43,9 @@ export const conversation = {
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, eingeladen von ${by}`,
     uninvited: (people: readonly string[]) =>
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, und niemand hat sie eingeladen`,
+    appointed: (by: string, who: string) => `${by} hat ${who} zum Admin gemacht`,
+    movedUp: (who: string) => `${who} ist nachgerückt und hat einen Platz`,
+    personal: { appointment: 'Du bist jetzt Admin', 'seat-notice': 'Der Platz gehört jetzt dir' },
     departed: (who: string) => `${who} hat die Gruppe verlassen`,
     retired: (by: string, who: string) => `${by} hat ein Gerät von ${who} abgemeldet`,
     removed: (by: string, who: string) => `${by} hat ${who} entfernt`,

@@ -41,6 +41,10 @@ export const conversation = {
     joined: (people: readonly string[]) => `${and(people)} joined`,
     invited: (people: readonly string[], by: string) => `${and(people)} joined, invited by ${by}`,
     uninvited: (people: readonly string[]) => `${and(people)} joined, and nobody has invited them`,
+    appointed: (by: string, who: string) => `${by} made ${who} an admin`,
+    movedUp: (who: string) => `${who} has moved up and has a seat`,
+    /** What the person concerned reads, in the conversation and in a notification. */
+    personal: { appointment: 'You are an admin now', 'seat-notice': 'The seat is yours now' },
     departed: (who: string) => `${who} left`,
     retired: (by: string, who: string) => `${by} retired a device of ${who}`,
     removed: (by: string, who: string) => `${by} removed ${who}`,

@@ -21,7 +21,7 @@ import { Departures } from './departures.ts';
 import type { DirectTerms } from '../direct.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
-import { hasTrait, LIST_PICK, RETIREMENT } from '../record-types.ts';
+import { APPOINTMENT, hasTrait, LIST_PICK, RETIREMENT } from '../record-types.ts';
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from '../record.ts';
 import {
   type AdmissionProblem,
@@ -57,7 +57,7 @@ export class Roster {
   /** The state with the pending records applied in arrival order; computed lazily. */
   #withPending: RosterState | null = null;
   readonly #forks: ForkHistory;
-  /** The seqs of admin-only records whose author was an admin, ascending. */
+  /** See {@link Verdicts.adminRecordSeqs}; ascending. */
   readonly #adminRecordSeqs: Seq[] = [];
   /** The seqs of each person's admission and removal. */
   readonly #membershipSpans = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
@@ -117,7 +117,11 @@ export class Roster {
     if (this.#departures.final.apply(message) === 'left') this.#trackDeviceOnlyDeparture(message);
     if (this.#departures.current.apply(message) !== null) return true;
     if (!this.#isMembershipRecord(message)) return false;
+    const adminCount = (): number => this.#final.adminRights.all(message.seq).size;
+    const adminsBefore = recordTypeOf(message.body) === APPOINTMENT ? adminCount() : null;
     this.#applyTo(this.#final, message, message.seq);
+    if (adminsBefore !== null && adminCount() > adminsBefore)
+      this.#adminRecordSeqs.push(message.seq);
     this.#applyMembershipSpan(message);
     this.#pending.delete(message.id);
     this.#withPending = null;

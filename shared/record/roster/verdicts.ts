@@ -20,7 +20,7 @@ export interface Verdicts {
   readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
-  /** The seqs of admin-only records whose author was an admin. */
+  /** The seqs of admin-only records whose author was an admin, and of the appointments that made a new admin. */
   readonly adminRecordSeqs: ReadonlySet<Seq>;
   /** Every person ever admitted: the seq of the admission, and that of the removal or Infinity. */
   readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;

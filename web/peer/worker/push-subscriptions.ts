@@ -84,6 +84,7 @@ export class PushSubscriptions implements GroupListener {
               admitted: t.joining.isIn,
               waiting: t.notifications.waiting,
               direct: t.direct.pushed,
+              personal: t.rows.personal,
             };
       const entry = this.#peers.get(this.#store.folderOf(ref));
       const json = JSON.stringify(subscription);

@@ -1,10 +1,13 @@
 /** JSON commands for lists (polls, sign-up sheets) and topics. Each may read from disk, so later commands wait for it. */
 import * as v from 'valibot';
+import { eventListOf } from '../../../../shared/i18n/event-text.ts';
 import type { PeerError, SendOutcome, TopicId } from '../../../../shared/model.ts';
-import { LIST_STYLES, LIST_PRESETS } from '../../../../shared/record/list.ts';
+import { LIST_PRESETS, LIST_STYLES, type NewList } from '../../../../shared/record/list.ts';
 import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
+import { isoScheduleOf, parseIsoSchedule } from '../../../export/iso-schedule.ts';
+import { badCommand } from '../../../peer/command-errors.ts';
 import { NO_LIST } from '../../../peer/commands/list-commands.ts';
 import { NO_TOPIC } from '../../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
@@ -22,6 +25,8 @@ const newOption = v.union(
   'has texts, or objects with a "label" and "seats"',
 );
 
+const endAndPlace = { end: v.nullish(text), place: v.nullish(text) };
+
 const newList = v.object(
   {
     text,
@@ -29,6 +34,9 @@ const newList = v.object(
     single: v.optional(flag),
     look: v.optional(v.picklist(LIST_STYLES, `is one of ${LIST_STYLES.join(', ')}`), 'poll'),
     options: v.optional(v.array(newOption, 'is a list')),
+    start: v.optional(text),
+    ...endAndPlace,
+    seats: v.optional(integer),
   },
   MISSING,
 );
@@ -46,6 +54,16 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
     ),
     'close-list': blockingCommand(v.object({ message }, MISSING), (fields, { peer }) =>
       peer.lists.closeList(fields),
+    ),
+    'move-event': blockingCommand(
+      v.object({ message, start: text, ...endAndPlace }, MISSING),
+      async ({ message, ...fields }, { peer }) => {
+        const schedule = parseIsoSchedule(fields);
+        return schedule.ok ? peer.lists.moveEvent({ message, schedule: schedule.value }) : schedule;
+      },
+    ),
+    'cancel-event': blockingCommand(v.object({ message }, MISSING), (fields, { peer }) =>
+      peer.lists.cancelEvent(fields),
     ),
     result: blockingCommand(v.object({ message }, MISSING), replyWithResult),
     move: blockingCommand(
@@ -75,23 +93,36 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
   };
 }
 
-function sendList(
-  { look: style, options, single, text, topic }: v.InferOutput<typeof newList>,
+async function sendList(
+  fields: v.InferOutput<typeof newList>,
   { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
+  const { end, place, single, start, text, topic } = fields;
+  if (start === undefined && typeof (end ?? place) === 'string')
+    return badCommand('invalid-argument', '"end" and "place" need a "start"');
+  const schedule = start === undefined ? ok(undefined) : parseIsoSchedule({ start, end, place });
+  if (!schedule.ok) return schedule;
+  const list = listOf(fields);
+  return peer.messages.sendList({
+    ...list,
+    isSingle: single ?? list.isSingle,
+    schedule: schedule.value,
+    text,
+    topic: topic === undefined ? topic : topicRefOf(peer, topic),
+  });
+}
+
+function listOf(fields: v.InferOutput<typeof newList>): NewList {
+  const { look: style, options, start } = fields;
   const { hasLabels, isSingle, seats } = LIST_PRESETS[style];
+  if (start !== undefined && options === undefined && hasLabels)
+    return eventListOf(fields.seats ?? 0);
   const listOptions = (options ?? (hasLabels ? [] : [''])).map((option) =>
     typeof option === 'string'
       ? { label: option, seats }
       : { label: option.label, seats: option.seats ?? seats },
   );
-  return peer.messages.sendList({
-    style,
-    isSingle: single ?? isSingle,
-    options: listOptions,
-    text,
-    topic: topic === undefined ? topic : topicRefOf(peer, topic),
-  });
+  return { style, isSingle, options: listOptions };
 }
 
 function knownTopic(peer: Peer, idOrName: string): TopicId | undefined {
@@ -110,6 +141,11 @@ async function replyWithResult(
     const { label, number, seats } = option;
     return { number, label, seats, seated: seatedIn(option), line: waitingListOf(option) };
   });
-  events.reply('result', { message, seq, text, closed: list.isClosed, options }, correlationId);
+  const event = list.event && { ...isoScheduleOf(list.event), cancelled: list.event.isCancelled };
+  events.reply(
+    'result',
+    { message, seq, text, closed: list.isClosed, options, ...event },
+    correlationId,
+  );
   return ok(null);
 }

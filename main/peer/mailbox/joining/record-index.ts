@@ -20,9 +20,11 @@ import {
   mayMove,
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
+import { isCurrentList } from '../../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../../shared/view/fold.ts';
 import { formerMemberIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberLeftEvent } from '../../../../shared/view/seats.ts';
+import { wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
 
 /** Only this many of the newest open lists are considered; the UI shows no more than that either. */
@@ -130,7 +132,8 @@ export class RecordIndex {
     const open: Message[] = [];
     for (const list of this.#lists.toReversed()) {
       const changes = this.#changesOf(list, ({ body }) => recordTypeOf(body) !== LIST_PICK);
-      if (this.#contentOf(list, changes)?.list?.isClosed === false) open.push(list);
+      const state = this.#contentOf(list, changes)?.list;
+      if (state !== undefined && isCurrentList(state, wallNow())) open.push(list);
       if (open.length === LISTS_MAX) break;
     }
     return open;
@@ -176,6 +179,9 @@ export class RecordIndex {
     const needed = [
       changes.findLast(({ author, kind }) => kind === 'edit' && author === owner),
       changes.findLast((change) => change.kind === 'move' && mayMove(change, owner)),
+      ...changes.filter(
+        (change) => change.kind === 'schedule' && (change.asAdmin || change.author === owner),
+      ),
       ...(content.list === undefined ? [] : changesNeededFor(content.list, owner, changes)),
     ];
     return [message, ...needed.flatMap((change) => change?.record ?? [])];

@@ -13,6 +13,7 @@ import { indexesMigration } from './0006-indexes.ts';
 import { copiesMigration } from './0007-copies.ts';
 import { notesMigration } from './0008-notes.ts';
 import { reducedPicturesMigration } from './0009-reduced-pictures.ts';
+import { schedulesMigration } from './0010-schedules.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -25,6 +26,7 @@ const migrations: readonly string[] = [
   copiesMigration,
   notesMigration,
   reducedPicturesMigration,
+  schedulesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

@@ -1,0 +1,87 @@
+/**
+ * Tells the people who have moved up to a seat. Only the final order decides who that is, so the leader writes the notice. Which notices
+ * are owed follows from the log: if the leader stops first, it writes them at its next start, or its successor does.
+ */
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeSeatNotice } from '../../../shared/record/list.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { LIST_PICK, SEAT_NOTICE } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { wallNow } from '../../util/clock.ts';
+import { freesAllSeats, type ListIndex } from './list-index.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
+
+/** A seat that was freed longer ago is no news. This also bounds the work at each start. */
+const NEWS_MS = 14 * DAY_MS;
+/** The pause between two checks, each of which reads a whole list. */
+const PAUSE_MS = 1_000;
+
+export interface SeatNoticesDeps extends Pick<
+  ServiceParts,
+  'group' | 'guard' | 'lifecycle' | 'outbox' | 'status'
+> {
+  readonly listIndex: ListIndex;
+}
+
+export class SeatNotices implements MessageListener {
+  readonly wantsPlainTexts = false;
+  readonly #deps: SeatNoticesDeps;
+  /** The lists on which each person has picked. A first pick frees no seat. */
+  readonly #listsOf = new Map<PersonKey, Set<MessageId>>();
+  /** The lists on which a seat may have been freed. */
+  readonly #unchecked = new Set<MessageId>();
+  #isChecking = false;
+
+  constructor(deps: SeatNoticesDeps) {
+    this.#deps = deps;
+  }
+
+  apply({ author, body, sentAt }: Message, { stage }: MessageArrival): void {
+    if (stage !== 'final' || !(recordTypeOf(body) === LIST_PICK || freesAllSeats(body))) return;
+    const payload = payloadOf(body);
+    const who = this.#deps.group.personOf(payload.kind === 'removal' ? payload.who : author);
+    const lists = this.#listsOf.get(who) ?? new Set<MessageId>();
+    if (payload.kind === 'pick' && !lists.has(payload.message))
+      this.#listsOf.set(who, lists.add(payload.message));
+    else if (sentAt > wallNow() - NEWS_MS)
+      for (const list of payload.kind === 'pick' ? [payload.message] : lists)
+        this.#unchecked.add(list);
+  }
+
+  /** Call once the status reflects the turn. */
+  onStatus(): void {
+    if (this.#unchecked.size === 0 || this.#isChecking || !this.#leads) return;
+    this.#isChecking = true;
+    this.#deps.guard(async () => {
+      const lists = [...this.#unchecked];
+      this.#unchecked.clear();
+      for (const list of lists) await this.#check(list);
+      this.#deps.lifecycle.timeouts.after(PAUSE_MS, () => {
+        this.#isChecking = false;
+        this.onStatus();
+      });
+    });
+  }
+
+  get #leads(): boolean {
+    const { established, role } = this.#deps.status.current();
+    return role === 'leader' && established && !this.#deps.lifecycle.rejectsCommands;
+  }
+
+  async #check(message: MessageId): Promise<void> {
+    const { listIndex, outbox } = this.#deps;
+    const state = await listIndex.listStateOf(message);
+    if (state?.list.options.some(({ seats }) => seats > 0) !== true) return;
+    const untold = await listIndex.untoldOn(message);
+    if (!this.#leads) this.#unchecked.add(message);
+    else
+      await Promise.all(
+        untold.map((who) =>
+          outbox.sendWithoutEvent(SEAT_NOTICE, encodeSeatNotice({ message, who })),
+        ),
+      );
+  }
+}

@@ -1,0 +1,68 @@
+/** Words an event's time, place and answers, in this device's zone and language. */
+import type { List, ListOption, NewList } from '../record/list.ts';
+import type { Schedule, ScheduleChange } from '../record/schedule.ts';
+import { sanitizeLine } from '../util/sanitize-line.ts';
+import { events as german } from './de/events.ts';
+import { events as english } from './en/events.ts';
+import { locale, t } from './texts.ts';
+
+/** An event's options, in order. */
+const ANSWERS = ['going', 'maybe', 'declined'] as const;
+
+/** `anywhere`: the text may be read in another zone, so it names its own. */
+type ReadWhere = 'here' | 'anywhere';
+
+/** The list of a new event. `seats` is 0 for no limit. */
+export function eventListOf(seats: number): NewList {
+  const options = ANSWERS.map((answer) => ({
+    label: t.events.answers[answer],
+    seats: answer === 'going' ? seats : 0,
+  }));
+  return { style: 'list', isSingle: true, options };
+}
+
+/** The answer that an event's option stands for, in whichever language it was written. Null for any other option. */
+export function answerOf({ event }: List, { label }: ListOption): (typeof ANSWERS)[number] | null {
+  if (event === undefined) return null;
+  return (
+    ANSWERS.find((answer) =>
+      [english, german].some(({ events }) => events.answers[answer] === label),
+    ) ?? null
+  );
+}
+
+/** An option's label as it is shown; empty if it has none. */
+export function optionLabelOf(list: List, option: ListOption): string {
+  const answer = answerOf(list, option);
+  return answer === null ? sanitizeLine(option.label) : t.events.answers[answer];
+}
+
+/** “Sat, 27 Mar 2027, 18:00–20:00”. */
+export function describeEventTime({ end, isAllDay, start }: Schedule, where: ReadWhere): string {
+  const format = new Intl.DateTimeFormat(locale(), {
+    weekday: 'short',
+    day: 'numeric',
+    month: 'short',
+    year: 'numeric',
+    ...(isAllDay ? { timeZone: 'UTC' } : { hour: 'numeric', minute: '2-digit' }),
+    ...(!isAllDay && where === 'anywhere' && { timeZoneName: 'short' }),
+  });
+  return format.formatRange(start, end ?? start);
+}
+
+/** Time and place, in one line. */
+export function describeSchedule(schedule: Schedule, where: ReadWhere): string {
+  const time = describeEventTime(schedule, where);
+  const place = sanitizeLine(schedule.place.replaceAll(/\n+/g, ', '));
+  return place === '' ? time : `${time} · ${place}`;
+}
+
+/** “Moved to Sun, 28 Mar 2027, 18:00 · Boathouse”. */
+export function describeScheduleChange(
+  { isCancelled, schedule }: Pick<ScheduleChange, 'isCancelled' | 'schedule'>,
+  where: ReadWhere,
+): string {
+  return isCancelled
+    ? t.events.notices.cancelled(describeEventTime(schedule, where))
+    : t.events.notices.moved(describeSchedule(schedule, where));
+}
