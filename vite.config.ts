@@ -91,7 +91,8 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
     ...('index' in input && { index: `${root}main/index.ts` }),
   };
   return nodeConfig(folder, ['electron', 'better-sqlite3'], {
-    input,
+    // A club server's worker is not among the roots: it would split the chunks that every start loads.
+    input: { ...input, 'stores-worker': `${root}main/server/stores/stores-worker.ts` },
     plugins: [addonsOfDht(), requireExternals('cli'), asciiTemplates()],
     output: {
       format: 'es',

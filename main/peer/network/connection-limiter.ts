@@ -166,7 +166,7 @@ export class ConnectionLimiter {
 }
 
 /** One household has one IPv4 address, or one IPv6 /64 prefix. */
-function sourceNameOf(address: string): string {
+export function sourceNameOf(address: string): string {
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   if (mapped !== undefined) return mapped;
   if (!isIPv6(address)) return address;

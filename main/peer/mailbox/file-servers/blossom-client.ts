@@ -9,10 +9,9 @@ import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { waitAtMost } from '../../../util/wait-at-most.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
-import { secondsOf, signEvent } from '../nostr/event.ts';
+import { BLOSSOM_TOKEN_KIND, secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, SEALED_PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 
-const TOKEN_KIND = 24_242;
 /** Some servers refuse a token from the future, and route96 one that is three minutes old. */
 const TOKEN_BACKDATE_MS = 60_000;
 const TOKEN_EXPIRY_MS = 300_000;
@@ -153,7 +152,7 @@ export class BlossomClient {
       const tags = Object.entries({ t: verb, x: hash, expiration });
       if (club !== undefined) tags.push([PASS_TAG, club.pass]);
       const fields = {
-        kind: TOKEN_KIND,
+        kind: BLOSSOM_TOKEN_KIND,
         created_at: secondsOf(now - backdateMs),
         tags,
         content: verb,

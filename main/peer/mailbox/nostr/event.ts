@@ -14,6 +14,8 @@ import { schnorr } from '@noble/curves/secp256k1.js';
 export const STORED_KIND = 4_871;
 /** Relays forward ephemeral kinds (NIP-01, 20000–29999), and keep such events for minutes at most. */
 export const EPHEMERAL_KIND = 24_871;
+/** BUD-01. */
+export const BLOSSOM_TOKEN_KIND = 24_242;
 /** NIP-42. */
 const AUTH_KIND = 22_242;
 const CONTENT_CHARS_MAX = Math.ceil(EVENT_BYTES_MAX / 3) * 4;
@@ -139,7 +141,11 @@ function isTag(value: unknown): boolean {
 }
 
 export function tagOf(event: NostrEvent): string | null {
-  return event.tags.find(([name]) => name === 't')?.[1] ?? null;
+  return tagValueOf(event, 't');
+}
+
+export function tagValueOf({ tags }: NostrEvent, name: string): string | null {
+  return tags.find(([first]) => first === name)?.[1] ?? null;
 }
 
 /** Checks the id, then the signature. */
