@@ -11,7 +11,8 @@ import type { DatabasePin } from '../peer/storage/sqlite-log-store.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../platform/control-socket.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
 import { makePrivateFolder } from '../platform/fs/private-folder.ts';
-import { copyClosedDatabase, markAsBackup } from '../platform/sqlite/backup.ts';
+import { INCOMING_FOLDER, RELAY_DATABASE_FILE, SERVER_FOLDER } from '../platform/server-folder.ts';
+import { copyClosedDatabase, copySharedDatabase, markAsBackup } from '../platform/sqlite/backup.ts';
 
 /** The app's settings store (groups, settings, drafts) and its redundant copy. */
 export const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
@@ -73,8 +74,28 @@ export async function copyGroup(
     }
     if (marked.value !== null) warnings.push(describeStale(folder, marked.value));
   }
-  await copyTree(folder, to, (name) => name !== except && !NOT_COPIED.test(name));
+  if (existsSync(join(folder, SERVER_FOLDER)))
+    await copyServer(join(folder, SERVER_FOLDER), join(to, SERVER_FOLDER));
+  await copyTree(
+    folder,
+    to,
+    (name) => name !== except && name !== SERVER_FOLDER && !NOT_COPIED.test(name),
+  );
   return warnings;
+}
+
+/** Copies a club server's letters, then its state and the blobs that the letters point to. */
+async function copyServer(folder: string, to: string): Promise<void> {
+  makePrivateFolder(to);
+  if (existsSync(join(folder, RELAY_DATABASE_FILE))) {
+    copySharedDatabase(join(folder, RELAY_DATABASE_FILE), join(to, RELAY_DATABASE_FILE));
+    fsyncPath(join(to, RELAY_DATABASE_FILE));
+  }
+  await copyTree(
+    folder,
+    to,
+    (name) => name !== INCOMING_FOLDER && !name.startsWith(RELAY_DATABASE_FILE),
+  );
 }
 
 async function copyDatabase(folder: string, to: string, pin: DatabasePin | null): Promise<void> {

@@ -4,7 +4,7 @@
  * backup API, this needs neither the running peer's disk space nor its permissions, and never stalls its writes.
  */
 import SqliteDatabase from 'better-sqlite3';
-import { copyFileSync, existsSync } from 'node:fs';
+import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -83,6 +83,19 @@ export function markAsBackup(
     const failure =
       db.checkWholeLog() ?? db.transaction(() => db.markStale('backup')) ?? db.checkpoint();
     return failure === null ? ok(stale) : err(failure);
+  } finally {
+    db.close();
+  }
+}
+
+/** Copies a snapshot of a database in WAL mode that has no exclusive lock, while its writer goes on. Throws on failure. */
+export function copySharedDatabase(file: string, to: string): void {
+  writeFileSync(to, '', { mode: 0o600 });
+  const db = new SqliteDatabase(file, { fileMustExist: true });
+  try {
+    db.prepare('VACUUM INTO ?').run(to);
+  } catch (error) {
+    throw new Error(`${file} can't be copied: ${(error as Error).message}.`, { cause: error });
   } finally {
     db.close();
   }
