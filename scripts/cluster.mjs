@@ -109,7 +109,7 @@ async function planPeers(count, folder, serverArgs) {
 }
 
 /**
- * Starts two servers, because a message counts as stored in the mailbox only once two have it. They keep their data in memory,
+ * Starts two servers, because a message counts as stored in the mailbox only once two have it. They keep their data in the folder,
  * and end with this script. A reused folder keeps their ports, because the group has stored their URLs.
  * @param {'relay' | 'file-server'} kind
  * @param {string} folder
@@ -117,17 +117,17 @@ async function planPeers(count, folder, serverArgs) {
  */
 async function startServers(kind, folder) {
   const file = join(folder, `${kind}s.json`);
-  const script = join(root, 'scripts', 'test-relay.mjs');
-  const starting = (existsSync(file) ? readPorts(file) : [0, 0]).map(async (port) => {
-    const child = spawn(projectNode, [script, '--kind', kind, '--port', String(port)], {
+  const script = join(root, 'scripts', 'local-stores.mjs');
+  const starting = (existsSync(file) ? readPorts(file) : [0, 0]).map(async (port, index) => {
+    const child = spawn(projectNode, [script, join(folder, `${kind}-${index + 1}`), String(port)], {
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: !isWindows,
     });
     process.once('exit', () => child.kill());
-    for await (const url of createInterface({ input: child.stdout })) {
+    for await (const boundPort of createInterface({ input: child.stdout })) {
       child.stdout.destroy();
       child.unref();
-      return url;
+      return `${kind === 'relay' ? 'ws' : 'http'}://${host}:${boundPort}`;
     }
     throw new UserError(`A ${kind.replace('-', ' ')} could not listen on ${host}:${port}.`);
   });

@@ -12,6 +12,7 @@ const SITE_PORT = 7480;
 const RELAY_PORTS = [7481, 7482];
 const FORWARDER_PORT = 7483;
 const FILE_SERVER_PORTS = [7484, 7485];
+const STORES_FOLDER = join(root, 'node_modules', '.cache', 'web-stores');
 
 runScript(async () => {
   await setUp({});
@@ -19,8 +20,7 @@ runScript(async () => {
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
-  const { startTestRelay } = await import('../main/server/testing/test-relay.ts');
-  const { startTestFileServer } = await import('../main/server/testing/test-file-server.ts');
+  const { serveLocalStores } = await import('../main/server/stores/local-stores.ts');
   const { serveForwarder } = await import('../web/forwarder/node-server.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
@@ -33,8 +33,9 @@ runScript(async () => {
   await Promise.all([
     serveFolder(folder, SITE_PORT),
     serveForwarder(FORWARDER_PORT),
-    ...RELAY_PORTS.map((port) => startTestRelay({ port })),
-    ...FILE_SERVER_PORTS.map((port) => startTestFileServer({ port })),
+    ...[...RELAY_PORTS, ...FILE_SERVER_PORTS].map((port) =>
+      serveLocalStores(join(STORES_FOLDER, String(port)), port),
+    ),
   ]).catch((error) => {
     throw new UserError(`Is npm run web running already? ${error.message}`);
   });
