@@ -25,7 +25,7 @@ import {
   type SignatureCheck,
 } from '../record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
-import { recordTypeOf } from '../record/record.ts';
+import { decodeRecord, recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster/roster.ts';
 import type { DescriptionView, PinView } from '../status/group-info.ts';
 
@@ -34,17 +34,22 @@ const DELETIONS_KEPT = 1_000;
 
 const TYPES: ReadonlySet<unknown> = new Set([GROUP_INFO, ADMIN_GROUP_INFO, MEMBER_PICTURE, HIDING]);
 
+const NO_SALT = new Uint8Array(0);
+
 /** A picture with the record that set it. */
 export interface PictureRecord extends PictureFile, Attribution {
   readonly message: MessageId;
   /** The device that wrote the record, and has the file first. */
   readonly device: PeerKey;
+  /** The record's random salt. Empty after {@link GroupInfo.trackDecoded}, which only exports call. */
+  readonly salt: Uint8Array;
 }
 
 /** Which record made a change, who wrote it, and when. */
 interface RecordSource extends Attribution {
   readonly id: MessageId;
   readonly device: PeerKey;
+  readonly salt: Uint8Array;
 }
 
 /** A record, with its author's rights at that point of the log. */
@@ -181,7 +186,7 @@ export class GroupInfo {
   trackDecoded(message: DecodedMessage, rights: Pick<Rights, 'admins'>): void {
     const { author, id, payload, sentAt } = message;
     const device = signerOf(message);
-    const record = { id, device, by: author, at: sentAt };
+    const record = { id, device, by: author, at: sentAt, salt: NO_SALT };
     const isAdmin = rights.admins.has(device);
     this.#pending.set(id, { record, payload, isAdmin, hasValidSignature: () => true });
     this.#withPending = null;
@@ -193,7 +198,9 @@ export class GroupInfo {
     if (!isDeletion && !(TYPES.has(recordTypeOf(body)) && this.#hasValidSignature(message)))
       return null;
     const copy = retainableCopy(message);
-    const record = { id, device: author, by: rights.personOf(author), at: sentAt };
+    // A malformed record sets no picture.
+    const salt = decodeRecord(copy.body)?.salt ?? NO_SALT;
+    const record = { id, device: author, by: rights.personOf(author), at: sentAt, salt };
     const hasValidSignature = (): boolean => this.#hasValidSignature(copy);
     const payload = payloadOf(copy.body);
     return { record, payload, isAdmin: !isDeletion && isAdmin(), hasValidSignature };

@@ -25,7 +25,7 @@ export interface FileServerChoice {
 
 /** Identifies the encrypted blob that holds a message's file on the file servers. It holds no secret, and any member may write one. */
 export interface BlobPointer {
-  /** The message with the file. */
+  /** The message with the file, or the record that sets a picture. */
   readonly target: MessageId;
   /** The SHA-256 of each part, hex. */
   readonly parts: readonly string[];

@@ -24,8 +24,9 @@ export interface IndexedRecord {
   readonly known: KnownFile;
 }
 
-/** What one undeleted message says about its file. */
+/** What one record says about its file: an undeleted message, or a current picture of the group or a member. */
 export interface SentFile {
+  readonly kind: 'attachment' | 'picture';
   readonly message: MessageId;
   readonly author: PeerKey;
   readonly sentAt: number;
@@ -40,8 +41,6 @@ export class FileIndex {
   readonly #deleted = new Set<MessageId>();
   readonly #digests = new Map<MessageId, string>();
   readonly #files = new Map<string, KnownFile>();
-  /** The records of the current pictures of the group and its members, each with its author. */
-  readonly #pictures = new Map<MessageId, PeerKey>();
   readonly #hasValidSignature: SignatureCheck;
   readonly #keepsAll: boolean;
 
@@ -55,12 +54,12 @@ export class FileIndex {
     return this.#files;
   }
 
-  /** The attachments by message, in order of arrival. Excludes the pictures of the group and its members. */
+  /** The files by record, in order of arrival. */
   get sent(): ReadonlyMap<MessageId, SentFile> {
     return this.#sent;
   }
 
-  /** The messages whose attachments were deleted since the peer started. */
+  /** The records whose files were deleted or replaced since the peer started. */
   get deleted(): ReadonlySet<MessageId> {
     return this.#deleted;
   }
@@ -85,7 +84,7 @@ export class FileIndex {
     const salt = Uint8Array.from(
       must(decodeRecord(message.body), 'a file message is a valid record').salt,
     );
-    this.#sent.set(id, { message: id, author, sentAt, digest, size, salt });
+    this.#sent.set(id, { kind: 'attachment', message: id, author, sentAt, digest, size, salt });
     const known = this.#track(id, digest, { author, size, isAutoDownload: false });
     // The author's clock may be ahead.
     known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
@@ -94,16 +93,20 @@ export class FileIndex {
   }
 
   /**
-   * Indexes the current pictures of the group and its members, which download automatically at any age. Returns the id and
-   * author of each picture record that they replace: the caller must {@link remove} those.
+   * Indexes the current pictures of the group and its members, which download automatically at any age. Returns the pictures
+   * that they replace: the caller must {@link remove} those.
    */
-  replacePictures(pictures: readonly PictureRecord[]): readonly (readonly [MessageId, PeerKey])[] {
+  replacePictures(pictures: readonly PictureRecord[]): readonly SentFile[] {
     const currentIds = new Set(pictures.map(({ message }) => message));
-    const replaced = [...this.#pictures].filter(([id]) => !currentIds.has(id));
-    for (const { device, digest, message, size } of pictures) {
-      const known = this.#track(message, digest, { author: device, size, isAutoDownload: true });
+    const replaced = [...this.#sent.values()].filter(
+      ({ kind, message }) => kind === 'picture' && !currentIds.has(message),
+    );
+    for (const { at: sentAt, device: author, digest, message, salt, size } of pictures) {
+      const known = this.#track(message, digest, { author, size, isAutoDownload: true });
       known.usedAt = wallNow();
-      this.#pictures.set(message, device);
+      this.#sent.set(message, { kind: 'picture', message, author, sentAt, digest, size, salt });
+      // A picture becomes current again if the log voids the pending record that replaced it.
+      this.#deleted.delete(message);
     }
     return replaced;
   }
@@ -122,7 +125,6 @@ export class FileIndex {
     const known = this.#files.get(digest);
     if (known?.authorOf(id) !== by) return null;
     this.#digests.delete(id);
-    this.#pictures.delete(id);
     if (this.#sent.delete(id)) this.#deleted.add(id);
     known.forget(id);
     if (!known.isReferenced) this.#files.delete(digest);

@@ -269,8 +269,8 @@ export class FileSharing implements QuotaTenant {
     if (idsOf(pictures) === idsOf(this.#pictures)) return;
     this.#pictures = pictures;
     this.#afterLoad(({ downloads, exchange }) => {
-      for (const [id, by] of this.#index.replacePictures(this.#pictures))
-        this.#applyDeletion(id, by);
+      for (const { author, message } of this.#index.replacePictures(this.#pictures))
+        this.#applyDeletion(message, author);
       for (const { digest } of this.#pictures) {
         downloads.updateUsage(digest);
         if (!this.#isDownloaded(digest) && !exchange.isWanted(digest))

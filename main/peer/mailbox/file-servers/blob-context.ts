@@ -3,6 +3,7 @@ import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts
 import type { PeerKey } from '../../../../shared/model.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { wallNow } from '../../../util/clock.ts';
+import type { SentFile } from '../../files/file-index.ts';
 import type { deviceStateIn } from '../blob-state.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
@@ -26,6 +27,11 @@ export interface BlobContext extends JobPoolOwner {
   readonly isTooCostly: (bytes: number) => boolean;
   /** Makes a letter due, so that the other members receive this device's blob section soon. */
   readonly announce: () => void;
+}
+
+/** Sorts attachments first, so that the pictures of a large group delay no file that a user waits for. */
+export function byKind(a: SentFile, b: SentFile): number {
+  return Number(a.kind === 'picture') - Number(b.kind === 'picture');
 }
 
 /** The milliseconds between `time` and now. A future time counts as old too, so that a clock that was set back blocks nothing for long. */

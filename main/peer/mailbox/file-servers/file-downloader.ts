@@ -9,7 +9,7 @@ import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts
 import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/file-server-port.ts';
-import { ageOf, type BlobContext } from './blob-context.ts';
+import { ageOf, type BlobContext, byKind } from './blob-context.ts';
 import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
 import { fileKeyOf, openPart } from './sealed-blob.ts';
@@ -36,7 +36,7 @@ export class FileDownloader {
   readonly #deps: FileDownloaderDeps;
   /** By digest. */
   readonly #failures = new Map<string, 'gone' | 'unreachable'>();
-  /** The missing files, by `shortIdOf`, for which `announce` has been called since startup. */
+  /** The missing attachments, by `shortIdOf`, for which `announce` has been called since startup. */
   readonly #announced = new Set<number>();
 
   constructor(deps: FileDownloaderDeps) {
@@ -62,7 +62,7 @@ export class FileDownloader {
     const servers = topology.fileServers;
     const wanted = (servers.length === 0 ? [] : files.exchange.wanted)
       .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
-      .sort((a, b) => a.size - b.size);
+      .sort((a, b) => byKind(a, b) || a.size - b.size);
     const { members } = mailStore.data;
     const newestLetter = Math.max(...Object.values(members).map((member) => member.letterAt));
     const wants: SentFile[] = [];
@@ -75,7 +75,7 @@ export class FileDownloader {
         kind === 'gone' ||
         (kind === 'not-uploaded' && (isDownloadRequested || ageOf(sentAt) > UPLOAD_GRACE_MS));
       if (isMissing || mailStore.data.blobs.wants.includes(id)) wants.push(file);
-      if (isMissing && !this.#announced.has(id)) {
+      if (isMissing && file.kind === 'attachment' && !this.#announced.has(id)) {
         this.#announced.add(id);
         announce();
       }
@@ -88,10 +88,24 @@ export class FileDownloader {
       ];
       this.jobs.tryStart(digest, inputs.join(), () => this.#download(digest));
     }
-    mailStore.data.blobs.wants = wants
-      .sort((a, b) => b.sentAt - a.sentAt)
+    this.#request(wants);
+  }
+
+  /**
+   * Chooses the files that this device's letters ask for. A picture may be missing for ever, so only its first request makes a letter
+   * due, and the pictures that no member has ever uploaded come last.
+   */
+  #request(missing: readonly SentFile[]): void {
+    const { mailStore } = this.#deps;
+    const { blobs } = mailStore.data;
+    const rankOf = ({ digest, kind }: SentFile): number =>
+      kind === 'attachment' ? 0 : this.#candidatesOf(digest).length > 0 ? 1 : 2;
+    const wants = missing
+      .toSorted((a, b) => rankOf(a) - rankOf(b) || b.sentAt - a.sentAt)
       .slice(0, WANTS_MAX)
       .map(({ message }) => shortIdOf(message));
+    if (wants.some((id) => !blobs.wants.includes(id))) mailStore.requireReceipt('due');
+    blobs.wants = wants;
   }
 
   /** The messages to download a file from. The oldest is always among them, so that a member can't displace it with newer ones. */

@@ -10,7 +10,8 @@ import {
   encodeBlobPointer,
   MAILED_FILE_BYTES_MAX,
 } from '../../../../shared/record/file-servers.ts';
-import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
+import { BLOB_POINTER, FILE } from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { FileServerState } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { concatBytes } from '../../../util/bytes.ts';
@@ -18,7 +19,7 @@ import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/file-server-port.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import { newUpload, type UploadState } from '../blob-state.ts';
-import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
+import { ageOf, type BlobContext, byKind, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
 import { fileKeyOf, sealPart } from './sealed-blob.ts';
@@ -65,7 +66,8 @@ export class FileUploader {
     return recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isMissingOnAny(file, absent)) return false;
       // Don't keep the app open for a failed upload once another person has the file, because every holder retries the upload.
-      if (this.#wasTried(file) && this.isDelivered(file)) return false;
+      // A picture is not worth it either.
+      if (this.#wasTried(file) && (file.kind === 'picture' || this.isDelivered(file))) return false;
       const needed = this.#wasTried(file) ? 1 : this.#deps.uploader.copiesNeeded;
       return this.#copiesOf(file) < needed || !this.#hasPointer(file);
     }).length;
@@ -105,7 +107,7 @@ export class FileUploader {
 
   /** Starts the uploads that are due, the smallest first. Returns {@link recent}, which the same scan yields. */
   step(): readonly SentFile[] {
-    const { files, topology, self } = this.#deps;
+    const { directory, files, topology, self } = this.#deps;
     for (const message of files.index.deleted) this.#discard(message);
     const servers = topology.fileServers;
     if (servers.length === 0) return this.recent;
@@ -119,29 +121,43 @@ export class FileUploader {
     const lastRequestOf = ({ message }: SentFile): number => wantedAt.get(shortIdOf(message)) ?? 0;
     const isRequested = (file: SentFile): boolean =>
       ![0, this.#uploadOf(file)?.servedWant].includes(lastRequestOf(file));
-    const held = this.#heldAmong((file) => isRecent(file) || isRequested(file));
+    // Every device needs a picture, even one that was set long before the group had file servers.
+    const isUnsentPicture = ({ author, kind, message }: SentFile): boolean =>
+      kind === 'picture' && author === self && directory.pointersTo(message, self).length === 0;
+    const held = this.#heldAmong(
+      (file) => isRecent(file) || isRequested(file) || isUnsentPicture(file),
+    );
     const due = held
       .filter(
         (file) =>
           isRequested(file) || (this.#isCheckDue(file) && this.#isMissingOnAny(file, absent)),
       )
       .filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
-    for (const file of due.toSorted((a, b) => a.size - b.size))
+    for (const file of due.toSorted((a, b) => byKind(a, b) || a.size - b.size))
       this.jobs.tryStart(file.message, [...servers, lastRequestOf(file)].join(), () =>
         this.#upload(file, lastRequestOf(file)),
       );
     return held.filter(isRecent);
   }
 
-  /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
+  /** Called at the start: forgets old uploads, and discards those whose files were deleted or replaced just before the last stop. */
   async pruneUploads(): Promise<void> {
-    const { files, history, mailStore } = this.#deps;
+    const { files, mailStore } = this.#deps;
     for (const [message, { checkedAt }] of Object.entries(mailStore.data.blobs.files)) {
       const file = files.index.sent.get(message);
-      if (file === undefined && (await history.isErased(message))) this.#discard(message);
+      if (file === undefined && (await this.#isObsolete(message))) this.#discard(message);
       else if (ageOf(Math.max(checkedAt, file?.sentAt ?? 0)) > RETENTION_MS)
         delete mailStore.data.blobs.files[message];
     }
+  }
+
+  /** Whether a record is erased, or is a picture that is no longer current. */
+  async #isObsolete(messageId: MessageId): Promise<boolean> {
+    const { files, history } = this.#deps;
+    const record = await history.find(messageId);
+    return (
+      record !== null && recordTypeOf(record.body) !== FILE && !files.index.sent.has(messageId)
+    );
   }
 
   #discard(messageId: MessageId): void {
@@ -248,6 +264,7 @@ export class FileUploader {
     const { announce, files, outbox, self, mailStore, uploader, wakeWithin } = this.#deps;
     const { author, message, size } = file;
     const upload = (mailStore.data.blobs.files[message] ??= newUpload());
+    this.#discarded.delete(message);
     const { checkedAt } = upload;
     let pointerWrite: Promise<boolean> | undefined;
     const isStored = await uploader.upload(upload, {
@@ -269,7 +286,11 @@ export class FileUploader {
     if (upload.checkedAt !== checkedAt) {
       upload.servedWant = wantedAt;
       // Post a letter, because the device that requested the file retries its download when it receives a new letter.
-      if (wantedAt > 0 && upload.sentTo.length > 0) announce();
+      if (wantedAt > 0 && upload.sentTo.length > 0) {
+        // Pictures are requested by the dozen, so they share the next receipt.
+        if (file.kind === 'picture') mailStore.requireReceipt('due');
+        else announce();
+      }
     }
     return (await pointerWrite) !== false && isStored;
   }

@@ -215,7 +215,9 @@ export class FileServerTransfers implements FileServerPort {
     if (this.#files === null || this.#deps.topology.fileServers.length === 0) return null;
     const { fileDownloader, local, fileUploader } = this.#files;
     const sent = local.index.sentWith(digest);
-    const file = sent.findLast(({ author }) => author === this.#context.self) ?? sent[0];
+    const file =
+      sent.findLast(({ author, kind }) => author === this.#context.self && kind === 'attachment') ??
+      sent[0];
     if (file === undefined || file.size === 0) return null;
     if (file.size > MAILED_FILE_BYTES_MAX) return { kind: 'too-large' };
     return local.blobs.presenceOf(digest)?.isWhole === true
@@ -294,6 +296,7 @@ export class FileServerTransfers implements FileServerPort {
       this.#statusWith(recent),
       this.isSectionDue,
       this.#previousFiles?.size,
+      this.#deps.mailStore.data.blobs.wants,
     ]);
     if (status !== this.#reportedStatus) this.#deps.onChange();
     this.#reportedStatus = status;
