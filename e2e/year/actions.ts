@@ -1,4 +1,6 @@
 /** Carries out an action through the window's requests, and tracks its effect in the club. */
+import { stripPicture } from '../../shared/files/strip-metadata.ts';
+import { photoOf } from '../../shared/files/testing/photo.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { DevicesView } from '../../shared/ipc/devices.ts';
 import { personsOf } from '../../shared/persons.ts';
@@ -56,6 +58,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
       return goOn(visit);
     case 'send-file':
       return sendFile(visit);
+    case 'set-picture':
+      return setPicture(visit, action.of);
     case 'pick':
       return pick(visit, action.option);
     case 'invite':
@@ -177,6 +181,12 @@ async function sendFile(visit: Visit): Promise<void> {
   const file = { name: 'minutes.txt', width: 0, height: 0, thumbnail: new Uint8Array() };
   accepted(await app.ask('sendFile', { ...file, media: 'file', group, text, replyTo: null }));
   club.files.push({ text, to: club.active.filter(({ stage }) => stage === 'settled') });
+}
+
+async function setPicture({ app, club, device }: Visit, of: 'self' | 'group'): Promise<void> {
+  const bytes = must(stripPicture(photoOf(club.pictures.length + 1, 1)), 'it is a JPEG');
+  const message = accepted(await app.ask('setPicture', { group: groupOf(device), of, bytes }));
+  club.pictures.push({ message, bytes, by: device.owner, of: of === 'self' ? device.owner : null });
 }
 
 async function pick({ app, club, device }: Visit, option: number): Promise<void> {

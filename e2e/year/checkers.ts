@@ -2,6 +2,7 @@
 import type { ChatState } from '../../renderer/store/chat-state.ts';
 import { deliveryOf } from '../../renderer/store/conversation/delivery.ts';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { memberPictureOf } from '../../renderer/store/group-info.ts';
 import type { Club, Device } from './club.ts';
 import { showsRemoval, warningsOf } from './people.ts';
 import { linesOf, namesOf, rowsOf, seatsOf, statusLineOf, textsOf } from './screen.ts';
@@ -74,6 +75,7 @@ export function* checkSettled(club: Club): Violations {
     for (const warning of warningsOf(screen)) yield `healthy: ${name} warns: ${warning}`;
     yield* checkPeople(club, name, screen);
     yield* checkTexts(club, device);
+    yield* checkPictures(club, device, screen);
   }
 }
 
@@ -91,6 +93,18 @@ function* checkPeople(club: Club, name: string, screen: ChatState): Violations {
     for (const [index, names] of seats.entries())
       if (names.includes(owner.name) !== (club.picks.get(`${owner.name} ${index + 1}`) ?? false))
         yield `seats: ${name} lacks a pick of ${owner.name}`;
+  }
+}
+
+function* checkPictures(club: Club, { loaded, name }: Device, { status }: ChatState): Violations {
+  const newest = new Map(club.pictures.map((picture) => [picture.of, picture]));
+  for (const { by, message, of } of newest.values()) {
+    if (of !== null && of.standing !== 'member') continue;
+    const shown = of?.key ? memberPictureOf(status, of.key) : status?.picture;
+    // A removal may overtake a picture.
+    if (shown?.message !== message && by.standing === 'removed') continue;
+    if (shown?.message !== message || !shown.isDownloaded || !loaded.has(message))
+      yield `pictures: ${name} lacks the picture of ${of?.name ?? 'the club'}`;
   }
 }
 

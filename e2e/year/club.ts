@@ -35,7 +35,7 @@ export interface Device extends Machine {
   screen: ChatState | null;
   /** Every text that it has ever shown. */
   readonly seen: Set<string>;
-  /** The texts whose files it has loaded. */
+  /** The texts whose files it has loaded, and the ids of the pictures. */
   readonly loaded: Set<string>;
   /** The final rows that it has shown since its user last agreed to a fork. */
   readonly numbers: Map<Seq, MessageId>;
@@ -57,6 +57,14 @@ interface Addressed {
   readonly to: readonly Device[];
 }
 
+interface Picture {
+  readonly message: MessageId;
+  readonly bytes: Uint8Array;
+  readonly by: Person;
+  /** Null for the club's own. */
+  readonly of: Person | null;
+}
+
 /** A voter has gone, and the club has not settled since. */
 interface Vacancy {
   readonly kind: 'planned' | 'lost';
@@ -71,6 +79,7 @@ export class Club {
   readonly texts: Text[] = [];
   readonly directTexts: Addressed[] = [];
   readonly files: Addressed[] = [];
+  readonly pictures: Picture[] = [];
   /** Each violation with the day on which it first showed. */
   readonly violations = new Map<string, string>();
   inviteLink: string | null = null;

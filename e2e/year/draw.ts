@@ -71,7 +71,8 @@ function* lastRemoval({ active }: Club): Events {
 
 function everyday(club: Club, random: Random): YearEvent {
   const on = random.pick(club.active.filter(({ screen }) => screen?.phase.kind === 'open')).name;
-  const kind = random.pick(['write', 'write', 'pick', 'pick', 'send-file'] as const);
+  const kind = random.pick(['write', 'write', 'pick', 'pick', 'send-file', 'set-picture'] as const);
+  if (kind === 'set-picture') return { kind, on, of: random.chance(0.7) ? 'self' : 'group' };
   return kind === 'pick' ? { kind, on, option: random.between(1, 2) } : { kind, on };
 }
 

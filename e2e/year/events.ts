@@ -9,6 +9,7 @@ export type Action = { readonly on: DeviceName } &
   (
     | { readonly kind: 'found' }
     | { readonly kind: 'visit' | 'write' | 'send-file' }
+    | { readonly kind: 'set-picture'; readonly of: 'self' | 'group' }
     /** Writes more than a welcome can hold. */
     | { readonly kind: 'write-much' }
     /** Forks without an offer, as a terminal or an older app can. */

@@ -93,6 +93,11 @@ async function look(club: Club, device: Device): Promise<void> {
   device.screen = group === undefined ? null : await read(device, group);
   if (group === undefined || device.screen?.phase.kind !== 'open') return;
   device.owner.key ??= personKeyOf(device.screen.phase);
+  for (const { bytes, message } of club.pictures) {
+    if (device.loaded.has(message)) continue;
+    const held = await app.ask('readFilePart', { group, message, at: 0, length: bytes.length });
+    if (held !== null && Buffer.from(bytes).equals(held)) device.loaded.add(message);
+  }
   for (const {
     content: { text },
     id: message,
