@@ -2,7 +2,7 @@
  * A cluster of headless peers on loopback, each with a port and a data folder under one temporary root that `close`
  * removes. Peers can be killed and restarted; `describe` returns their latest output for failure messages.
  */
-import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type FinalEvent, PeerProcess, PEER_TIMEOUT_MS, type StatusEvent } from './peer-process.ts';
@@ -71,6 +71,15 @@ export class Cluster {
   /** Data folder of a peer. */
   dataOf(id: number): string {
     return join(this.home, `peer-${id}`);
+  }
+
+  /** Whether a database of any peer holds these words. */
+  isOnDisk(words: string): boolean {
+    return [...this.peers.keys()].some((id) =>
+      readdirSync(this.dataOf(id))
+        .filter((name) => /\.(?:db|db-wal|journal)$/.test(name))
+        .some((name) => readFileSync(join(this.dataOf(id), name)).includes(words)),
+    );
   }
 
   portOf(id: number): number {

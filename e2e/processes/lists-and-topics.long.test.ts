@@ -1,6 +1,4 @@
 /** Lists and topics on real peers, through the JSON interface. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
 import type { PeerProcess } from './peer-process.ts';
@@ -69,19 +67,11 @@ test('only authorised members change a list, and deleting it erases its options 
   await says(3, { cmd: 'send', text: 'All are here again' });
   for (const each of cluster.running())
     expect(await each.ask({ cmd: 'result', message })).toMatchObject(result);
-  expect(isOnDisk('Zeppelin')).toBe(true);
+  expect(cluster.isOnDisk('Zeppelin')).toBe(true);
   await says(2, { cmd: 'delete', message });
-  await peer(1).until('the option is gone', () => !isOnDisk('Zeppelin'));
+  await peer(1).until('the option is gone', () => !cluster.isOnDisk('Zeppelin'));
   expect(await refusal(1, { cmd: 'result', message })).toBe('that message is no list');
 });
-
-function isOnDisk(words: string): boolean {
-  return [1, 2, 3].some((id) =>
-    readdirSync(cluster.dataOf(id))
-      .filter((name) => /\.(?:db|db-wal|journal)$/.test(name))
-      .some((name) => readFileSync(join(cluster.dataOf(id), name)).includes(words)),
-  );
-}
 
 test('two members who open the same topic at once get one, and only authorised members change it', async () => {
   const said = await Promise.all([

@@ -25,6 +25,7 @@ import {
   removes,
   says,
   story,
+  tellsOfSeat,
 } from './testing/log-builder.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -109,6 +110,7 @@ test('of several removals of one member, only the first valid one gets a row', (
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(3)).toMatchObject([
+    { kind: 'appointment' },
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
 });
@@ -130,6 +132,26 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
   ]);
 });
 
+test('only an appointment that makes a new admin gets a row, and only a voter’s seat notice', () => {
+  const log = story(
+    [1],
+    lets(1, 1, 2),
+    lets(2, 1, 3),
+    appoints(3, 3, 2),
+    appoints(4, 1, 2),
+    appoints(5, 1, 2),
+    dismisses(6, 1, 2),
+    tellsOfSeat(7, 2, 3),
+    tellsOfSeat(8, 1, 3),
+  );
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).slice(3)).toMatchObject([
+    { kind: 'appointment', who: ben, id: idOf(4) },
+    { kind: 'seat-notice', who: clara, id: idOf(8) },
+  ]);
+});
+
 test('a hiding counts only if its author is an admin at that seq', () => {
   const log = story(
     [1],
@@ -145,7 +167,7 @@ test('a hiding counts only if its author is an admin at that seq', () => {
   const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   const { updates } = foldEntries(EMPTY_FOLD_STATE, log, () => true, roster.verdictsFrom(1));
-  expect(updates.slice(3)).toMatchObject([
+  expect(updates.slice(4)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);

@@ -3,6 +3,7 @@ import type { List } from '../record/list.ts';
 import {
   waitingListOf,
   listAfter,
+  owedSeatNotices,
   type ListEvent,
   seatedIn,
   type SeatEvent,
@@ -29,6 +30,7 @@ function stepsOf(story: string): readonly ListEvent[] {
   return story.split(', ').map((words): ListEvent => {
     const [, author = '', sign = '', number = ''] = /^(\w+)\s?([-+*]|.+)(\d*)$/.exec(words) ?? [];
     const option = Number(number);
+    if (sign === 'is told') return { kind: 'seat-notice', message, who: author };
     if (sign === 'goes') return { kind: 'member-left', author };
     if (sign.startsWith('closes'))
       return { kind: 'closing', author, message, asAdmin: sign.endsWith('as admin') };
@@ -137,4 +139,18 @@ test.each<[string, List, string, string, string, SeatEvent | null]>([
   const before = listAfter(list, 'ann', stepsOf(earlier));
   const now = listAfter(before, 'ann', stepsOf(later));
   expect(listNotificationFor(self, 'ann', { before, now })).toEqual(turn);
+});
+
+test.each([
+  ['ben+1, cleo+1', []],
+  ['ben+1, ben-1, cleo+1', []],
+  ['ben+1, cleo+1, dan+1, ben-1', ['cleo']],
+  ['ben+1, cleo+1, ben+2', ['cleo']],
+  ['ben+1, cleo+1, ben goes', ['cleo']],
+  ['ben+1, cleo+1, dan+1, ben-1, cleo-1', ['dan']],
+  ['ben+1, cleo+1, ann closes, ben-1', []],
+  ['ben+1, cleo+1, ben-1, cleo is told', []],
+  ['ben+1, cleo+1, cleo is told, ben-1', ['cleo']],
+])('after “%s” a seat notice is owed to %j', (story, owed) => {
+  expect(owedSeatNotices(listOf([1, 0], true), 'ann', stepsOf(story))).toEqual(owed);
 });

@@ -65,6 +65,18 @@ test('a user creates a list in a topic, picks an option, and finds the result in
       '    3. Bike (free)',
       '    Closed',
     ]);
+    const [event] = (await type('/event Regatta =2 | 2027-03-27 18:00 | Pier', /Regatta/)).split(
+      ' ',
+    );
+    await type(
+      `/move-event ${event} 2027-03-28 | Quay`,
+      /scheduled #\d+ for Sun,? 28 Mar 2027 · Quay/,
+    );
+    await type(`/cancel-event ${event}`, /closed/);
+    await type(`/result ${event}`, /Cancelled/);
+    expect(printed.slice(0, 3).join('\n')).toMatch(
+      /^-- Regatta\n.*28 Mar 2027 · Quay\n +1. Going \(0 of 2 seats\)$/,
+    );
     await type('/rename-topic Lake', /renamed/);
     await type('/close-topic', /closed the topic Lake/);
     expect(await type('Too late', /^!!|Too late/)).toBe('!! that topic is closed [BAD_COMMAND]');

@@ -14,8 +14,8 @@ import { freesAllSeats, type ListIndex } from './list-index.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-/** A seat that was freed longer ago is no news. This also bounds the work at each start. */
-const NEWS_MS = 14 * DAY_MS;
+/** A start checks only the lists that have changed this recently, which bounds its work. */
+const RECHECK_MS = 14 * DAY_MS;
 /** The pause between two checks, each of which reads a whole list. */
 const PAUSE_MS = 1_000;
 
@@ -39,14 +39,14 @@ export class SeatNotices implements MessageListener {
     this.#deps = deps;
   }
 
-  apply({ author, body, sentAt }: Message, { stage }: MessageArrival): void {
+  apply({ author, body, sentAt }: Message, { isReplay, stage }: MessageArrival): void {
     if (stage !== 'final' || !(recordTypeOf(body) === LIST_PICK || freesAllSeats(body))) return;
     const payload = payloadOf(body);
     const who = this.#deps.group.personOf(payload.kind === 'removal' ? payload.who : author);
     const lists = this.#listsOf.get(who) ?? new Set<MessageId>();
     if (payload.kind === 'pick' && !lists.has(payload.message))
       this.#listsOf.set(who, lists.add(payload.message));
-    else if (sentAt > wallNow() - NEWS_MS)
+    else if (!isReplay || sentAt > wallNow() - RECHECK_MS)
       for (const list of payload.kind === 'pick' ? [payload.message] : lists)
         this.#unchecked.add(list);
   }

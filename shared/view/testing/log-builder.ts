@@ -10,6 +10,7 @@ import {
 import type { Entry, Message } from '../../protocol/types.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { encodeEdit, encodeHiding, encodeReaction, encodeText } from '../../record/contents.ts';
+import { encodeSeatNotice } from '../../record/list.ts';
 import { encodeRelayChoice } from '../../record/mailbox.ts';
 import { encodeAdmission, encodeAppointment, encodeKey } from '../../record/membership.ts';
 import {
@@ -22,9 +23,10 @@ import {
   MAILBOX,
   MEMBER_NAME,
   REACTION,
-  TEXT_WITH_REFERENCES,
   REMOVAL,
+  SEAT_NOTICE,
   TEXT,
+  TEXT_WITH_REFERENCES,
 } from '../../record/record-types.ts';
 import { encodeDeletion, encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../../record/record.ts';
 
@@ -95,6 +97,10 @@ export function appoints(n: number, author: number, who: number): Message {
 
 export function dismisses(n: number, author: number, who: number): Message {
   return record(n, author, APPOINTMENT, encodeAppointment({ who: keyOf(who), isAdmin: false }));
+}
+
+export function tellsOfSeat(n: number, author: number, who: number): Message {
+  return record(n, author, SEAT_NOTICE, encodeSeatNotice({ message: idOf(0), who: keyOf(who) }));
 }
 
 function record(n: number, author: number, type: number, content: Uint8Array): Message {
