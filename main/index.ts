@@ -350,7 +350,8 @@ function openGroups(
   };
   const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
   const { openPeerHandle } = suspendable;
-  const site = (): string | null => settingsStore.settings().site ?? builtSite;
+  const site = (clubSite: string | null): string | null =>
+    settingsStore.settings().site ?? clubSite ?? builtSite;
   const { drafts, manager, user } = assembleGroups({
     openPeerHandle,
     settingsStore,
@@ -379,16 +380,16 @@ function openGroups(
     settingsStore,
     discovery,
     version: app.getVersion(),
-    capabilities: {
+    capabilities: () => ({
       ...DESKTOP_CAPABILITIES,
       hasFileServers:
         mailServerProvider !== null && mailServerProvider.fileServers.candidates.length > 0,
-    },
+    }),
     prefill: prefillFrom(line),
     update: () => updates.available,
     region: systemRegion(),
     accountName,
-    download: () => site() ?? releases,
+    download: () => site(null) ?? releases,
     isTile: line.tile !== null,
     send: window.emit,
   });

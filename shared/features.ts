@@ -4,7 +4,7 @@
  */
 import { type Features, isCurrentMember, type MemberDevice, type MemberPerson } from './model.ts';
 
-/** Bit numbers, 0 to 29, by feature name. Bits 13 and 15 are free: no version has used them. */
+/** Bit numbers, 0 to 27, by feature name. Bits 13 and 15 are free: no version has used them. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
@@ -54,6 +54,14 @@ export const FEATURES_OF_MAIL_APPS = [
   ...(['files', 'linkPreviews', 'hidings', 'lists', 'topics', 'mailbox'] as const),
   ...(['devices', 'notes', 'direct', 'spoilers', 'groupInfo'] as const),
 ].reduce<Features>((all, name) => all | (1 << FEATURE[name]), 0);
+
+/** Bits that travel with the features, and say what a device can't do because of where it runs. */
+export const LIMITATION = {
+  /** A page that reaches only the peer that serves it, and no relay. */
+  noRelays: 28,
+  /** A headless peer that serves the page. It runs one group, and so can join no direct chat. */
+  oneGroup: 29,
+} as const;
 
 /** A bit in the HELLO that is not a feature: it marks the sender as a learner (a non-voting member). */
 const IS_LEARNER = 30;

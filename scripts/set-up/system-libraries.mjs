@@ -78,13 +78,14 @@ export function missingDesktop() {
   ]);
 }
 
-/** What the long tests need for their simulated routers, and Firefox. */
+/** What the long tests need for their simulated routers, an HTTPS proxy, and Firefox. */
 function missingInternet() {
   // Ubuntu has Firefox only as a snap.
   const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
   return missingOf([
     [findInPath('ip'), 'iproute2'],
     [findInPath('nft'), 'nftables'],
+    [findInPath('caddy'), 'caddy'],
     [!isDebian || findInPath('firefox-esr'), 'firefox-esr'],
   ]);
 }
@@ -157,6 +158,11 @@ export async function installSystemPackages(reason, wanted) {
       await apt(['update']);
       const names = unique(await Promise.all(wanted.map(availableName)));
       await apt(['install', '-y', '--no-install-recommends', ...names]);
+      // Debian starts Caddy as a service on port 80. The tests run their own.
+      if (names.includes('caddy') && findInPath('systemctl')) {
+        await capture('systemctl', ['disable', 'caddy']);
+        await capture('systemctl', ['stop', 'caddy']);
+      }
     }),
   );
 }

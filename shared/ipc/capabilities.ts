@@ -32,6 +32,8 @@ export interface Capabilities {
   readonly notifies: boolean;
   /** Voice messages. Browsers give no microphone to a page on plain http. */
   readonly records: boolean;
+  /** The relays that it can reach. A page that a peer serves reaches only that peer, which has a relay if it is a club server. */
+  readonly relays: 'any' | 'club' | 'none';
   /** The host has default file servers that `chooseFileServers` can probe. */
   readonly hasFileServers: boolean;
 }
@@ -50,6 +52,7 @@ export const DESKTOP_CAPABILITIES: Capabilities = {
   setsSpellingAndZoom: true,
   notifies: true,
   records: true,
+  relays: 'any',
   hasFileServers: false,
 };
 
@@ -68,5 +71,6 @@ export const BROWSER_CAPABILITIES: Capabilities = {
   setsSpellingAndZoom: false,
   notifies: false,
   records: true,
+  relays: 'any',
   hasFileServers: false,
 };

@@ -243,6 +243,8 @@ export interface AppView {
   readonly listingVersion?: number;
   /** The page from which this app can be downloaded; absent if this build has none. */
   readonly download?: string;
+  /** The relays of the club servers that the user's groups use; absent if there are none. */
+  readonly clubRelays?: readonly string[];
 }
 
 /** How a person appears in the group where a direct chat began. */

@@ -28,3 +28,10 @@ export function canPostMail(status: PeerStatus): boolean {
   const { mailbox } = status;
   return mailbox !== undefined && hasUsableRelay(mailbox) && hasMailRecipients(status);
 }
+
+/** The relays that this peer uses, without those that have been replaced. */
+export function relayUrlsOf(
+  status: Pick<PeerStatus, 'mailbox'> | null | undefined,
+): readonly string[] {
+  return (status?.mailbox?.relays ?? []).flatMap(({ isReplaced, url }) => (isReplaced ? [] : url));
+}

@@ -3,6 +3,7 @@
  * origin. Storing there takes its *pass*, a bearer secret. The pass is part of the relay's URL, so it reaches whoever learns a group's
  * relays, from an invite link or from the log, and apps of every version present it.
  */
+import { parseSite } from '../invites/site.ts';
 
 export const PASS_BYTES = 16;
 /** The pass follows, in hex. */
@@ -35,4 +36,19 @@ export function clubServersIn(relays: readonly string[]): readonly ClubServer[] 
     const [, rest, pass] = RELAY_URL.exec(url) ?? [];
     return pass === undefined ? [] : { origin: `http${rest}`, pass };
   });
+}
+
+/** Whether there are relays, and all are club servers. */
+export function areClubRelays(relays: readonly string[]): boolean {
+  return relays.length > 0 && relays.every((url) => RELAY_URL.test(url));
+}
+
+/** The site to which a group with these relays invites: its first club server, unless that is on plain HTTP. */
+export function clubSiteOf(relays: readonly string[]): string | null {
+  return parseSite(clubServersIn(relays)[0]?.origin ?? '');
+}
+
+/** A relay's URL for a log or the screen. */
+export function withoutPass(url: string): string {
+  return url.replace(RELAY_URL, 'ws$1');
 }

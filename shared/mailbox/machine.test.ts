@@ -1,5 +1,6 @@
 /** Rules of the state machine that the mail simulation does not reach: budgets, windows, pacing, and connected peers. */
 import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
+import { relayUrlOf } from './club-server.ts';
 import { shortKeyOf } from '../short-key.ts';
 import { DAY_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
@@ -123,6 +124,15 @@ function afterReplacement() {
   one.post();
   return one;
 }
+
+test('one copy leaves a text for a device if the group’s only relay is a club server', () => {
+  const { machine, post, report, write } = adaWith();
+  const relays = [relayUrlOf({ origin: 'https://club.example', pass: 'a'.repeat(32) })];
+  machine.onGroup({ ...machine.group, relays });
+  write();
+  post(relays);
+  expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+});
 
 test('a text is left for a device that may lack a choice only once both lists have it', () => {
   const { report, hear, machine, plan, post } = afterReplacement();

@@ -6,6 +6,7 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
 import { shortKeyOf } from '../short-key.ts';
+import { areClubRelays } from './club-server.ts';
 import { isOnRelay, LIFETIME_MS } from './deposits.ts';
 import { relayListsOf } from './overlap.ts';
 import {
@@ -349,12 +350,14 @@ export class PostingNeeds {
     return this.#byId.get(id)?.some(({ sentAt }) => this.#wall - sentAt >= LIFETIME_MS) === true;
   }
 
-  /** The absent devices that can fetch a record from two relays, whichever list they read. */
+  /** The absent devices that can fetch a record from two relays, or from a club server, whichever list they read. */
   leftFor(id: MessageId): readonly PeerKey[] {
     const deposits = this.#byId.get(id) ?? [];
+    const copiesNeeded = (relays: readonly string[]): number =>
+      relays.length === 1 && areClubRelays(relays) ? 1 : COPIES;
     const keys = new Set(this.#group.absent.map(({ member }) => member.key));
-    for (const { device, fetchableDeposits } of this.#absent)
-      if (this.#addressesOf(deposits, fetchableDeposits).length < COPIES)
+    for (const { device, fetchableDeposits, relays } of this.#absent)
+      if (this.#addressesOf(deposits, fetchableDeposits).length < copiesNeeded(relays))
         keys.delete(device.member.key);
     return [...keys];
   }

@@ -41,8 +41,10 @@ export interface PageInfo {
   readonly fileServers: readonly string[];
   /** The URL of the push forwarder: a setting of the site's build. Without one, only computers can send push notifications to phones. */
   readonly forwarder: string | null;
-  /** The site that this page is part of, for invite links; null if a member serves it. */
+  /** The site that this page is part of, for invite links; null if a member that is no club server serves it. */
   readonly site: string | null;
+  /** If a club server serves the page: a hash that names the group of which it is a member. */
+  readonly clubServer: string | null;
 }
 
 /** A message's file. `address` is its URL in the renderer (file-url.ts), and asks for a picture, a video or a sound. */

@@ -178,7 +178,7 @@ export class App {
     return new WindowController({
       ...this.#groups,
       settingsStore: this.#settingsStore,
-      capabilities,
+      capabilities: () => capabilities,
       discovery: {
         view: () => NOBODY_NEARBY,
         advertiseNearby: nothing,

@@ -22,8 +22,8 @@ export interface DeviceServiceDeps {
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */
   readonly defaultName: string;
-  /** The URL of the website that serves the browser peer; null if there is none. In a browser, the site that it was loaded from. */
-  readonly site: () => string | null;
+  /** The URL of the website that serves the browser peer; null if there is none. Without a `clubSite`, a browser names the site that it was loaded from. */
+  readonly site: (clubSite: string | null) => string | null;
   /** The interface that new peers listen on; all if left out. */
   readonly host?: string;
   /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */

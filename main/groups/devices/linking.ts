@@ -23,6 +23,7 @@ import { makeOffers } from './group-offers.ts';
 import { type DeviceContext, joinObstacleFor, type SyncedGroup } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
+import { pairingSiteOf } from './pairing-media.ts';
 import { PairingResponder, parsePairingOrDeviceLinks } from './pairing-responder.ts';
 import type { Pairing } from './pairing.ts';
 import * as v from 'valibot';
@@ -37,7 +38,7 @@ export function createLocalDevice(
   { kind, site }: Pick<DeviceServiceDeps, 'kind' | 'site'>,
   name: string,
 ): LocalDevice {
-  const isOnSite = kind !== 'computer' && site() !== null;
+  const isOnSite = kind !== 'computer' && site(null) !== null;
   const { id, secret } = createDeviceKey();
   return { secret, self: { id, name, kind, ...(isOnSite && { isOnSite }) } };
 }
@@ -200,7 +201,7 @@ export class Linking {
 
   async #prefixFor(medium: PairingMedium): Promise<Result<string, PeerError>> {
     const { servePage } = this.#deps;
-    const site = this.#deps.site();
+    const site = pairingSiteOf(this.#deps);
     if (medium === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (medium !== 'wifi' || servePage === undefined) return ok('');
     if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);

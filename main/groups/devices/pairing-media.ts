@@ -3,18 +3,36 @@
  * website can join only groups that have a mailbox.
  */
 import type { PairingMedium } from '../../../shared/ipc/devices.ts';
+import { relayUrlsOf, usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { clubSiteOf } from '../../../shared/mailbox/club-server.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 
 export function pairingMediaOf(deps: DeviceServiceDeps): readonly PairingMedium[] {
-  const { kind, manager, servePage, site } = deps;
+  const { kind, manager, servePage } = deps;
   const open = manager
     .list()
     .filter((session) => session.phase.kind === 'open' && !session.hasMembershipEnded);
   const withMailbox = open.filter(({ lastStatus }) => lastStatus?.mailbox?.state === 'on');
-  const onSite: PairingMedium[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
+  const onSite: PairingMedium[] =
+    pairingSiteOf(deps) !== null && withMailbox.length > 0 ? ['site'] : [];
   if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
   const inWifi: PairingMedium[] = servePage === undefined ? [] : ['wifi'];
   const forPhone =
     withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
   return [...forPhone, 'computer'];
+}
+
+/**
+ * The site at which a new phone opens its pairing link. That page gets all of the user's groups, so it is a club server only if every group
+ * with a mailbox uses that one.
+ */
+export function pairingSiteOf({
+  manager,
+  site,
+}: Pick<DeviceServiceDeps, 'manager' | 'site'>): string | null {
+  const [first = null, ...others] = manager
+    .list()
+    .filter((session) => usesMailbox(session.lastStatus) && !session.hasMembershipEnded)
+    .map(({ lastStatus }) => clubSiteOf(relayUrlsOf(lastStatus)));
+  return site(others.every((other) => other === first) ? first : null);
 }

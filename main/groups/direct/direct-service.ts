@@ -53,7 +53,7 @@ export interface DirectServiceDeps {
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly windows: Pick<OpenWindows, 'isShown' | 'replace' | 'show'>;
   readonly notifier: Pick<Notifier, 'onChatInvitation'>;
-  readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
+  readonly capabilities: Pick<Capabilities, 'listens' | 'relays' | 'retention'>;
   /** The page server for phones; null in a browser. */
   readonly pages: {
     readonly isServing: (ref: GroupRef) => boolean;

@@ -15,8 +15,8 @@ interface FileServers extends Omit<FileServerOptions, 'choose'> {
 }
 
 export interface MailServerProviderOptions {
-  /** Best first. */
-  readonly candidates: readonly string[];
+  /** Best first. A function if they can change. */
+  readonly candidates: readonly string[] | (() => readonly string[]);
   /** URLs from this computer's own options, which are exempt from the SSRF guard. */
   readonly allowed: readonly string[] | RegExp;
   readonly logger: Logger;
@@ -28,11 +28,11 @@ export interface MailServerProviderOptions {
 export class MailServerProvider implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
   readonly fileServers: FileServers;
-  readonly #candidates: readonly string[];
+  readonly #candidates: () => readonly string[];
   #pool: Relays | null = null;
 
   constructor({ candidates, fileServers, ...poolOptions }: MailServerProviderOptions) {
-    this.#candidates = candidates;
+    this.#candidates = typeof candidates === 'function' ? candidates : () => candidates;
     this.fileServers = fileServers ?? { allowed: [], candidates: [] };
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../peer/mailbox/nostr/pool.ts');
@@ -46,8 +46,12 @@ export class MailServerProvider implements MailboxOptions {
     this.#pool?.recheck();
   }
 
+  get hasCandidates(): boolean {
+    return this.#candidates().length > 0;
+  }
+
   isCandidate(url: string): boolean {
-    return findRelay(this.#candidates, url) !== undefined;
+    return findRelay(this.#candidates(), url) !== undefined;
   }
 
   async probe(url: string): Promise<ServerProbe> {
@@ -56,13 +60,14 @@ export class MailServerProvider implements MailboxOptions {
 
   /** Up to five candidates that pass a probe. */
   findRelays(except: readonly string[]): Promise<readonly string[]> {
-    const candidates = this.#candidates.filter((url) => findRelay(except, url) === undefined);
+    const candidates = this.#candidates().filter((url) => findRelay(except, url) === undefined);
     return chooseWorkingServers(this, candidates);
   }
 
-  async probeFileServer(url: string): Promise<ServerProbe> {
+  /** `relays` are the group's, which may hold the server's pass. */
+  async probeFileServer(url: string, relays: readonly string[] = []): Promise<ServerProbe> {
     const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
-    return probeFileServer(url, this.fileServers.allowed);
+    return probeFileServer(url, this.fileServers.allowed, relays);
   }
 
   findFileServers(): Promise<readonly string[]> {

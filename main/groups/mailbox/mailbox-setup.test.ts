@@ -1,4 +1,5 @@
 import { t } from '../../../shared/i18n/texts.ts';
+import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { SILENT } from '../../peer/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
@@ -90,6 +91,13 @@ test('neither customUrls relays nor a later change of relays probes a file serve
   await report({ x: 'ok' });
   await mailbox.chooseRelays({ customUrls: null });
   expect(probed).toEqual('xabcde'.split('').map(url));
+});
+
+test('a club server becomes the file server too, and no default server is probed', async () => {
+  const { chosenServers, mailbox, probed } = setUp();
+  const customUrls = relayUrlOf({ origin: server('club'), pass: 'a'.repeat(32) });
+  await mailbox.chooseRelays({ customUrls });
+  expect([probed, chosenServers]).toEqual([[customUrls], [[server('club')]]]);
 });
 
 test('a refused choice of file servers names its cause', async () => {

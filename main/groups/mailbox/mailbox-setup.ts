@@ -1,5 +1,8 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { FILE_SERVERS_MAX } from '../../../shared/record/file-servers.ts';
+import { areClubRelays, clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
@@ -10,6 +13,7 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
 import { runCommand } from '../peer-handle/run-command.ts';
@@ -59,6 +63,7 @@ export class MailboxSetup {
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#setRelays(relays.value);
+    if (chosen.ok && areClubRelays(relays.value)) return this.#useClubFileServers(relays.value);
     if (chosen.ok && search !== null) void this.#adoptFileServers(search);
     return chosen;
   }
@@ -75,13 +80,15 @@ export class MailboxSetup {
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
     if (this.#mailboxStatus === undefined) return notReady(t.fileServerErrors.needsMailbox);
+    const relays = relayUrlsOf(this.#context.peerHandle?.status());
+    if (customUrls === null && areClubRelays(relays)) return this.#useClubFileServers(relays);
     if (customUrls === null && provider.fileServers.candidates.length === 0)
       return notReady(t.fileServerErrors.noCandidates);
     const servers =
       customUrls === null
         ? ok(await provider.findFileServers())
         : await probeCustomServers(customUrls, FILE_SERVER_RULES, (url) =>
-            provider.probeFileServer(url),
+            provider.probeFileServer(url, relays),
           );
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
@@ -115,10 +122,24 @@ export class MailboxSetup {
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
+    if (status.mailbox.state === 'on') this.#storeClubRelays(relayUrlsOf(status));
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#context.updateSettingsLater({ isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseServers(status))
       void this.#replaceFailing(chosenRelaysOf(status));
+  }
+
+  /** They stay stored while the mailbox is off, because a club server's page needs the pass to switch it on again. */
+  #storeClubRelays(relays: readonly string[]): void {
+    const clubRelays = relays.filter((url) => areClubRelays([url]));
+    if (!isDeepEqual(clubRelays, this.#context.groupSettings?.clubRelays ?? []))
+      this.#context.updateSettingsNow({ clubRelays });
+  }
+
+  /** A club server is its groups' file server too. */
+  #useClubFileServers(relays: readonly string[]): Promise<Result<null, PeerError>> {
+    const origins = clubServersIn(relays).map(({ origin }) => origin);
+    return this.#setFileServers(origins.slice(0, FILE_SERVERS_MAX));
   }
 
   /**
@@ -149,7 +170,7 @@ export class MailboxSetup {
     const before = relays.map(({ url }) => url);
     const replacements = (await provider.findRelays(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
-    const current = chosenRelaysOf(this.#context.peerHandle?.status()).map(({ url }) => url);
+    const current = relayUrlsOf(this.#context.peerHandle?.status());
     if (replacements.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, replacements.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...replacements].slice(

@@ -1,5 +1,7 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { clubSiteOf } from '../../../shared/mailbox/club-server.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
@@ -11,8 +13,8 @@ import { runCommand } from '../peer-handle/run-command.ts';
 
 export interface GroupInvitesDeps {
   readonly peerHandle: PeerHandle;
-  /** The URL of the site, which the user may change; null if there is none. */
-  readonly site: () => string | null;
+  /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
+  readonly site: (clubSite: string | null) => string | null;
 }
 
 export class GroupInvites {
@@ -45,7 +47,7 @@ export class GroupInvites {
 
   /** Points the link at the site, so that it also works for people without Lockstep. */
   #withSiteLink(invite: InviteView): InviteView {
-    const site = this.#deps.site();
+    const site = this.#deps.site(clubSiteOf(relayUrlsOf(this.#deps.peerHandle.status())));
     if (site === null || invite.link === null) return invite;
     return { ...invite, link: invitationPageUrl(site, invite.link) };
   }

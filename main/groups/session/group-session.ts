@@ -43,8 +43,8 @@ export interface GroupSessionDeps extends SessionContextDeps {
   readonly openPeerHandle: PeerHandleOpener;
   readonly views: Pick<ViewClient, 'open'>;
   readonly logger: Logger;
-  /** The URL of the site, which the user may change; null if there is none. */
-  readonly site: () => string | null;
+  /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
+  readonly site: (clubSite: string | null) => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly mailServerProvider?: MailboxSetupDeps['provider'];

@@ -143,6 +143,8 @@ export const groupSchema = v.object({
   ),
   /** The mailbox has been on, or the user has declined its offer. */
   isMailboxDecided: v.optional(v.boolean()),
+  /** Those of the group's relays that are club servers. */
+  clubRelays: v.optional(v.array(v.string())),
   /** When this app last tried to replace failing relays, milliseconds since 1970. */
   relaysCheckedAt: v.optional(number),
   /** For a direct chat: the colours that its two people have in the group where it began. */

@@ -27,6 +27,7 @@ import { MessageListings } from '../overview/message-listings.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import { EventBatcher } from './event-batcher.ts';
+import { knownClubRelays } from '../mailbox/club-relays.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 import type { WindowListener } from '../user/windows.ts';
 
@@ -38,7 +39,7 @@ export interface WindowControllerDeps extends StartScreenDeps {
   /** The locale of the system's regional settings. */
   readonly region: string;
   /** Defaults to the desktop app's capabilities. */
-  readonly capabilities?: Capabilities;
+  readonly capabilities?: () => Capabilities;
   /** See `AppView.download`. */
   readonly download?: () => string | null;
   /** See `AppView.isTile`. */
@@ -123,6 +124,7 @@ export class WindowController
   view(): AppView {
     const { settingsStore, manager, discovery } = this.#deps;
     const download = this.#deps.download?.() ?? null;
+    const clubRelays = knownClubRelays(settingsStore);
     const damage = settingsStore.damage.warnings.map(warningText);
     return {
       groups: manager
@@ -132,7 +134,7 @@ export class WindowController
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: settingsStore.settings(),
       region: this.#deps.region,
-      capabilities: this.#deps.capabilities ?? DESKTOP_CAPABILITIES,
+      capabilities: this.#deps.capabilities?.() ?? DESKTOP_CAPABILITIES,
       ...(this.#deps.isTile === true && { isTile: true }),
       start: this.startScreen.view,
       nearby: discovery.view(),
@@ -141,6 +143,7 @@ export class WindowController
       update: this.#deps.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),
+      ...(clubRelays.length > 0 && { clubRelays }),
     };
   }
 

@@ -28,9 +28,9 @@ export function DirectChatButton(props: {
   );
   // The renderer cannot tell whether this computer serves a browser member's page. Assume so; the `openDirectChat` request checks it.
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
-  if (status.direct !== undefined || obstacle === 'gone') return null;
+  if (status.direct !== undefined || obstacle === 'gone' || obstacle === 'server') return null;
   // This browser cannot start a direct chat. A chat that the other person has started is in the group list.
-  if ((obstacle === 'keeps-nothing' || obstacle === 'needs-mailbox') && !isBlocked)
+  if (obstacle !== null && obstacle !== 'too-old' && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
   const isTooOld = obstacle === 'too-old' && !isBlocked;
 

@@ -15,6 +15,7 @@ import { invitationWith, isLanOnlyLink, isMailLink, seedsIn } from '../../text/i
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ClubServerChoices } from '../mailbox/club-server-choices.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { FullGroupHint } from './full-group-hint.tsx';
@@ -37,7 +38,8 @@ export function InviteDialog(props: {
   readonly onClose: () => void;
 }) {
   const { self } = props.phase;
-  const { choose, reach, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
+  const { choose, reach, hasMailbox, isAsked, isBusy, mailbox, offersClubServers, problem } =
+    useInviteLocation(self);
   const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
   const invitation = <Invitation reach={reach} self={self} onHere={() => void choose('here')} />;
   // Until the user has said where the invitees are, a loopback-only listener can invite only peers on this computer.
@@ -46,12 +48,15 @@ export function InviteDialog(props: {
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <FullGroupHint />
-      <LocationQuestion
-        answer={reach}
-        isBusy={isBusy}
-        hasMailbox={hasMailbox}
-        onAnswer={(where) => void choose(where)}
-      />
+      {isAsked && (
+        <LocationQuestion
+          answer={reach}
+          isBusy={isBusy}
+          hasMailbox={hasMailbox}
+          onAnswer={(where) => void choose(where)}
+        />
+      )}
+      {offersClubServers && <ClubServerChoices />}
       {problem !== null && <p role="alert">{problem}</p>}
       {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}

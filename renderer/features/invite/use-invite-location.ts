@@ -6,7 +6,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { selectedGroup } from '../../store/selectors.ts';
-import { canSwitchMailboxOn } from '../mailbox/use-mailbox.ts';
+import { canSwitchMailboxOn, isOnClubServer } from '../mailbox/use-mailbox.ts';
 
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: PeerProfile) {
@@ -14,6 +14,7 @@ export function useInviteLocation(self: PeerProfile) {
   const savedReach = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
+  const isClub = useChat(isOnClubServer);
   const mailbox = useCommand();
   const [chosen, setChosen] = useState<InviteReach | null>(null);
   const { isBusy, problem, run } = useCommand();
@@ -28,8 +29,11 @@ export function useInviteLocation(self: PeerProfile) {
     return result;
   }
 
-  const reach = chosen ?? savedReach;
+  const reach = isClub ? 'elsewhere' : (chosen ?? savedReach);
   return {
+    /** A club server reaches everybody, without the DHT, so the user is not asked. */
+    isAsked: !isClub,
+    offersClubServers: switchesMailboxOn && !isBusy,
     /** Null until the user has answered. */
     reach,
     /** Choosing “Somewhere else” will switch the mailbox on, or the mailbox is already on. */

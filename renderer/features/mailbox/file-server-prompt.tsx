@@ -8,11 +8,12 @@ import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { canSwitchMailboxOn, mayChooseServers } from './use-mailbox.ts';
+import { canSwitchMailboxOn, isOnClubServer, mayChooseServers } from './use-mailbox.ts';
 import { Banner } from '../../ui/banner.tsx';
 
 function isUndecided({ app, status }: ChatState): boolean {
   if (status?.mailbox?.state !== 'on' || status.mailbox.fileServers !== undefined) return false;
+  if (isOnClubServer({ status })) return false;
   return app.capabilities.hasFileServers && mayChooseServers(status) && canSendToGroup(status);
 }
 

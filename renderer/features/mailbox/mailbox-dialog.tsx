@@ -13,8 +13,15 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
+import { ClubServerChoices } from './club-server-choices.tsx';
 import { MailboxSummary } from './mailbox-section.tsx';
-import { adminNames, explainMailbox, isMailboxAvailable, mayChooseServers } from './use-mailbox.ts';
+import {
+  adminNames,
+  explainMailbox,
+  isMailboxAvailable,
+  isOnClubServer,
+  mayChooseServers,
+} from './use-mailbox.ts';
 import './mailbox.css';
 
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
@@ -22,6 +29,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
   const explained = useChat(explainMailbox);
+  const reachesOthers = useCapabilities().relays === 'any';
   if (status === null) return null;
   const { mailbox } = status;
   const mayChoose = mayChooseServers(status) && canSendToGroup(status);
@@ -55,14 +63,15 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
         <ServerChoices
           texts={t.mailbox}
           isOn={mailbox !== undefined}
-          offersDefaults={mayProbe}
-          offersOwn={mayProbe}
+          offersDefaults={mayProbe && !isOnClubServer({ status })}
+          offersOwn={mayProbe && reachesOthers}
           choose={chooseRelays}
           switchOff={switchMailboxOff}
         />
       ) : (
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
+      {mayChoose && mayProbe && <ClubServerChoices />}
       {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
       {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
     </Dialog>
@@ -72,7 +81,8 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
 function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoose: boolean }) {
   const { fileServers = [] } = props.mailbox;
   const { chooseFileServers, switchFileServersOff } = useActions();
-  const { hasFileServers } = useCapabilities();
+  const { hasFileServers, relays } = useCapabilities();
+  const isClub = useChat(isOnClubServer);
   const title = useId();
   const isOn = fileServers.length > 0;
   return (
@@ -90,15 +100,15 @@ function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoos
           ))}
         </ul>
       )}
-      {props.mayChoose && hasFileServers && !isOn && (
+      {props.mayChoose && hasFileServers && !isOn && !isClub && (
         <p className="field-hint">{t.mailbox.files.offer}</p>
       )}
       {props.mayChoose && (
         <ServerChoices
           texts={t.mailbox.files}
           isOn={isOn}
-          offersDefaults={hasFileServers}
-          offersOwn
+          offersDefaults={isClub ? !isOn : hasFileServers}
+          offersOwn={relays === 'any'}
           choose={chooseFileServers}
           switchOff={switchFileServersOff}
         />

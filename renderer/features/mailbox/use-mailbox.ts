@@ -1,5 +1,8 @@
 /** The selected group's mailbox: its status, and the commands that change it. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
+import { relayName } from '../../../shared/mailbox/relay-text.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
@@ -18,9 +21,18 @@ export function canSwitchMailboxOn(state: ChatState): boolean {
   return isOff && isMailboxAvailable(state) && mayChooseServers(status) && canSendToGroup(status);
 }
 
+/** Whether the group's mailbox is on a club server alone. Such a group is offered no public servers. */
+export function isOnClubServer({ status }: Pick<ChatState, 'status'>): boolean {
+  return areClubRelays(relayUrlsOf(status));
+}
+
 /** What the mailbox puts on servers, or would if this app switched it on. */
 export function explainMailbox({ app, status }: ChatState): string {
   const mailbox = status?.mailbox;
+  if (isOnClubServer({ status }))
+    return t.mailbox.club.explained(relayUrlsOf(status).map(relayName).join(', '));
+  if (mailbox === undefined && app.capabilities.relays === 'club')
+    return t.mailbox.club.explained(location.host);
   const hasFiles =
     mailbox === undefined
       ? app.capabilities.hasFileServers

@@ -69,7 +69,8 @@ export function ReachHint({ invite }: { readonly invite: InviteLinkInfo }) {
  */
 export function LocalPageHint(props: { readonly link: string; readonly invite: InviteLinkInfo }) {
   const { invite, link } = props;
-  if (addressScopeOf([`${location.hostname}:80`]) !== 'network') return null;
+  const isClubPage = useChat(({ app }) => app.capabilities.relays === 'club');
+  if (isClubPage || addressScopeOf([`${location.hostname}:80`]) !== 'network') return null;
   const by = sanitizeLine(invite.inviterName);
   const isOnSite = invite.usesMailbox === true && isSiteLink(link) && isInviteLink(link);
   return (

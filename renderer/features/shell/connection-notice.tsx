@@ -15,9 +15,12 @@ const SHOWN_AFTER_MS = 3_000;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
 export function useIsServingPeerGone(): boolean {
-  const isCutOff = useChat((chat) => chat.status !== null && isDisconnectedBrowser(chat));
-  // A member's computer serves the page at `/`. The site serves it from a subfolder, and there it depends on no member's computer.
-  return isCutOff && location.pathname === '/';
+  return useChat(
+    (chat) =>
+      chat.app.capabilities.relays === 'none' &&
+      chat.status !== null &&
+      isDisconnectedBrowser(chat),
+  );
 }
 
 /** Whether this peer reaches neither a member nor a relay of the group's mailbox. */

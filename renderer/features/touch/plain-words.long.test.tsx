@@ -77,11 +77,13 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
 );
 
 test('without its host, a page promises nothing for the return of other members', async () => {
-  vi.spyOn(location, 'pathname', 'get').mockReturnValue('/');
   vi.spyOn(location, 'hostname', 'get').mockReturnValue('192.168.1.20');
   const alone = status({ established: false, leader: null, peers: [] });
   renderApp(
-    createFakeBridge({ app: appView({ capabilities }), snapshot: snapshot({ status: alone }) }),
+    createFakeBridge({
+      app: appView({ capabilities: { ...capabilities, relays: 'none' } }),
+      snapshot: snapshot({ status: alone }),
+    }),
   );
   await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
   expect(document.querySelector('.composer-line')?.textContent).toBe('');

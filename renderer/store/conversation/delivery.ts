@@ -135,7 +135,7 @@ function deliveryByMail(
     if (tracked.isStranded === true) return null;
     // This peer is reposting a message that was sent before, so its state stays `sent` instead of going back to `sending`.
     if (tracked.hasExpired === true) return SENT;
-    // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
+    // `leftFor` requires two public relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
   }
   // Only the writing device tracks delivery by mail. A final row omits that device, so assume this one only if the user has no other.

@@ -93,7 +93,7 @@ export const devices = {
       question: 'Hast du diesen Link selbst auf einem anderen Gerät erstellt?',
       warning:
         'Das ist keine Einladung. Der Link macht dieses Gerät und das andere zu einer Person: Beide können die Gruppen lesen, denen du beitrittst, und in deinem Namen schreiben. Wenn ihn dir jemand geschickt hat, sag nein.',
-      internet: 'Um das andere Gerät zu finden, nutzt Lockstep öffentliche Server aus dem Link.',
+      internet: 'Um das andere Gerät zu finden, nutzt Lockstep die Server aus dem Link.',
       yes: 'Ja, beide sind meine',
       no: 'Nein',
       waitingTitle: 'Dieses Gerät verknüpfen',

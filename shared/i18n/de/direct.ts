@@ -11,10 +11,15 @@ export const direct = {
         `Das Lockstep von ${name} ist zu alt für einen Chat zu zweit. Bitte um ein Update.`,
       'needs-mailbox': (name: string) =>
         `Du bist im Browser dabei, oder ${name}. Ein Chat zu zweit braucht dann den Briefkasten, den ein Admin dieser Gruppe einschalten kann.`,
+      'no-relays': (name: string) =>
+        `Ein Chat mit ${name} geht nicht: Jemand von euch nutzt eine Seite, die nur diese Gruppe erreicht.`,
+      server: (name: string) => `${name} ist ein Server und liest keine Chats.`,
       'keeps-nothing': (name: string) =>
         `Dieser Browser behält keine Unterhaltungen und kann deshalb keine beginnen. ${name} kann dir zuerst schreiben.`,
     },
     unavailable: {
+      'no-relays':
+        'Ein Chat zu zweit geht hier nicht: Jemand von euch nutzt eine Seite, die nur diese Gruppe erreicht.',
       'keeps-nothing': 'Auf dieser vorübergehenden Seite kannst du keinen Chat zu zweit beginnen.',
       'needs-mailbox': 'Für einen Chat zu zweit muss ein Admin den Briefkasten einschalten.',
     },

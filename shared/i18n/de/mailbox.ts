@@ -15,6 +15,13 @@ export const mailbox = {
       'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu sechs Wochen.',
     explainedWithFiles:
       'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist zwei bis sechs Wochen.',
+    club: {
+      explained: (server: string) =>
+        `Nachrichten für Abwesende warten verschlüsselt auf ${server}.`,
+      offer:
+        'Du kannst den Server einer deiner Gruppen benutzen, wenn du seinem Betreiber vertraust. Einladungen führen dann dorthin.',
+      use: (server: string) => `${server} benutzen`,
+    },
     serversSee:
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:

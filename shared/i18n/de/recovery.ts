@@ -92,7 +92,7 @@ export const recovery = {
       retires: 'Meine früheren Geräte sind verloren',
       retiresHint: 'Sie werden in allen Gruppen abgemeldet und können nichts Neues mehr lesen.',
       needsMember: 'Jede Gruppe öffnet sich, sobald eines ihrer Mitglieder online ist.',
-      internet: 'Um sie zu finden, nutzt Lockstep die öffentlichen Dienste dieser Gruppen.',
+      internet: 'Um sie zu finden, nutzt Lockstep die Dienste dieser Gruppen.',
       go: 'Meine Gruppen zurückholen',
       isIn: 'Dieses Gerät ist schon in den Gruppen dieser Datei.',
       notSaved: 'Das ließ sich auf diesem Gerät nicht speichern. Ist sein Speicher voll?',

@@ -86,7 +86,7 @@ export const devices = {
       question: 'Did you make this link yourself, on another device?',
       warning:
         'It is not an invitation. It makes this device and the other one the same person: each can read the groups that you join, and write in your name. If somebody sent it to you, say no.',
-      internet: 'To find the other device, Lockstep contacts public servers that the link names.',
+      internet: 'To find the other device, Lockstep contacts the servers that the link names.',
       yes: 'Yes, both are mine',
       no: 'No',
       waitingTitle: 'Linking this device',

@@ -11,11 +11,16 @@ export const direct = {
         `${name}’s Lockstep is too old for a chat of two. Ask for an update.`,
       'needs-mailbox': (name: string) =>
         `You or ${name} take part in a browser. A chat of two then needs the mailbox, which an admin of this group can switch on.`,
+      'no-relays': (name: string) =>
+        `You or ${name} use a page that reaches only this group, so a chat of two can’t begin.`,
+      server: (name: string) => `${name} is a server, and reads no chats.`,
       'keeps-nothing': (name: string) =>
         `This browser keeps no conversations, so it can’t begin one. ${name} can write to you first.`,
     },
     /** On a member's card, in place of the button. */
     unavailable: {
+      'no-relays':
+        'A chat of two can’t begin here: one of you uses a page that reaches only this group.',
       'keeps-nothing': 'You can’t start a chat of two on this temporary page.',
       'needs-mailbox': 'For a chat of two, an admin has to switch the mailbox on.',
     },

@@ -16,6 +16,12 @@ export const mailbox = {
       'Messages for people who are away wait sealed on volunteers’ public servers, usually for up to six weeks.',
     explainedWithFiles:
       'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for two to six weeks.',
+    club: {
+      explained: (server: string) => `Messages for people who are away wait sealed on ${server}.`,
+      offer:
+        'You can use the server of one of your groups, if you trust whoever runs it. Invitations then lead there.',
+      use: (server: string) => `Use ${server}`,
+    },
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise: 'A server may lose what it is given. That arrives when members are online together.',

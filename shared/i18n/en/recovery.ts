@@ -88,7 +88,7 @@ export const recovery = {
       retires: 'My earlier devices are lost',
       retiresHint: 'They are retired in all groups, and can read nothing new.',
       needsMember: 'Each group opens as soon as one of its members is online.',
-      internet: 'To find them, Lockstep contacts the public services that these groups use.',
+      internet: 'To find them, Lockstep contacts the services that these groups use.',
       go: 'Bring back my groups',
       isIn: 'This device is already in the groups of this file.',
       notSaved: 'This could not be saved on this device. Is its storage full?',

@@ -53,6 +53,9 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
     client.tell({ kind: 'webrtc', event }),
   );
   client.onWebRtc = (command) => webRtc.execute(command);
+  const clubServer = buildSetting('club-server');
+  const site =
+    /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
   client.tell({
     kind: 'start',
     pageInfo: {
@@ -65,7 +68,8 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
       forwarder: buildSetting('forwarder'),
       canNotify: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
-      site: /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null,
+      site: clubServer === null ? site : location.origin,
+      clubServer,
     },
   });
   addEventListener('hashchange', () => {

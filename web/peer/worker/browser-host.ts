@@ -18,9 +18,13 @@ import { ViewClient } from '../../../main/view/view-client.ts';
 import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
-import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
+import { FEATURE, LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
 import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
-import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
+import {
+  BROWSER_CAPABILITIES,
+  type Capabilities,
+  type Retention,
+} from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
@@ -34,6 +38,7 @@ import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { withMembershipBackup } from './membership-store.ts';
 import { isMetered } from './metered.ts';
+import { isServedGroup, ownClubRelays, ownServersOf } from './own-server.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
@@ -53,8 +58,6 @@ const FILE_SENDING_REQUESTS: ReadonlySet<RequestName> = new Set([
   'sendFile',
 ]);
 
-const LOOPBACK = /^(?:http|ws):\/\/(?:localhost|127\.0\.0\.1):\d+$/;
-
 const noop = (): void => undefined;
 
 /** A page can neither send nor receive mDNS. */
@@ -65,6 +68,16 @@ const NO_DISCOVERY = {
   askToJoinNearby: () => null,
   searchNearby: () => null,
 };
+
+function reachableRelaysOf({ clubServer, site }: PageInfo): Capabilities['relays'] {
+  if (clubServer !== null) return 'club';
+  return site === null ? 'none' : 'any';
+}
+
+function featuresOf({ forwarder, site }: PageInfo): number {
+  const features = forwarder === null ? OWN_FEATURES & ~(1 << FEATURE.mailPush) : OWN_FEATURES;
+  return site === null ? features | (1 << LIMITATION.noRelays) : features;
+}
 
 export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
@@ -108,11 +121,13 @@ export class BrowserHost {
       settingsStore,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
-    // A page that is served from this device, as by `npm run web`, may also use relays and file servers on it.
-    const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
+    const allowed = ownServersOf(location.origin);
     this.#mailbox = new MailServerProvider({
       allowed,
-      candidates: pageInfo.relays,
+      candidates:
+        pageInfo.clubServer === null
+          ? pageInfo.relays
+          : () => ownClubRelays(settingsStore, location.origin),
       fileServers: { allowed, candidates: pageInfo.fileServers, isMetered },
       folder: settingsStore.folder,
       logger,
@@ -138,16 +153,17 @@ export class BrowserHost {
       discovery: NO_DISCOVERY,
       region: pageInfo.language,
       prefill: pageInfo.acceptedAs === null ? {} : { name: pageInfo.acceptedAs },
-      capabilities: {
+      capabilities: () => ({
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
         records: pageInfo.canRecord,
         // Creating a group needs relays and a persistent log: others reach a browser founder only through the mailbox, and at
         // first the founder has the only copy of the log.
-        startsGroups: pageInfo.relays.length > 0 && storage.retention === 'everything',
+        startsGroups: this.#mailbox.hasCandidates && storage.retention === 'everything',
         notifies: pageInfo.canNotify,
+        relays: reachableRelaysOf(pageInfo),
         hasFileServers: this.#mailbox.fileServers.candidates.length > 0,
-      },
+      }),
       // The page offers updates itself.
       update: () => null,
       accountName: () => '',
@@ -279,12 +295,13 @@ export class BrowserHost {
   #assembleGroups(
     { databases, retention, tree }: MountedStorage,
     quota: DiskQuota,
-    { forwarder, hasWebRtc, relays, site }: PageInfo,
+    pageInfo: PageInfo,
   ): AssembledGroups & { peers: SuspendablePeers } {
+    const { clubServer, forwarder, hasWebRtc, relays, site } = pageInfo;
     const settingsStore = this.#settingsStore;
     const mailbox = this.#mailbox;
     const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
-    const mailServerProvider = relays.length > 0 ? mailbox : null;
+    const mailServerProvider = relays.length > 0 || clubServer !== null ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
@@ -292,6 +309,10 @@ export class BrowserHost {
     const peers = new SuspendablePeers(async (options, onEvent) => {
       const bootstrap = new BootstrapRecords(tree, options.data);
       await bootstrap.restore(databases.ids());
+      const isMailOnly =
+        clubServer === null
+          ? site !== null && !hasWebRtc
+          : !isServedGroup(clubServer, settingsStore, options);
       const opened = await openPeer(
         {
           ...options,
@@ -302,8 +323,8 @@ export class BrowserHost {
           pushTransport,
           // A phone hides a page before it closes it.
           mayEndAbruptly: describeBrowser(navigator.userAgent).kind !== 'phone',
-          ...(pushTransport === null && { features: OWN_FEATURES & ~(1 << FEATURE.mailPush) }),
-          ...(site !== null && !hasWebRtc && { createTransport: mailOnlyTransport }),
+          features: featuresOf(pageInfo),
+          ...(isMailOnly && { createTransport: mailOnlyTransport }),
           learner: true,
           ...(retention !== 'everything' && { takesOver: 'never' }),
           delayCatchUp: (progress) => this.#histories.hold(options.data, progress),
@@ -334,12 +355,12 @@ export class BrowserHost {
       settingsStore,
       logger,
       notifier,
-      site: () => site,
+      site: (clubSite) => (site === null ? null : (clubSite ?? site)),
       forgetInvite,
       mailServerProvider,
       pages: null,
       ...describeBrowser(navigator.userAgent),
-      capabilities: { listens: false, retention },
+      capabilities: { listens: false, relays: reachableRelaysOf(pageInfo), retention },
     });
     return { ...groups, peers };
   }

@@ -1,4 +1,4 @@
-/** The transport of a browser peer on the static site without WebRTC. A static host is not a peer, so nothing can be dialled. */
+/** The transport of a browser peer without WebRTC whose page comes from no member of its group, so nothing can be dialled. */
 import type { Transport } from '../../../main/peer/network/transport.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 

@@ -1,6 +1,9 @@
 import { startTestFileServer } from '../../../server/testing/test-file-server.ts';
+import { relayUrlOf } from '../../../../shared/mailbox/club-server.ts';
 import { BlossomClient, hashOfPart, probeFileServer, HEDGE_MS } from './blossom-client.ts';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 const PART = randomBytes(20_000);
@@ -64,3 +67,19 @@ test.each(['lies', 'floods', 'stalls'])(
     expect(bad.requests).toHaveLength(1);
   },
 );
+
+test('a file server is shown its own pass, and no other', async () => {
+  const passes = [];
+  const server = createServer(({ headers }, response) => {
+    const { tags } = JSON.parse(atob(headers.authorization.slice('Nostr '.length)));
+    passes.push(Object.fromEntries(tags).pass);
+    response.writeHead(403).end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const own = { origin: `http://127.0.0.1:${server.address().port}`, pass: 'a'.repeat(32) };
+  const other = { origin: 'https://club.example', pass: 'b'.repeat(32) };
+  for (const clubs of [[other], [other, own]])
+    await probeFileServer(own.origin, [own.origin], clubs.map(relayUrlOf));
+  expect(passes).toEqual([undefined, own.pass]);
+});

@@ -2,6 +2,7 @@
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
 import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.ts';
+import { withoutPass } from '../../../../shared/mailbox/club-server.ts';
 import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
@@ -110,7 +111,8 @@ export class RelayConnection {
   }
 
   reportWrite(fault: WriteFault | null): void {
-    if (fault !== null) this.#logger.info('relay-write-failed', { relay: this.url, ...fault });
+    if (fault !== null)
+      this.#logger.info('relay-write-failed', { relay: withoutPass(this.url), ...fault });
     this.limiter.report(fault);
     this.#onChange();
   }
@@ -155,7 +157,7 @@ export class RelayConnection {
     if (cause === 'closed') {
       if (this.#state === 'ok') this.#state = 'connecting';
     } else {
-      this.#logger.debug('relay-lost', { relay: this.url, cause });
+      this.#logger.debug('relay-lost', { relay: withoutPass(this.url), cause });
       this.#state = cause === 'forbidden' ? 'forbidden' : 'unreachable';
       this.#backOff(cause);
       this.#connect();

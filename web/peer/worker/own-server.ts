@@ -1,0 +1,43 @@
+/** What a page may use of the server that it came from. */
+import { crypto } from '#platform/crypto';
+import { knownClubRelays } from '../../../main/groups/mailbox/club-relays.ts';
+import { joinTargetOf } from '../../../main/groups/opener/join-target.ts';
+import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
+import type { PeerOptions } from '../../../main/peer/peer-options.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../../main/util/bytes.ts';
+import { clubServersIn, RELAY_PATH, relayUrlOf } from '../../../shared/mailbox/club-server.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+
+const LOOPBACK = String.raw`://(?:localhost|127\.0\.0\.1):\d+`;
+
+/**
+ * The relays and file servers that are exempt from the SSRF guard: those of the page's origin. A page that is served from this device, as by
+ * `npm run web`, may use all of its ports.
+ */
+export function ownServersOf(origin: string): RegExp {
+  const isLocal = new RegExp(`^http${LOOPBACK}$`).test(origin);
+  const rest = isLocal ? LOOPBACK : origin.replace(/^http/, '').replaceAll(/\W/g, '\\$&');
+  return new RegExp(`^(?:http|ws)${rest}(?:${RELAY_PATH}[0-9a-f]+)?$`);
+}
+
+/** The relay of the club server at `origin`, once one of the user's groups has brought its pass. */
+export function ownClubRelays(settingsStore: SettingsStore, origin: string): readonly string[] {
+  return clubServersIn(knownClubRelays(settingsStore))
+    .filter((club) => club.origin === origin)
+    .map(relayUrlOf);
+}
+
+/** Whether a peer belongs to the club server's own group: see `PageInfo.clubServer`. A handshake for any other would reveal its id. */
+export function isServedGroup(
+  clubServer: string,
+  settingsStore: SettingsStore,
+  { data, deviceLink, inviteLink }: PeerOptions,
+): boolean {
+  const stored = settingsStore.groups().find(({ ref }) => settingsStore.folderOf(ref) === data);
+  const { parsedLink } = joinTargetOf({ inviteLink: deviceLink ?? inviteLink });
+  const origin = stored ? bytesOfHex(stored.origin) : (parsedLink?.origin ?? parsedLink?.groupId);
+  if (origin === undefined) return false;
+  return (
+    hexOf(crypto.sha256(concatBytes(encodeUtf8('lockstep served group\0'), origin))) === clubServer
+  );
+}
