@@ -4,7 +4,9 @@ import { photoOf } from '../../shared/files/testing/photo.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { DevicesView } from '../../shared/ipc/devices.ts';
 import { personsOf } from '../../shared/persons.ts';
+import type { Schedule } from '../../shared/record/schedule.ts';
 import { assertNever, must } from '../../shared/util/assert.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { Action } from './events.ts';
@@ -62,6 +64,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
       return setPicture(visit, action.of);
     case 'pick':
       return pick(visit, action.option);
+    case 'move-event':
+      return moveEvent(visit);
     case 'invite':
       return invite(visit);
     case 'join':
@@ -150,7 +154,28 @@ async function found(visit: Visit): Promise<void> {
   const options = [1, 2].map((seats) => ({ label: `Car ${seats}`, seats }));
   const text = newText(visit);
   club.list = accepted(
-    await app.ask('sendList', { group, text, style: 'list', isSingle: false, options }),
+    await app.ask('sendList', {
+      group,
+      text,
+      style: 'list',
+      isSingle: false,
+      options,
+      schedule: nextSchedule(club),
+    }),
+  );
+}
+
+/** A new time, later than any run lasts. */
+function nextSchedule(club: Club): Schedule {
+  club.eventStart = Date.now() + 1_000 * DAY_MS;
+  return { isAllDay: false, start: club.eventStart, end: null, place: 'Boathouse' };
+}
+
+async function moveEvent({ app, club, device }: Visit): Promise<void> {
+  const message = must(club.list, 'the club has a list');
+  device.owner.wroteAt = Date.now();
+  accepted(
+    await app.ask('moveEvent', { group: groupOf(device), message, schedule: nextSchedule(club) }),
   );
 }
 
@@ -195,6 +220,7 @@ async function pick({ app, club, device }: Visit, option: number): Promise<void>
   const message = must(club.list, 'the club has a list');
   accepted(await app.ask('pick', { group: groupOf(device), message, option, isOn }));
   club.picks.set(seat, isOn);
+  club.waitingSince.delete(seat);
 }
 
 async function invite({ app, club, device }: Visit): Promise<void> {

@@ -3,6 +3,9 @@ import type { ChatState } from '../../renderer/store/chat-state.ts';
 import { deliveryOf } from '../../renderer/store/conversation/delivery.ts';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
 import { memberPictureOf } from '../../renderer/store/group-info.ts';
+import { authorName } from '../../renderer/store/selectors.ts';
+import type { PersonKey } from '../../shared/model.ts';
+import { seatedIn, waitingListOf } from '../../shared/view/seats.ts';
 import type { Club, Device } from './club.ts';
 import { showsRemoval, warningsOf } from './people.ts';
 import { linesOf, namesOf, rowsOf, seatsOf, statusLineOf, textsOf } from './screen.ts';
@@ -74,6 +77,7 @@ export function* checkSettled(club: Club): Violations {
       yield `agreement: ${name} shows “${lines[at]}”, ${first.name} “${first.lines[at]}”`;
     for (const warning of warningsOf(screen)) yield `healthy: ${name} warns: ${warning}`;
     yield* checkPeople(club, name, screen);
+    yield* checkEvent(club, name, screen);
     yield* checkTexts(club, device);
     yield* checkPictures(club, device, screen);
   }
@@ -93,6 +97,27 @@ function* checkPeople(club: Club, name: string, screen: ChatState): Violations {
     for (const [index, names] of seats.entries())
       if (names.includes(owner.name) !== (club.picks.get(`${owner.name} ${index + 1}`) ?? false))
         yield `seats: ${name} lacks a pick of ${owner.name}`;
+  }
+}
+
+function* checkEvent(club: Club, name: string, screen: ChatState): Violations {
+  const list = textsOf(screen).find(({ id }) => id === club.list)?.content.list;
+  if (list?.event?.start !== club.eventStart) yield `events: ${name} shows the wrong time`;
+  const notices = rowsOf(screen).flatMap(({ content }) =>
+    content.kind === 'seat-notice' ? content : [],
+  );
+  for (const option of list?.options ?? []) {
+    const seatOf = (who: PersonKey): string => `${authorName(screen.status, who)} ${option.number}`;
+    for (const who of waitingListOf(option))
+      club.waitingSince.set(seatOf(who), screen.conversation.seq);
+    for (const who of seatedIn(option)) {
+      const since = club.waitingSince.get(seatOf(who));
+      if (
+        since !== undefined &&
+        !notices.some((notice) => notice.who === who && notice.seq > since)
+      )
+        yield `events: ${name} has no line for the seat of ${seatOf(who)}`;
+    }
   }
 }
 

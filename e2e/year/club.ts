@@ -88,6 +88,10 @@ export class Club {
   list: MessageId | null = null;
   /** Whether a person has last taken or given up a seat, by `name option`. */
   readonly picks = new Map<string, boolean>();
+  /** The seq up to which a person was seen in a waiting line, by `name option`. */
+  readonly waitingSince = new Map<string, number>();
+  /** The list is an event, which was last moved to this time. */
+  eventStart = 0;
   vacancy: Vacancy | null = null;
   /** The devices whose users may be asked once to follow a fork. */
   readonly mayAskToFollow = new Set<Device>();

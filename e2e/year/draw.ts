@@ -4,7 +4,7 @@ import type { Random } from '../../shared/util/random.ts';
 import type { Club, Device } from './club.ts';
 import { type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
 import { elapsedMs } from './host/clock.ts';
-import { isVoter } from './screen.ts';
+import { isVoter, textsOf } from './screen.ts';
 
 const NAMES = [
   'Ada',
@@ -70,7 +70,13 @@ function* lastRemoval({ active }: Club): Events {
 }
 
 function everyday(club: Club, random: Random): YearEvent {
-  const on = random.pick(club.active.filter(({ screen }) => screen?.phase.kind === 'open')).name;
+  const {
+    name: on,
+    owner,
+    screen,
+  } = random.pick(club.active.filter((device) => device.screen?.phase.kind === 'open'));
+  const hasEvent = textsOf(screen).some(({ id }) => id === club.list);
+  if (owner.isAdmin && hasEvent && random.chance(0.3)) return { kind: 'move-event', on };
   const kind = random.pick(['write', 'write', 'pick', 'pick', 'send-file', 'set-picture'] as const);
   if (kind === 'set-picture') return { kind, on, of: random.chance(0.7) ? 'self' : 'group' };
   return kind === 'pick' ? { kind, on, option: random.between(1, 2) } : { kind, on };

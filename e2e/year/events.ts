@@ -5,10 +5,10 @@ export type DeviceName = `${string}.${'laptop' | 'phone'}${string}`;
 
 /** What a person does during one visit on the device `on`. `who` is a person's name. */
 export type Action = { readonly on: DeviceName } &
-  /** Starts the club, with the mailbox and a list with seats. */
+  /** Starts the club, with the mailbox and an event with seats. */
   (
     | { readonly kind: 'found' }
-    | { readonly kind: 'visit' | 'write' | 'send-file' }
+    | { readonly kind: 'visit' | 'write' | 'send-file' | 'move-event' }
     | { readonly kind: 'set-picture'; readonly of: 'self' | 'group' }
     /** Writes more than a welcome can hold. */
     | { readonly kind: 'write-much' }
