@@ -6,20 +6,18 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { statusToJson } from '../shared/status/json.ts';
-import { DAY_MS } from '../shared/util/durations.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
-import { type ControlHandlers, serveControlSocket } from './platform/control-socket.ts';
+import { controlHandlersOf } from './cli/control-handlers.ts';
+import { serveControlSocket } from './platform/control-socket.ts';
 import { limitHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrtc-runner.ts';
-import { logBatchOf } from './cli/log-batch.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
@@ -27,8 +25,6 @@ import { BufferedStdout } from './cli/output.ts';
 import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
 import { TerminalInput } from './cli/terminal/terminal-input.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
-import type { PageHost } from './platform/pages/page-host.ts';
-import type { Peer } from './peer/assembly/peer.ts';
 import { createLogger } from './platform/logger.ts';
 import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 
@@ -52,13 +48,28 @@ async function main(argv: readonly string[]): Promise<number> {
     return 0;
   }
   const options = parsed.value;
+  if (query !== 'invite' && options.inviteTerms !== undefined)
+    return rejectOption(argv, '--uses and --hours belong to: lockstep invite');
   if (query === 'status') return printResult(await runStatusCommand(options.data, options.json));
-  if (query === 'invite') return printResult(await runInviteCommand(options.data));
+  if (query === 'invite')
+    return printResult(await runInviteCommand(options.data, options.inviteTerms));
   limitHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
   const logger = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
-  const pages = await servePages(options.pages, logger);
-  if (!pages.ok) return rejectOption(argv, pages.error);
+  const print = (line: string): void => {
+    if (terminal === null) output.line(line);
+    else terminal.print(line);
+  };
+  const { serve } = options;
+  const opened =
+    serve && (await (await import('./cli/serve.ts')).openClub(options, serve, logger, print));
+  if (opened?.ok === false) return rejectOption(argv, opened.error);
+  const club = opened?.value;
+  const pages = await servePages(options.pages, logger, club?.host);
+  if (!pages.ok) {
+    await club?.host.close();
+    return rejectOption(argv, pages.error);
+  }
   process.on('uncaughtException', (error) => {
     terminal?.restore();
     createLogger({ level: 'error' }).error('bug', { why: error.stack ?? error.message });
@@ -84,7 +95,8 @@ async function main(argv: readonly string[]): Promise<number> {
   const headless = new HeadlessPeer({
     options,
     output,
-    input: terminal ?? parentInput() ?? pipeInput(),
+    // A supervisor may give a service a pipe and close it, which would end the peer.
+    input: serve && !options.json ? terminal : (terminal ?? parentInput() ?? pipeInput()),
     logger,
     services: {
       nearby,
@@ -95,38 +107,28 @@ async function main(argv: readonly string[]): Promise<number> {
           ? null
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
+      ...club?.peerOptions,
     },
+    onEvent: (event) => club?.host.onEvent(event),
     onOpened: (peer) => {
+      club?.host.onOpened(peer);
       controlSocket?.close();
       controlSocket = serveControlSocket(
         options.data,
-        controlHandlersOf(peer, pages.value),
+        controlHandlersOf(peer, pages.value, club?.host ?? null),
         logger,
       );
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
-  const print = (line: string): void => {
-    if (terminal === null) output.line(line);
-    else terminal.print(line);
-  };
   const ui = options.json
     ? new JsonInterface(output, headless, options.verify)
     : new TerminalInterface(options.quiet ? withoutConversation(print) : print, headless, terminal);
   const code = await headless.run(ui);
   (controlSocket as Server | null)?.close();
   nearby?.close();
+  await club?.host.close();
   return code;
-}
-
-function controlHandlersOf(peer: Peer, pages: PageHost | null): ControlHandlers {
-  return {
-    status: () => statusToJson(peer.status()),
-    invite: () => makeSingleUseLink(peer, pages?.url ?? null),
-    log: (from) => logBatchOf(peer, from),
-    probe: async () =>
-      (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
-  };
 }
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
@@ -139,6 +141,12 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
     return printResult(await (await import('./cli/commands/export.ts')).exportAs(others));
   if (name === 'backup')
     return printResult(await (await import('./cli/commands/backup.ts')).backUp(others));
+  if (name === 'members')
+    return printResult(await (await import('./cli/commands/members.ts')).listMembers(others));
+  if (name === 'admin' || name === 'unadmin' || name === 'remove') {
+    const { runMemberCommand } = await import('./cli/commands/members.ts');
+    return printResult(await runMemberCommand(name, others));
+  }
   return null;
 }
 
@@ -156,16 +164,6 @@ function withoutConversation(print: (line: string) => void): (line: string) => v
   return (line) => {
     if (!line.startsWith('#')) print(line);
   };
-}
-
-/**
- * A single-use invite link that is valid for a day, prefixed with the web client's URL (`page`) if there is one. Null while the peer
- * cannot create one.
- */
-async function makeSingleUseLink(peer: Peer, page: string | null): Promise<string | null> {
-  const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
-  const link = made.ok ? made.value.link : null;
-  return link === null || page === null ? link : `${page}#${link}`;
 }
 
 /** Whether a write error means that the reader has closed stdout. A pipe, a socket and a Windows pipe each use a different code. */

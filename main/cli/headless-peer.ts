@@ -42,8 +42,9 @@ export interface HeadlessPeerDeps {
   /** Null: read no input, and run until stopped. */
   readonly input: LineInput | null;
   readonly logger: Logger;
-  /** The host's optional services, passed on to the peer. */
-  readonly services?: Pick<PeerOptions, 'mailbox' | 'nearby' | 'pages' | 'webRtc'>;
+  /** The host's optional services, passed on to the peer. They override `options`. */
+  readonly services?: Partial<PeerOptions>;
+  readonly onEvent?: (event: PeerEvent) => void;
   /** Called each time the peer has opened. */
   readonly onOpened?: (peer: Peer) => void;
 }
@@ -182,6 +183,7 @@ export class HeadlessPeer {
   }
 
   #onEvent(event: PeerEvent): void {
+    this.#deps.onEvent?.(event);
     switch (event.kind) {
       case 'closed':
         this.#interface?.flush?.();

@@ -11,7 +11,8 @@ import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../util/addresses.ts';
 import { parseServerUrls, SERVER_OPTIONS, type ServerOption } from './server-urls.ts';
 import { nameError } from '../peer/peer-options.ts';
-import { type PagesOption, parsePages } from './pages.ts';
+import { type PagesOption, parsePages, parseServe, type ServeOption } from './pages.ts';
+import { INVITE_DEFAULTS, INVITE_MAXIMA } from './terminal/membership-commands.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
 import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
 
@@ -53,11 +54,18 @@ export interface CommandLine {
   readonly dial: ReadonlyMap<PeerId, string>;
   /** Absent: no page server. */
   readonly pages?: PagesOption;
+  readonly serve?: ServeOption;
+  /** Of `lockstep invite`; absent without `--uses` and `--hours`. */
+  readonly inviteTerms?: typeof INVITE_DEFAULTS;
 }
 
 export const USAGE = `Usage: lockstep --id N [options]      (from the sources: npm run peer -- --id N …)
+       lockstep --data DIR --serve URL  hosts a club behind the HTTPS proxy at this address
        lockstep status --data DIR     how the peer stands that runs on this folder
-       lockstep invite --data DIR     a link with which others can join: a secret
+       lockstep invite --data DIR     a link with which others can join: a secret;
+                                      for --uses N people (1), within --hours N (24)
+       lockstep members --data DIR    who belongs to the group
+       lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
        lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
                                       FILE ends: .html, .txt or .json
        lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
@@ -83,6 +91,9 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --pages [HOST:]PORT  serves the page with which people take part in a browser
   --pages-url URL      with --pages: the address of a proxy in front of it, such as
                        https://chat.example.org
+  --serve URL          serves the page, a relay, a file server and the push forwarder for the
+                       proxy at this address, on the port of --pages (8601). Needs no --id
+  --serve-quota SIZE   with --serve: disk space for sealed messages and files (5G)
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
@@ -131,6 +142,10 @@ export const OPTIONS = {
   nearby: { type: 'boolean' },
   pages: { type: 'string' },
   'pages-url': { type: 'string' },
+  serve: { type: 'string' },
+  'serve-quota': { type: 'string' },
+  uses: { type: 'string' },
+  hours: { type: 'string' },
   'keep-files': { type: 'string' },
   quiet: { type: 'boolean' },
   json: { type: 'boolean' },
@@ -145,6 +160,10 @@ export const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
 } as const;
+
+const SERVE_QUOTA_BYTES = 5e9;
+/** A served page can reach no other relay or file server. */
+const EXCLUDED_BY_SERVE = new Set(['--pages-url', '--mailbox', '--file-server', '--no-mailbox']);
 
 const HEARTBEAT_MS_MAX = 60_000;
 /** The range of `--evict-after-ms` and `--lead-after-ms`. */
@@ -211,6 +230,10 @@ function parseOrThrow(
       `--evict-after-ms must be above ${suspicionDelayMs} with --heartbeat-ms ${heartbeatMs}`,
     );
   }
+  const given = tokens.filter((token) => token.kind === 'option');
+  const excluded = given.find(({ rawName }) => EXCLUDED_BY_SERVE.has(rawName));
+  if (values.serve !== undefined && excluded !== undefined)
+    throw new BadOption(`--serve and ${excluded.rawName} exclude each other`);
   return {
     json: values.json === true,
     findsNearby: values.nearby === true,
@@ -222,7 +245,7 @@ function parseOrThrow(
     port: integer('--port', values.port, { min: 0, max: 65_535 }),
     usesNatTraversal: values.anywhere ?? null,
     ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
-    ...mailboxServers(tokens.filter((token) => token.kind === 'option')),
+    ...mailboxServers(given),
     seeds,
     inviteLink: invite ?? null,
     ...deviceLinkIn(values['device-link'] ?? env['LOCKSTEP_DEVICE_LINK'], invite ?? code),
@@ -236,7 +259,9 @@ function parseOrThrow(
     logLevel: logLevel(values['log-level']),
     keepFiles: size('--keep-files', values['keep-files']),
     dial: new Map((values.dial ?? []).map(dialRoute)),
-    ...pagesOption(values.pages, values['pages-url']),
+    ...(serveOption(values.serve, values.pages, values['serve-quota']) ??
+      pagesOption(values.pages, values['pages-url'])),
+    ...inviteTerms(values.uses, values.hours),
   };
 }
 
@@ -280,6 +305,32 @@ function pagesOption(at: string | undefined, url: string | undefined): Pick<Comm
   const pages = parsePages(at, url);
   if (!pages.ok) throw new BadOption(pages.error);
   return pages.value === null ? {} : { pages: pages.value };
+}
+
+/** Null without `--serve`. */
+function serveOption(
+  url: string | undefined,
+  address: string | undefined,
+  quota: string | undefined,
+): Pick<CommandLine, 'pages' | 'serve'> | null {
+  if (url === undefined && quota !== undefined) throw new BadOption('--serve-quota needs --serve');
+  if (url === undefined) return null;
+  const quotaBytes = size('--serve-quota', quota) ?? SERVE_QUOTA_BYTES;
+  if (quotaBytes === 0) throw new BadOption('--serve-quota: the least is 1M');
+  const parsed = parseServe(url, address);
+  if (!parsed.ok) throw new BadOption(parsed.error);
+  const { at, origin } = parsed.value;
+  return { pages: { at, publicOrigin: origin }, serve: { at, origin, quotaBytes } };
+}
+
+function inviteTerms(
+  uses: string | undefined,
+  hours: string | undefined,
+): Pick<CommandLine, 'inviteTerms'> {
+  if (uses === undefined && hours === undefined) return {};
+  const term = (name: 'uses' | 'hours', text: string | undefined): number =>
+    integer(`--${name}`, text, { min: 1, max: INVITE_MAXIMA[name] }) ?? INVITE_DEFAULTS[name];
+  return { inviteTerms: { uses: term('uses', uses), hours: term('hours', hours) } };
 }
 
 /** The parsed value of an option. Throws the parser's error. */

@@ -1,14 +1,44 @@
-/** The headless peer's options `--pages` and `--pages-url`, and the HTTP server for the web client that they start. */
+/** The headless peer's options `--pages`, `--pages-url` and `--serve`, and the HTTP server for the web client that they start. */
 import { fileURLToPath } from 'node:url';
+import { PASS_BYTES, relayUrlOf } from '../../shared/mailbox/club-server.ts';
+import { isRelayUrl } from '../../shared/record/mailbox.ts';
+import { must } from '../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Address, formatAddress, parseAddress } from '../util/addresses.ts';
-import { PageHost } from '../platform/pages/page-host.ts';
+import { PageHost, type PageServices } from '../platform/pages/page-host.ts';
 
 export interface PagesOption {
   readonly at: Address;
   /** The origin of a proxy in front of the server; null without one. */
   readonly publicOrigin: string | null;
+}
+
+export interface ServeOption {
+  readonly at: Address;
+  readonly origin: string;
+  readonly quotaBytes: number;
+}
+
+const SERVE_PORT = '8601';
+
+/** `address` is that of `--pages`. A trial on plain http has no proxy, so by default it listens on the URL's own port. */
+export function parseServe(
+  url: string,
+  address: string | undefined,
+): Result<Pick<ServeOption, 'at' | 'origin'>, string> {
+  const { href = '', origin = '', port = '' } = URL.canParse(url) ? new URL(url) : {};
+  const isTrial = /^http:\/\/(?:localhost|127\.0\.0\.1)(?::|$)/.test(origin);
+  const isOrigin =
+    href === `${origin}/` &&
+    port !== '0' &&
+    isRelayUrl(relayUrlOf({ origin, pass: '00'.repeat(PASS_BYTES) }));
+  if (!isOrigin || !(isTrial || origin.startsWith('https:')))
+    return err(
+      `--serve: "${url}" is not an https:// address without a path, such as https://chat.example.org, or http://localhost:8601 for a trial`,
+    );
+  const pages = parsePages(address ?? (isTrial ? port || '80' : SERVE_PORT), origin);
+  return pages.ok ? ok({ at: must(pages.value, 'an address was given').at, origin }) : pages;
 }
 
 /** Null without `--pages`. A port without a host listens on all interfaces, or on loopback if `--pages-url` names a proxy. */
@@ -36,12 +66,13 @@ export function parsePages(
 export async function servePages(
   option: PagesOption | undefined,
   logger: Logger,
+  services?: PageServices,
 ): Promise<Result<PageHost | null, string>> {
   if (option === undefined) return ok(null);
   const { at, publicOrigin } = option;
   // The web client's folder is a sibling of the program's folder, both in dist/ and in the server package.
   const folder = fileURLToPath(new URL(/* @vite-ignore */ '../web', import.meta.url));
-  const host = new PageHost({ folder, publicOrigin, logger });
+  const host = new PageHost({ folder, publicOrigin, logger, services });
   const started = await host.start(at);
   if (started.ok) return ok(host);
   const { kind, why } = started.error;

@@ -43,6 +43,8 @@ export interface PeerOptions {
   readonly data: string;
   /** Required for a fresh folder; otherwise it must be the folder's. */
   readonly id: PeerId | null;
+  /** What a fresh folder gets if `id` or `name` is null. */
+  readonly newFolder?: { readonly id: PeerId; readonly name: string };
   /** Interface to listen on; null: the folder's, or 127.0.0.1. */
   readonly host: string | null;
   /** The port to listen on. 0: the folder's stored port, or else a free port, which is then stored. Null: the stored port, or 6001. */
@@ -166,6 +168,8 @@ export interface FileServerOptions {
   readonly allowed: readonly string[] | RegExp;
   /** Like `MailboxOptions.choose`. They must be valid and distinct. */
   readonly choose?: readonly string[];
+  /** Origins to contact in place of allowed servers. */
+  readonly dial?: ReadonlyMap<string, string>;
   /** Whether the user may have to pay for a download of this size now. */
   readonly isMetered?: (bytes: number) => boolean;
 }

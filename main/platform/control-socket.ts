@@ -1,5 +1,5 @@
 /**
- * The control socket, through which `lockstep status`, `invite`, `check`, `export` and `backup` query a running peer. It lies in
+ * The control socket, through which `lockstep status` and the other subcommands reach a running peer. It lies in
  * the data folder, and only its owner can open it, whatever the folder's permissions. A request is one line, and the
  * response is one line of JSON. The app opens such a socket for `backup` only.
  */
@@ -10,16 +10,23 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
+import * as v from 'valibot';
 import type { StatusJson } from '../../shared/status/json.ts';
 import type { ServerProbe } from '../../shared/status/mailbox.ts';
-import type { Seq } from '../../shared/model.ts';
+import { INVITE_USES_MAX, type Seq } from '../../shared/model.ts';
+import { parseJson } from '../../shared/util/parse-json.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type DatabasePin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
-  readonly status: StatusJson;
+  /** `disk` only with `--serve`. */
+  readonly status: StatusJson & {
+    readonly disk?: Readonly<Record<'letterBytes' | 'fileBytes' | 'quotaBytes', number>>;
+  };
+  /** The lines that the terminal would print. */
+  readonly member: readonly string[];
   /** Null while the group is not known. */
   readonly invite: string | null;
   /** Null while the group is not known. */
@@ -42,16 +49,34 @@ export interface ControlLogBatch {
 
 type ControlRequest = keyof ControlResponses;
 
-/** One handler per request. `from` is the request's numeric argument, 1 by default. */
-export type ControlHandlers = {
-  readonly [Q in ControlRequest]: (from: Seq) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const inviteLimit = v.pipe(count, v.minValue(1), v.maxValue(INVITE_USES_MAX));
+
+/** The argument of each request, which follows its name as JSON. */
+const ARGUMENTS = {
+  status: v.unknown(),
+  invite: v.optional(v.object({ uses: inviteLimit, hours: inviteLimit })),
+  member: v.object({ command: v.picklist(['admin', 'unadmin', 'remove']), name: v.string() }),
+  /** The first sequence number. */
+  log: v.optional(count, 1),
+  probe: v.unknown(),
 };
 
-const REQUEST = /^(status|invite|log|probe)(?: (\d{1,15}))?\n$/;
+export type ControlArguments = {
+  readonly [Q in ControlRequest]: v.InferOutput<(typeof ARGUMENTS)[Q]>;
+};
+
+export type ControlHandlers = {
+  readonly [Q in ControlRequest]: (
+    argument: ControlArguments[Q],
+  ) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
+};
+
+const REQUEST = /^(status|invite|member|log|probe)(?: ([^\n]+))?\n$/;
 /** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */
-const REQUEST_LENGTH_MAX = 70;
+const REQUEST_LENGTH_MAX = 1_000;
 /** A pin expires after an hour, because it makes the write-ahead log grow and keeps deleted texts on disk. */
 const PIN_MS = 3_600_000;
 /** Timeout of a pin request, which waits for the disk and for any other backup to finish copying. */
@@ -85,14 +110,13 @@ export function serveControlSocket(
     let received = '';
     socket.setEncoding('utf8').on('data', (chunk: string) => {
       received += chunk;
-      const [, request, from = '1'] = REQUEST.exec(received) ?? [];
+      const [, request, json] = REQUEST.exec(received) ?? [];
       const [isPin, group] = PIN_REQUEST.exec(received) ?? [];
       if (isPin !== undefined) {
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
       } else if (request !== undefined && handlers !== null) {
         if (request === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
-        const answer = Promise.resolve(handlers[request as ControlRequest](Number(from)));
-        void answer.then((response) => socket.end(JSON.stringify(response)));
+        void answerRequest(socket, handlers, request as ControlRequest, json);
       } else if (received.includes('\n') || received.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
@@ -104,6 +128,17 @@ export function serveControlSocket(
     warnNotListening((error as Error).message);
   }
   return server;
+}
+
+async function answerRequest(
+  socket: Socket,
+  handlers: ControlHandlers,
+  request: ControlRequest,
+  json: string | undefined,
+): Promise<void> {
+  const argument = v.safeParse(ARGUMENTS[request], json && (parseJson(json) ?? null));
+  if (!argument.success) return void socket.destroy();
+  socket.end(JSON.stringify(await handlers[request](argument.output as never)));
 }
 
 /**
@@ -192,13 +227,15 @@ function withShortSocketPath<T>(folder: string, use: (path: string) => T): T {
 export async function queryControlSocket<Q extends ControlRequest>(
   folder: string,
   request: Q,
-  from: Seq = 1,
+  argument?: ControlArguments[Q],
 ): Promise<Result<ControlResponses[Q], string>> {
   try {
     const socket = connectTo(folder);
     const limitMs = request === 'probe' ? PROBE_ANSWER_MS : ANSWER_MS;
     socket.setTimeout(limitMs, () => socket.destroy(new Error('no answer')));
-    socket.write(from === 1 ? `${request}\n` : `${request} ${from}\n`);
+    socket.write(
+      argument === undefined ? `${request}\n` : `${request} ${JSON.stringify(argument)}\n`,
+    );
     return ok(JSON.parse(await text(socket)) as ControlResponses[Q]);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

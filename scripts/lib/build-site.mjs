@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, runnerImport } from 'vite';
+import { pageEditsFor } from '../../shared/page-settings.ts';
 import { readManifest } from './files.mjs';
 import { licencesOfWeb } from './licences.mjs';
 import { nodeModules, root } from './paths.mjs';
@@ -71,18 +72,16 @@ export async function buildSite(
 }
 
 /**
- * A meta element that web/peer/page reads. The build's id changes with it, so that installed pages update.
  * @param {string} folder
  * @param {string} name
  * @param {string} value
  */
 function addSetting(folder, name, value) {
-  const page = join(folder, 'index.html');
-  const worker = join(folder, 'service-worker.js');
-  const meta = `<meta name="${name}" content="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}">`;
-  const id = createHash('sha256').update(meta).digest('hex').slice(0, 8);
-  writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${meta}</head>`));
-  writeFileSync(worker, readFileSync(worker, 'utf8').replace('{"id":"', `{"id":"${id}`));
+  const edits = pageEditsFor({ [name]: value }, (text) =>
+    createHash('sha256').update(text).digest('hex'),
+  );
+  for (const [file, edit] of Object.entries(edits))
+    writeFileSync(join(folder, file), edit(readFileSync(join(folder, file), 'utf8')));
 }
 
 /**

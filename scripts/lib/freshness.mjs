@@ -10,8 +10,8 @@ import { root } from './paths.mjs';
 
 /** The source folders of each target. */
 const inputsOf = {
-  main: ['main', 'shared'],
-  server: ['main', 'shared'],
+  main: ['main', 'shared', 'web/forwarder'],
+  server: ['main', 'shared', 'web/forwarder'],
   preload: ['preload', 'shared'],
   renderer: ['renderer', 'teaching', 'shared'],
   web: ['web/peer', 'main/groups', 'main/peer', 'main/util', 'main/view', 'renderer', 'shared'],

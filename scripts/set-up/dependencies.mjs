@@ -65,6 +65,7 @@ export const packagesOfServer = [
   'https-proxy-agent',
   'hyperdht',
   'proxy-from-env',
+  'qr',
   'valibot',
   'vite',
   'vitest',

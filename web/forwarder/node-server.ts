@@ -1,4 +1,4 @@
-/** The forwarder on loopback under Node, for `npm run web` and tests. */
+/** The forwarder under Node: for a club server, and on loopback for `npm run web` and tests. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { forward } from './forwarder.ts';
@@ -6,13 +6,16 @@ import { forward } from './forwarder.ts';
 /** Port 0 takes a free one. */
 export async function serveForwarder(port: number): Promise<Server> {
   const server = createServer((incoming, outgoing) => {
-    answer(incoming, outgoing).catch(() => outgoing.destroy());
+    answerPushRequest(incoming, outgoing).catch(() => outgoing.destroy());
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return server;
 }
 
-async function answer(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+export async function answerPushRequest(
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
   const init: RequestInit =
     incoming.method === 'POST' ? { method: 'POST', body: incoming, duplex: 'half' } : {};
   const env = { LOCKSTEP_PUSH: process.env['LOCKSTEP_PUSH'] };

@@ -1,6 +1,10 @@
 /** The subcommands that print one answer of a running peer. */
 import { statusFromJson } from '../../../shared/status/json.ts';
-import { queryControlSocket } from '../../platform/control-socket.ts';
+import {
+  type ControlArguments,
+  type ControlResponses,
+  queryControlSocket,
+} from '../../platform/control-socket.ts';
 import { mailboxLines } from '../terminal/mailbox-lines.ts';
 import { localLinkWarning } from '../terminal/membership-commands.ts';
 import { peerLines, statusLines } from '../terminal/status-lines.ts';
@@ -13,13 +17,30 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
   const value = statusFromJson(status.value);
   const output = asJson
     ? JSON.stringify(status.value)
-    : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
+    : [
+        ...statusLines(value),
+        ...mailboxLines(value),
+        ...diskLines(status.value),
+        ...peerLines(value),
+      ].join('\n');
   return { code: 0, output };
 }
 
+function diskLines({ disk }: ControlResponses['status']): readonly string[] {
+  if (disk === undefined) return [];
+  const mb = (bytes: number): string => `${Number((bytes / 1e6).toFixed(1))} MB`;
+  const { fileBytes, letterBytes, quotaBytes } = disk;
+  return [
+    `disk: ${mb(letterBytes)} of mail and ${mb(fileBytes)} of files; the quota is ${mb(quotaBytes)}`,
+  ];
+}
+
 /** `lockstep invite`: an invite link from the peer that runs on this data folder. */
-export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
-  const invite = await queryControlSocket(folder, 'invite');
+export async function runInviteCommand(
+  folder: string,
+  terms?: ControlArguments['invite'],
+): Promise<SubcommandResult> {
+  const invite = await queryControlSocket(folder, 'invite', terms);
   if (!invite.ok) return { code: 1, output: invite.error };
   const link = invite.value;
   if (link === null) return { code: 1, output: 'This peer has not found its group yet.' };

@@ -15,7 +15,8 @@ import { errorLine, type Lines, report, type SlashCommandTable, usageError } fro
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 /** Defaults of `/invite`: one use, valid for a day. */
-const INVITE_DEFAULTS = { uses: 1, hours: 24 };
+export const INVITE_DEFAULTS = { uses: 1, hours: 24 };
+export const INVITE_MAXIMA = { uses: 1_000, hours: 8_760 };
 
 export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
   /code              a code to read out; one person can join with it within ten minutes
@@ -59,7 +60,11 @@ async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
     .filter(Boolean)
     .map(Number);
   const isValid =
-    Number.isInteger(uses) && uses >= 1 && uses <= 1_000 && hours > 0 && hours <= 8_760;
+    Number.isInteger(uses) &&
+    uses >= 1 &&
+    uses <= INVITE_MAXIMA.uses &&
+    hours > 0 &&
+    hours <= INVITE_MAXIMA.hours;
   if (!isValid || more !== undefined) {
     return usageError('/invite takes how many people (up to 1000) and how many hours (up to 8760)');
   }
@@ -122,7 +127,7 @@ export function appointSuccessor(peer: Peer, nameOrId: string): Promise<Lines> {
 }
 
 /** Members with the same name are distinguished by their display name, such as “Ben (2)”, or by their peer id. */
-async function changeMember(peer: Peer, nameOrId: string, command: string): Promise<Lines> {
+export async function changeMember(peer: Peer, nameOrId: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
   const displayNameOf = ({ key, name }: MemberPerson): string =>

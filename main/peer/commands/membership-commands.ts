@@ -2,6 +2,7 @@
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import {
   type DeviceOrPersonKey,
   firstDeviceOf,
@@ -36,6 +37,7 @@ import {
 } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import {
@@ -275,9 +277,15 @@ export class MembershipCommands {
       inviterName,
       ...(people && { people }),
       relays,
-      seeds: seedsFor(own, others, relays.length > 0),
+      seeds: usefulSeeds(seedsFor(own, others, relays.length > 0), relays),
     });
   }
+}
+
+/** A club server's peer listens on loopback, which only the guests of a trial on plain http can reach. */
+function usefulSeeds(seeds: readonly string[], relays: readonly string[]): readonly string[] {
+  const isHosted = clubServersIn(relays).some(({ origin }) => origin.startsWith('https:'));
+  return isHosted ? seeds.filter((seed) => !parseAddressList(seed).every(isLoopbackHost)) : seeds;
 }
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */

@@ -23,7 +23,7 @@ export const NO_PORT = 0;
 
 /** The metadata for this start. A DHT address among the `seeds` switches the DHT on. */
 export function metadataFor(
-  { id, host, port, name, usesNatTraversal = null }: PeerOptions,
+  { id, host, port, name, newFolder, usesNatTraversal = null }: PeerOptions,
   seeds: readonly string[],
   folder: StoredState,
 ): Result<FolderMetadata, PeerError> {
@@ -32,13 +32,13 @@ export function metadataFor(
     const message = `the data folder belongs to peer ${stored.selfId}, not to peer ${id}`;
     return err({ code: 'ID_MISMATCH', message, fatal: true });
   }
-  const selfId = id ?? stored?.selfId ?? null;
+  const selfId = id ?? stored?.selfId ?? newFolder?.id ?? null;
   if (selfId === null) return badOption('a new data folder needs an id: start it once with --id N');
   const storedPort = stored === null || stored.port === NO_PORT ? null : stored.port;
   return ok({
     selfId,
     privateKey: stored?.privateKey ?? createIdentity().privateKey,
-    name: name ?? stored?.name ?? defaultNameOf(selfId),
+    name: name ?? stored?.name ?? newFolder?.name ?? defaultNameOf(selfId),
     host: host ?? stored?.host ?? DEFAULT_HOST,
     port: port === 0 ? (storedPort ?? 0) : (port ?? storedPort ?? DEFAULT_PORT),
     usesNatTraversal:

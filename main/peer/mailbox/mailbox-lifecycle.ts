@@ -210,6 +210,8 @@ export class MailboxLifecycle {
     this.#mailStore?.trackTurn(ready, this.#deps.group.self);
     if (events.some(({ kind }) => kind === 'durable')) this.#running?.retryRelays();
     if (status?.stale === true) this.#askForRefill();
+    // This peer may just have been made admin.
+    if (this.#mailStore !== null) this.#context.servers.applyOptions(this.#mailStore);
     if (this.#running !== null && this.shouldRun) this.#running.wake();
     else if (!this.#isSwitching) this.#deps.guard(() => this.#startOrStop());
   }

@@ -86,8 +86,10 @@ export class Mailbox implements StatusExtension {
     const urls = this.#running === null ? [] : this.topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
-    const allowed = this.#deps.mailboxOptions?.fileServers?.allowed ?? [];
-    return Promise.all(urls.map((url) => probeFileServer(url, allowed, this.topology.relays)));
+    const { allowed = [], dial } = this.#deps.mailboxOptions?.fileServers ?? {};
+    return Promise.all(
+      urls.map((url) => probeFileServer(url, allowed, this.topology.relays, dial)),
+    );
   }
 
   deliveries(): readonly MailDelivery[] {

@@ -4,6 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { pageEditsFor } from '../../../shared/page-settings.ts';
 
 /** Files of other kinds, such as source maps, are not served. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -31,17 +32,23 @@ export interface PageFile {
 export type PageFiles = ReadonlyMap<string, () => Promise<PageFile>>;
 
 /** Null if `folder` has no page. */
-export async function listPageFiles(folder: string): Promise<PageFiles | null> {
+export async function listPageFiles(
+  folder: string,
+  settings?: () => Readonly<Record<string, string>>,
+): Promise<PageFiles | null> {
   const files = new Map<string, () => Promise<PageFile>>();
   for (const path of await filesIn(folder).catch(() => [])) {
     const type = TYPES[extname(path)];
     if (type === undefined) continue;
     let loading: Promise<PageFile> | null = null;
-    files.set(`/${relative(folder, path).split(sep).join('/')}`, () => {
-      loading ??= load(path, type).catch((error: unknown) => {
-        loading = null;
-        throw error;
-      });
+    const name = relative(folder, path).split(sep).join('/');
+    files.set(`/${name}`, () => {
+      loading ??= load(path, type, settings && pageEditsFor(settings(), hashOf)[name]).catch(
+        (error: unknown) => {
+          loading = null;
+          throw error;
+        },
+      );
       return loading;
     });
   }
@@ -60,8 +67,17 @@ async function filesIn(folder: string): Promise<string[]> {
   return paths;
 }
 
-async function load(path: string, type: string): Promise<PageFile> {
-  const plain = await readFile(path);
+function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}
+
+async function load(
+  path: string,
+  type: string,
+  edit?: (text: string) => string,
+): Promise<PageFile> {
+  const stored = await readFile(path);
+  const plain = edit === undefined ? stored : Buffer.from(edit(stored.toString()));
   const etag = `W/"${createHash('sha256').update(plain).digest('base64url')}"`;
   return { type, etag, plain, gzipped: await promisify(gzip)(plain) };
 }

@@ -4,7 +4,15 @@ import type { Logger } from '../../util/logger.ts';
 import { type Address, formatAddress, isEveryInterface } from '../../util/addresses.ts';
 import { SharedListener } from '../../peer/network/pages/shared-listener.ts';
 import { advertisedHosts } from '../network/interfaces.ts';
+import type { PageRoute } from './page-route.ts';
 import type { PageServer } from './page-server.ts';
+
+/** What a club server adds to the page. */
+export interface PageServices {
+  readonly routes: readonly PageRoute[];
+  /** The page's meta elements. Called when a file is first requested. */
+  readonly settings: () => Readonly<Record<string, string>>;
+}
 
 export interface PageHostOptions {
   /** The folder with the built web client. */
@@ -12,6 +20,7 @@ export interface PageHostOptions {
   /** The origin of a proxy in front of the server; null without one. */
   readonly publicOrigin: string | null;
   readonly logger: Logger;
+  readonly services?: PageServices | undefined;
 }
 
 export interface PageHostFailure {
@@ -40,13 +49,14 @@ export class PageHost {
 
   /** Resolves with the port. Call it again only after a failure. */
   async start(at: Address): Promise<Result<number, PageHostFailure>> {
-    const { folder, logger, publicOrigin } = this.#options;
-    const files = await (await import('./page-files.ts')).listPageFiles(folder);
+    const { folder, logger, publicOrigin, services } = this.#options;
+    const files = await (await import('./page-files.ts')).listPageFiles(folder, services?.settings);
     if (files === null) return err({ kind: 'no-page', why: `${folder} has no page` });
     const { accepted, enter } = this.#listener;
     const failed = (why: string): void => logger.error('page-server-failed', { why });
     const { PageServer } = await import('./page-server.ts');
-    const server = new PageServer({ at, files, publicOrigin, owner: { accepted, enter, failed } });
+    const owner = { accepted, enter, failed };
+    const server = new PageServer({ at, files, publicOrigin, owner, routes: services?.routes });
     const port = await server.listen();
     if (!port.ok) {
       const kind = port.error.code === 'EADDRINUSE' ? 'port-in-use' : 'cannot-listen';

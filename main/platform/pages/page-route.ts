@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 
 /**
  * Each method returns false, and touches nothing, if the request is not the route's. `client` is the IP address that limits count: the
- * socket's, or the one that a proxy on loopback has forwarded.
+ * socket's, or the one that a proxy on loopback has forwarded. Of an IPv6 address it is the /64 prefix.
  */
 export interface PageRoute {
   readonly answer?: (request: IncomingMessage, response: ServerResponse, client: string) => boolean;

@@ -5,7 +5,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
-import { assert } from '../../../shared/util/assert.ts';
 import { INVITATION_PAGE, withRestoredFragment } from '../../../shared/invites/link.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
@@ -24,8 +23,10 @@ import type { TransportOwner } from '../../peer/network/transport.ts';
 import { machineHosts } from '../network/interfaces.ts';
 import { TcpListener } from '../network/listener.ts';
 import { remoteAddressOf } from '../network/tls-transport.ts';
+import { clientOf, isLocalProxy } from './client-address.ts';
 import type { PageFiles } from './page-files.ts';
 import { originOf, securityHeaders } from './page-headers.ts';
+import type { PageRoute } from './page-route.ts';
 import { RequestGate } from './request-gate.ts';
 
 export interface PageServerOptions {
@@ -34,7 +35,31 @@ export interface PageServerOptions {
   /** The origin of a proxy in front of this server; null without one. */
   readonly publicOrigin: string | null;
   readonly owner: Pick<TransportOwner<NoiseStream>, 'enter' | 'accepted' | 'failed'>;
+  /**
+   * They are asked before the page's files. A server with routes expects a proxy, whose connections carry bodies and the requests of
+   * many clients. So it has no {@link RequestGate}, and limits each client's requests instead.
+   */
+  readonly routes?: readonly PageRoute[] | undefined;
 }
+
+/** Requests to a server with routes. Over HTTP/2, each phone of a class asks for dozens of files at once. */
+const REQUEST_LIMITS = {
+  atOncePerSource: 1_536,
+  atOnce: 3_072,
+  aSecondPerSource: 3_000,
+  aSecond: 6_000,
+};
+
+/** The local proxy's connections, one for each running request. They exceed {@link REQUEST_LIMITS}, which single out the busiest client. */
+const PROXY_LIMITS = {
+  atOncePerSource: 4_096,
+  atOnce: 4_096,
+  aSecondPerSource: 12_000,
+  aSecond: 12_000,
+};
+
+/** Longer than Caddy keeps an idle connection. Otherwise it could send an upload on one that is being closed. */
+const PROXY_IDLE_MS = 130_000;
 
 /** Pings are not answered: browsers send none, and the answers would queue up outside the flow control. */
 const SOCKET_OPTIONS: ServerOptions & { readonly closeTimeout: number } = {
@@ -54,6 +79,8 @@ export class PageServer {
   readonly #webSockets = new WebSocketServer(SOCKET_OPTIONS);
   /** Limits HTTP connections. After a WebSocket upgrade, the limits of `options.owner` apply instead. */
   readonly #limiter = new ConnectionLimiter(() => performance.now(), PAGE_CONNECTION_LIMITS);
+  readonly #proxyLimiter = new ConnectionLimiter(() => performance.now(), PROXY_LIMITS);
+  readonly #requestLimiter = new ConnectionLimiter(() => performance.now(), REQUEST_LIMITS);
   readonly #slots = new Map<Socket, LimiterSlot>();
   readonly #sockets = new Set<Socket>();
   readonly #reads = TokenBucket.perSecond(PAGE_READS_PER_SECOND, performance.now());
@@ -62,6 +89,9 @@ export class PageServer {
     this.#options = options;
     this.#listener = new TcpListener((socket) => this.#admit(socket), options.owner);
     this.#http.on('upgrade', (request, _socket, head) => this.#upgrade(request, head));
+    if (options.routes === undefined) return;
+    this.#http.timeout = PROXY_IDLE_MS;
+    this.#http.keepAliveTimeout = PROXY_IDLE_MS;
   }
 
   /** Resolves with the port. */
@@ -76,7 +106,10 @@ export class PageServer {
   }
 
   #admit(socket: Socket): void {
-    const slot = this.#limiter.enter(socket.remoteAddress ?? '', () => socket.destroy());
+    const { remoteAddress = '' } = socket;
+    const hasRoutes = this.#options.routes !== undefined;
+    const limiter = hasRoutes && isLocalProxy(remoteAddress) ? this.#proxyLimiter : this.#limiter;
+    const slot = limiter.enter(remoteAddress, () => socket.destroy());
     if (slot === null) {
       socket.destroy();
       return;
@@ -88,8 +121,8 @@ export class PageServer {
       this.#sockets.delete(socket);
       this.#releaseSlot(socket);
     });
-    const gate = new RequestGate(socket, () => this.#delayOfRead());
-    this.#http.emit('connection', gate);
+    const stream = hasRoutes ? socket : new RequestGate(socket, () => this.#delayOfRead());
+    this.#http.emit('connection', stream);
   }
 
   #delayOfRead(): number {
@@ -105,7 +138,7 @@ export class PageServer {
 
   #originOf(request: IncomingMessage): string | null {
     const { headers } = request;
-    const { socket } = gateOf(request);
+    const socket = gateOf(request)?.socket ?? request.socket;
     const { at, publicOrigin } = this.#options;
     // The `Host` header usually equals the socket's local address. Checking that first avoids listing the network interfaces.
     const likelyHosts = [socket.localAddress ?? '', at.host.toLowerCase()];
@@ -123,6 +156,7 @@ export class PageServer {
     const [path = ''] = url.split('?');
     const load = this.#options.files.get(path);
     if (origin === null) return refuse(response, 421);
+    if (this.#answerByRoute(request, response)) return;
     if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
     if ('transfer-encoding' in headers || Number(headers['content-length']) > 0)
       return refuse(response, 413);
@@ -153,18 +187,40 @@ export class PageServer {
     response.end(body);
   }
 
+  /** True if a route has taken the request, or the client's limit has refused it. */
+  #answerByRoute(request: IncomingMessage, response: ServerResponse): boolean {
+    const { routes } = this.#options;
+    if (routes === undefined) return false;
+    const client = this.#clientOf(request, request.socket);
+    const slot = this.#requestLimiter.enter(client, () => response.destroy());
+    if (slot === null) {
+      refuse(response, 429);
+      return true;
+    }
+    response.once('close', () => slot.release());
+    return routes.some((route) => route.answer?.(request, response, client) === true);
+  }
+
+  #clientOf({ headers }: IncomingMessage, { remoteAddress = '' }: Socket): string {
+    return this.#options.routes === undefined
+      ? remoteAddress
+      : clientOf(remoteAddress, headers['x-forwarded-for']);
+  }
+
   /** Browsers let any site open a WebSocket to any address, and name that site in `Origin`. */
   #upgrade(request: IncomingMessage, head: Buffer): void {
     const { headers, url } = request;
-    const socket = gateOf(request).release();
-    const { owner, publicOrigin } = this.#options;
+    const socket = gateOf(request)?.release() ?? request.socket.setTimeout(0);
+    const { owner, publicOrigin, routes = [] } = this.#options;
     const ownOrigin = this.#originOf(request);
+    const client = this.#clientOf(request, socket);
+    const takes = (route: PageRoute): boolean =>
+      route.upgrade?.(request, socket, head, client) === true;
+    if (ownOrigin !== null && routes.some(takes)) return this.#releaseSlot(socket);
     const isOwnPage =
       ownOrigin !== null && (headers.origin === ownOrigin || headers.origin === publicOrigin);
     const slot =
-      isOwnPage && url === PEER_SOCKET_PATH
-        ? owner.enter(socket.remoteAddress ?? '', () => socket.destroy())
-        : null;
+      isOwnPage && url === PEER_SOCKET_PATH ? owner.enter(client, () => socket.destroy()) : null;
     if (slot === null) {
       socket.destroy();
       return;
@@ -185,9 +241,8 @@ export class PageServer {
   }
 }
 
-function gateOf({ socket }: IncomingMessage): RequestGate {
-  assert(socket instanceof RequestGate, 'every connection has a gate');
-  return socket;
+function gateOf({ socket }: IncomingMessage): RequestGate | null {
+  return socket instanceof RequestGate ? socket : null;
 }
 
 function refuse(response: ServerResponse, status: number): void {

@@ -38,6 +38,7 @@ export class BlossomClient {
   readonly #allowed: readonly string[] | RegExp;
   readonly #secret: Uint8Array;
   readonly #relays: () => readonly string[];
+  readonly #dial: ReadonlyMap<string, string> | undefined;
   readonly #running = new Set<AbortController>();
   readonly #timedOutAt = new Map<string, number>();
   /** How long each server's last download took; Infinity if it failed. */
@@ -46,13 +47,15 @@ export class BlossomClient {
 
   /**
    * `allowed` servers are exempt from the SSRF guard. Each part's signing key is derived from `secret`, so that no key links two uploads.
-   * A club server among the group's `relays` is shown its own pass.
+   * A club server among the group's `relays` is shown its own pass. For `dial`, see `FileServerOptions`.
    */
   constructor(
     allowed: readonly string[] | RegExp,
     secret: Uint8Array,
     relays: () => readonly string[] = () => [],
+    dial?: ReadonlyMap<string, string>,
   ) {
+    this.#dial = dial;
     this.#allowed = allowed;
     this.#secret = secret;
     this.#relays = relays;
@@ -190,7 +193,7 @@ export class BlossomClient {
     this.#running.add(abort);
     const answer = await httpRequest({
       ...fields,
-      url: `${server}/${path}`,
+      url: `${this.#dial?.get(server) ?? server}/${path}`,
       isPublicOnly: !(allowed instanceof RegExp ? allowed.test(server) : allowed.includes(server)),
       responseBytesMax: SEALED_PART_BYTES_MAX,
       signal: abort.signal,
@@ -218,8 +221,9 @@ export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
   relays: readonly string[] = [],
+  dial?: ReadonlyMap<string, string>,
 ): Promise<ServerProbe> {
-  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES), () => relays);
+  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES), () => relays, dial);
   const key = secureRandomBytes(BLOB_KEY_BYTES);
   const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(0));
   const hash = await hashOfPart(part);

@@ -79,13 +79,13 @@ export class FileServerTransfers implements FileServerPort {
   constructor(deps: FileServerTransfersDeps) {
     const { directories, folder, group, identity, logger, mailboxOptions, topology, mailStore } =
       deps;
-    const { allowed = [], isMetered } = mailboxOptions?.fileServers ?? {};
+    const { allowed = [], dial, isMetered } = mailboxOptions?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
       logger,
       topology,
       mailStore,
-      client: new BlossomClient(allowed, identity.privateKey, () => topology.relays),
+      client: new BlossomClient(allowed, identity.privateKey, () => topology.relays, dial),
       directory: directories.blobPointers,
       self: group.self,
       announce: () => {

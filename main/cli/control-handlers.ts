@@ -1,0 +1,30 @@
+/** The headless peer's answers on its control socket. */
+import { statusToJson } from '../../shared/status/json.ts';
+import { HOUR_MS } from '../../shared/util/durations.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
+import type { ControlHandlers } from '../platform/control-socket.ts';
+import type { PageHost } from '../platform/pages/page-host.ts';
+import type { ClubHost } from '../server/club-host.ts';
+import { logBatchOf } from './log-batch.ts';
+import { changeMember, INVITE_DEFAULTS } from './terminal/membership-commands.ts';
+
+export function controlHandlersOf(
+  peer: Peer,
+  pages: PageHost | null,
+  club: ClubHost | null,
+): ControlHandlers {
+  return {
+    status: () => ({ ...statusToJson(peer.status()), ...(club && { disk: club.usage() }) }),
+    invite: async ({ hours, uses } = INVITE_DEFAULTS) => {
+      const until = Math.round(Date.now() + hours * HOUR_MS);
+      const made = await peer.membership.makeInvite({ uses, until });
+      const link = made.ok ? made.value.link : null;
+      const page = pages?.url ?? null;
+      return link === null || page === null ? link : `${page}#${link}`;
+    },
+    member: ({ command, name }) => changeMember(peer, name, `/${command}`),
+    log: (from) => logBatchOf(peer, from),
+    probe: async () =>
+      (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
+  };
+}

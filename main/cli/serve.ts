@@ -1,0 +1,100 @@
+/** Starts the club server of `--serve`, and words its notices. Import it dynamically. */
+import encodeQR from 'qr';
+import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import { lazy } from '../../shared/util/lazy.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
+import { createRelayPool } from '../peer/mailbox/nostr/pool.ts';
+import { nameError, type PeerOptions } from '../peer/peer-options.ts';
+import { queryControlSocket } from '../platform/control-socket.ts';
+import { webSockets } from '../platform/websocket.ts';
+import { ClubHost, type ClubNotice } from '../server/club-host.ts';
+import { formatAddress, isEveryInterface } from '../util/addresses.ts';
+import type { Logger } from '../util/logger.ts';
+import type { CommandLine } from './options.ts';
+import type { ServeOption } from './pages.ts';
+import { printable } from './terminal/status-lines.ts';
+
+/** Above every id that an app gives. */
+const JOINING_SERVER_ID = 2 * APP_FOUNDER_ID;
+
+export interface Club {
+  readonly host: ClubHost;
+  /** These replace the options of an ordinary headless peer. */
+  readonly peerOptions: Partial<PeerOptions>;
+}
+
+/** The error is worded for the user. */
+export async function openClub(
+  options: CommandLine,
+  serve: ServeOption,
+  logger: Logger,
+  print: (line: string) => void,
+): Promise<Result<Club, string>> {
+  const { data, json } = options;
+  // The stores open before the peer locks the folder.
+  if ((await queryControlSocket(data, 'status')).ok)
+    return err(`--serve: a peer runs on the data in ${data} already`);
+  const onNotice = (notice: ClubNotice): void => {
+    const { kind: event, ...fields } = notice;
+    for (const line of json ? [JSON.stringify({ event, ...fields })] : linesOf(notice)) print(line);
+  };
+  const host = await ClubHost.open({ ...serve, data, logger, onNotice });
+  if (!host.ok) return err(`--serve: ${host.error}`);
+  const mailbox = mailboxOf(serve, host.value.relayUrl, logger);
+  return ok({ host: host.value, peerOptions: { ...defaultsOf(options, serve), mailbox } });
+}
+
+function defaultsOf(options: CommandLine, { origin }: ServeOption): Partial<PeerOptions> {
+  const { deviceLink, groupName, host, inviteLink, port, seeds, usesNatTraversal } = options;
+  const joins = inviteLink !== null || deviceLink !== undefined || seeds.length > 0;
+  const { hostname } = new URL(origin);
+  return {
+    // With another founder's id the group would have typed ids, and its admins could not take over from a lost server by mail.
+    newFolder: { id: joins ? JOINING_SERVER_ID : APP_FOUNDER_ID, name: 'Server' },
+    groupName: groupName ?? (nameError(hostname) === null ? hostname : null),
+    port: port ?? (host === null ? 0 : null),
+    // A DHT address in the link would otherwise switch the DHT on.
+    usesNatTraversal: usesNatTraversal ?? (joins ? false : null),
+    webRtc: null,
+  };
+}
+
+/** The peer reaches its own stores directly, so it depends on neither DNS nor the proxy. */
+function mailboxOf(
+  { at, origin }: ServeOption,
+  relayUrl: string,
+  logger: Logger,
+): NonNullable<PeerOptions['mailbox']> {
+  const local = formatAddress({ ...at, host: isEveryInterface(at.host) ? '127.0.0.1' : at.host });
+  const ownPrefix = `${origin.replace(/^http/, 'ws')}/`;
+  const connect: typeof webSockets.connect = (url, limits, listener) =>
+    url.startsWith(ownPrefix)
+      ? webSockets.connect(
+          url.replace(ownPrefix, `ws://${local}/`),
+          { ...limits, isPublicOnly: false },
+          listener,
+        )
+      : webSockets.connect(url, limits, listener);
+  const pool = { allowed: [relayUrl], logger, webSockets: { ...webSockets, connect } };
+  return {
+    relays: lazy(() => Promise.resolve(createRelayPool(pool))),
+    choose: [relayUrl],
+    fileServers: {
+      allowed: [origin],
+      choose: [origin],
+      dial: new Map([[origin, `http://${local}`]]),
+    },
+  };
+}
+
+function linesOf(notice: ClubNotice): readonly string[] {
+  if (notice.kind === 'needs-admin')
+    return [
+      `-- the group does not use this server's relay yet: an admin must make ${printable(notice.name)} an admin`,
+    ];
+  return [
+    '-- whoever joins with this link becomes admin. It works once, and is replaced after a day:',
+    notice.link,
+    ...encodeQR(notice.link, 'ascii', { ecc: 'low' }).trimEnd().split('\n'),
+  ];
+}

@@ -1,0 +1,153 @@
+/** What `--serve` adds to a headless peer: the stores, the forwarder and the health check as routes, and the group's set-up. */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { FORWARDER_PATH, relayUrlOf } from '../../shared/mailbox/club-server.ts';
+import { isInviteUsable } from '../../shared/model.ts';
+import { selfMemberOf } from '../../shared/persons.ts';
+import { must } from '../../shared/util/assert.ts';
+import { ok, type Result } from '../../shared/util/result.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
+import type { PeerEvent } from '../peer/peer-event.ts';
+import type { PageRoute } from '../platform/pages/page-route.ts';
+import type { Logger } from '../util/logger.ts';
+import { advanceFirstAdmin } from './first-admin.ts';
+import { forwarderRoute } from './forwarder-route.ts';
+import { openServerState, saveServerState, type ServerState } from './server-state.ts';
+import { type MailStores, openMailStores } from './stores/mail-stores.ts';
+
+/** How soon an expired link of the first admin is replaced. */
+const RENEWAL_CHECK_MS = 60_000;
+
+/** What the operator has to act on. */
+export type ClubNotice =
+  | { readonly kind: 'admin-invite'; readonly link: string; readonly until: number }
+  | { readonly kind: 'needs-admin'; readonly name: string };
+
+interface ClubHostOptions {
+  /** The peer's data folder. */
+  readonly data: string;
+  readonly origin: string;
+  readonly quotaBytes: number;
+  readonly logger: Logger;
+  readonly onNotice: (notice: ClubNotice) => void;
+}
+
+export class ClubHost {
+  readonly routes: readonly PageRoute[];
+  readonly relayUrl: string;
+  readonly #options: ClubHostOptions;
+  readonly #stores: MailStores;
+  readonly #timer = setInterval(() => this.#setUpSoon(), RENEWAL_CHECK_MS).unref();
+  #state: ServerState;
+  #peer: Peer | null = null;
+  /** The group's id before any fork, hex; null until the peer has founded or joined it. */
+  #groupOrigin: string | null = null;
+  /** Identifies the last notice, so that it is given once. */
+  #lastNotice = '';
+  #settingUp: Promise<void> = Promise.resolve();
+  #isSetUpQueued = false;
+
+  /** The error is worded for the operator. */
+  static async open(options: ClubHostOptions): Promise<Result<ClubHost, string>> {
+    const { logger, quotaBytes } = options;
+    const folder = folderOf(options);
+    const state = openServerState(folder);
+    if (!state.ok) return state;
+    const stores = await openMailStores({ folder, pass: state.value.pass, quotaBytes, logger });
+    return stores.ok ? ok(new ClubHost(options, state.value, stores.value)) : stores;
+  }
+
+  private constructor(options: ClubHostOptions, state: ServerState, stores: MailStores) {
+    this.#options = options;
+    this.#state = state;
+    this.#stores = stores;
+    this.relayUrl = relayUrlOf({ origin: options.origin, pass: state.pass });
+    this.routes = [stores.route, forwarderRoute(), this.#healthRoute()];
+  }
+
+  /** Also holds the page back until its settings are known. */
+  #healthRoute(): PageRoute {
+    return {
+      answer: ({ url }, response) => {
+        const isReady = this.#groupOrigin !== null;
+        if (isReady && url !== '/healthz') return false;
+        response
+          .writeHead(isReady ? 200 : 503, { 'cache-control': 'no-store', connection: 'close' })
+          .end(isReady ? 'ok\n' : 'This server has not joined its group yet.\n');
+        return true;
+      },
+    };
+  }
+
+  readonly settings = (): Readonly<Record<string, string>> => ({
+    forwarder: this.#options.origin + FORWARDER_PATH,
+    'club-server': createHash('sha256')
+      .update('lockstep served group\0')
+      .update(must(this.#groupOrigin, 'the page is held back until the group is known'), 'hex')
+      .digest('hex'),
+  });
+
+  usage(): ReturnType<MailStores['usage']> {
+    return this.#stores.usage();
+  }
+
+  onOpened(peer: Peer): void {
+    this.#peer = peer;
+    this.#setUpSoon();
+  }
+
+  onEvent(event: PeerEvent): void {
+    if (event.kind === 'ready') this.#groupOrigin = event.origin;
+    else if (event.kind === 'closed') this.#peer = null;
+    else if (event.kind === 'status' || event.kind === 'final') this.#setUpSoon();
+  }
+
+  close(): Promise<void> {
+    clearInterval(this.#timer);
+    return this.#stores.close();
+  }
+
+  #setUpSoon(): void {
+    if (this.#isSetUpQueued) return;
+    this.#isSetUpQueued = true;
+    this.#settingUp = this.#settingUp.then(() => {
+      this.#isSetUpQueued = false;
+      return this.#peer === null ? undefined : this.#setUp(this.#peer);
+    });
+  }
+
+  async #setUp(peer: Peer): Promise<void> {
+    const status = peer.status();
+    const self = selfMemberOf(status);
+    if (self === null || status.commit === 0 || status.progress !== null) return;
+    const isChosen = status.mailbox?.relays.some(({ url }) => url === this.relayUrl) === true;
+    if (!isChosen && self.admin !== true)
+      this.#notify(self.key, { kind: 'needs-admin', name: self.name });
+    if (!isChosen || self.admin !== true || !status.established) return;
+    const invite = await advanceFirstAdmin(peer, this.#state.adminInvite, Date.now());
+    this.#storeAdminInvite(invite?.key ?? null);
+    if (invite === null || invite.link === null || !isInviteUsable(invite, Date.now())) return;
+    const link = `${this.#options.origin}/#${invite.link}`;
+    this.#notify(invite.key, { kind: 'admin-invite', link, until: invite.until });
+  }
+
+  /** After a failure the key still counts until the process ends, or each attempt would add an invite to the log. */
+  #storeAdminInvite(adminInvite: string | null): void {
+    if (adminInvite === this.#state.adminInvite) return;
+    this.#state = { ...this.#state, adminInvite };
+    try {
+      saveServerState(folderOf(this.#options), this.#state);
+    } catch (error) {
+      this.#options.logger.error('server-state-not-saved', { why: (error as Error).message });
+    }
+  }
+
+  #notify(id: string, notice: ClubNotice): void {
+    if (id !== this.#lastNotice) this.#options.onNotice(notice);
+    this.#lastNotice = id;
+  }
+}
+
+function folderOf({ data }: ClubHostOptions): string {
+  return join(data, 'server');
+}

@@ -1,0 +1,47 @@
+/** `server.json`: the club server's pass, and the invite of its first admin. */
+import { randomBytes } from 'node:crypto';
+import { dirname, join } from 'node:path';
+import * as v from 'valibot';
+import { PASS_BYTES } from '../../shared/mailbox/club-server.ts';
+import { parseJson } from '../../shared/util/parse-json.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
+import { fsyncPath } from '../platform/fs/fsync.ts';
+import { documents } from '../platform/fs/json-documents.ts';
+
+const FILE = 'server.json';
+
+const schema = v.object({
+  pass: v.pipe(v.string(), v.regex(/^[0-9a-f]*$/), v.length(2 * PASS_BYTES)),
+  /** The key of the invite whose guest is yet to be made admin. */
+  adminInvite: v.nullish(v.string(), null),
+});
+
+export type ServerState = Readonly<v.InferOutput<typeof schema>>;
+
+/** Creates the file if it is missing. A damaged one is an error, because a new pass would lock the members out. */
+export function openServerState(folder: string): Result<ServerState, string> {
+  const path = join(folder, FILE);
+  try {
+    const text = documents.read(path);
+    if (text === null) {
+      const state = { pass: randomBytes(PASS_BYTES).toString('hex'), adminInvite: null };
+      documents.makeFolder(folder);
+      fsyncPath(dirname(folder));
+      saveServerState(folder, state);
+      return ok(state);
+    }
+    const parsed = v.safeParse(schema, parseJson(text));
+    if (parsed.success) return ok(parsed.output);
+    return err(
+      `${path} is damaged. Restore it, or write {"pass":"…"} into it, with the end of the relay's address in an invite link`,
+    );
+  } catch (error) {
+    return err(`cannot use ${path}: ${(error as Error).message}`);
+  }
+}
+
+/** Durable; throws file system errors. */
+export function saveServerState(folder: string, state: ServerState): void {
+  documents.write(join(folder, FILE), `${JSON.stringify(state)}\n`);
+  fsyncPath(folder);
+}
