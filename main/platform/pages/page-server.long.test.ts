@@ -4,6 +4,7 @@ import { Agent, type IncomingHttpHeaders, request, type RequestOptions } from 'n
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
@@ -13,7 +14,8 @@ import { PAGE_CONNECTION_LIMITS, IDLE_TIMEOUT_MS } from '../../peer/network/limi
 import type { Channel } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { createLogger } from '../logger.ts';
-import { PageHost } from './page-host.ts';
+import { PageHost, type PageServices } from './page-host.ts';
+import type { PageRoute } from './page-route.ts';
 import { PageServer } from './page-server.ts';
 import { pageTransport } from './testing/page-transport.ts';
 
@@ -28,8 +30,8 @@ for (const name of ['index.html', 'assets/a.js', 'assets/a.js.map', '.hidden.js'
 }
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function serve(publicOrigin: string | null = null) {
-  const pages = new PageHost({ folder, publicOrigin, logger });
+async function serve(publicOrigin: string | null = null, services?: PageServices) {
+  const pages = new PageHost({ folder, publicOrigin, logger, services });
   const port = await pages.start({ host: HOST, port: 0 });
   if (!port.ok) throw new Error(port.error.why);
   onTestFinished(() => pages.close());
@@ -252,4 +254,53 @@ describe('the page server', () => {
 test('an invitation whose # was percent-encoded is redirected to the page', async () => {
   const { headers } = await get((await serve()).port, '/join/%23lockstep://join?invite=x');
   expect(headers.location).toBe('/#lockstep://join?invite=x');
+});
+
+describe('with routes, behind a proxy', () => {
+  const serveRoute = (route: PageRoute) => serve(null, { routes: [route], settings: () => ({}) });
+
+  test('one connection carries the bodies of several clients', async () => {
+    const sockets = new Set();
+    const { port } = await serveRoute({
+      answer(incoming, response, client) {
+        sockets.add(incoming.socket);
+        void text(incoming).then((body) => response.end(`${client} ${body.length}`));
+        return true;
+      },
+    });
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+    onTestFinished(() => agent.destroy());
+    for (const client of ['192.0.2.1', '192.0.2.2']) {
+      const headers = { 'x-forwarded-for': client };
+      const upload = request({ host: HOST, port, method: 'PUT', agent, headers });
+      const [response] = await once(upload.end('\n'.repeat(1e6)), 'response');
+      expect(await text(response)).toBe(`${client} 1000000`);
+    }
+    expect(sockets.size).toBe(1);
+  });
+
+  test('thirty phones behind one address have twenty requests each under way, and join', async () => {
+    const waiting: (() => void)[] = [];
+    const { pages, port } = await serveRoute({
+      answer(_incoming, response) {
+        if (waiting.push(() => response.end()) === 600) for (const end of waiting) end();
+        return true;
+      },
+    });
+    const group = attachGroup(pages, 1);
+    const replies = await Promise.all(Array.from({ length: 600 }, () => get(port, '/')));
+    expect(new Set(replies.map(({ status }) => status))).toEqual(new Set([200]));
+    await Promise.all(Array.from({ length: 30 }, () => knock(port, group.key)));
+    await expect.poll(() => group.channels.length).toBe(30);
+  });
+
+  test('the limits of /peer count the forwarded address', async () => {
+    const enter = vi.fn<() => null>(() => null);
+    const at = { host: HOST, port: 0 };
+    const server = new PageServer({ at, files: new Map(), publicOrigin: null, owner: { enter }, routes: [] });
+    const port = (await server.listen()).value;
+    onTestFinished(() => server.close());
+    await opens(port, { origin: `http://${HOST}:${port}`, 'x-forwarded-for': '192.0.2.1' });
+    expect(enter).toHaveBeenCalledWith('192.0.2.1', expect.any(Function));
+  });
 });
