@@ -1,7 +1,7 @@
 /** `--serve` as its operator uses it. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseInvite } from '../../main/peer/keys/invite.ts';
@@ -160,4 +160,23 @@ test('peers of 93946768 that are never online together pass a file through it, a
   const ben = await group.startPeer(2, args, old);
   await ben.event('file', ({ here, size }) => here === size);
   expect((await copyFrom(ben, message)).equals(bytes)).toBe(true);
+});
+
+test('a new server with the pass of a lost one joins through its own relay', async () => {
+  const { group, serve, serversOf, stateFile } = await setUp();
+  const lost = serve();
+  const { link } = await lost.event('admin-invite');
+  const ada = await group.startPeer(7, serversOf(link), { joinBy: ['--invite', link] });
+  await ada.statusWhere('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
+  await makesFinal(ada, 'before the loss');
+  await lost.kill();
+  rmSync(join(stateFile, '..', '..'), { recursive: true });
+  mkdirSync(join(stateFile, '..'), { recursive: true });
+  writeFileSync(stateFile, JSON.stringify({ pass: /lockstep-relay%2F(\w{32})/.exec(link)[1] }));
+  const server = serve('--invite', (await ada.invite()).replaceAll(/&seed=[^&]*/g, ''));
+  await server.until('the history', () => server.texts().includes('before the loss'));
+  ada.send({ cmd: 'go-on' });
+  await server.event('gone-on');
+  await server.until('it has followed', () => server.events.filter(({ event }) => event === 'ready')[1]);
+  await makesFinal(server, 'after the loss');
 });
