@@ -50,7 +50,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['peer/'],
     ['view/'],
     ['groups/', 'platform/'],
-    ['backup/', 'export/', 'lab/', 'link-preview/'],
+    ['backup/', 'export/', 'lab/', 'link-preview/', 'server/'],
     ['app/', 'cli/'],
   ],
   'main/peer/': [

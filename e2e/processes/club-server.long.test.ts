@@ -24,7 +24,12 @@ async function setUp() {
     return server;
   };
   const run = (...args: string[]) => {
-    const { status, stderr, stdout } = spawnSync(process.execPath, [cliPath, ...args, '--data', data]);
+    const { status, stderr, stdout } = spawnSync(process.execPath, [
+      cliPath,
+      ...args,
+      '--data',
+      data,
+    ]);
     return { code: status, text: `${String(stdout)}${String(stderr)}`.trim() };
   };
   const serve = (...args: string[]) => start('--json', '--serve', origin, ...args);
@@ -102,8 +107,12 @@ test('the first guest becomes admin once, and the operator manages the members',
   writeFileSync(stateFile, stateBefore);
   const second = serve();
   await second.until('the invite is done', () => !readFileSync(stateFile).equals(stateBefore));
-  expect(run('members').text.split('\n').toSorted()).toEqual(['1000000\tadmin\tServer', '7\tmember\tAda']);
-  const { invite } = parseInvite(run('invite', '--uses', '30', '--hours', '2').text).value.bearerInvite;
+  expect(run('members').text.split('\n').toSorted()).toEqual([
+    '1000000\tadmin\tServer',
+    '7\tmember\tAda',
+  ]);
+  const { invite } = parseInvite(run('invite', '--uses', '30', '--hours', '2').text).value
+    .bearerInvite;
   expect([invite.uses, Math.round((invite.until - Date.now()) / 3_600_000)]).toEqual([30, 2]);
   expect(run('admin', 'Ben')).toEqual({ code: 1, text: expect.stringContaining('nobody here') });
   expect(run('admin', '7')).toEqual({ code: 0, text: 'Ada is an admin now' });
@@ -116,14 +125,23 @@ test('the first guest becomes admin once, and the operator manages the members',
 
 test('it joins a group with other relays, and replaces them once it is made admin', async () => {
   const { group, origin, serve } = await setUp();
-  const ada = await group.startPeer(1, (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]));
+  const ada = await group.startPeer(
+    1,
+    (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]),
+  );
   const server = serve('--invite', await ada.invite());
   await server.event('needs-admin');
-  await server.statusWhere('its mailbox runs', (status) => mailboxOf(status)?.state === 'on' && mailboxOf(status).unreachable.length === 0);
+  await server.statusWhere(
+    'its mailbox runs',
+    (status) => mailboxOf(status)?.state === 'on' && mailboxOf(status).unreachable.length === 0,
+  );
   const { id, key } = await server.event('ready');
   expect(id).toBe(2_000_000);
   await ada.say({ cmd: 'admin', member: key });
-  await ada.statusWhere('the servers are chosen', (status) => mailboxOf(status).fileServers?.[0] === origin);
+  await ada.statusWhere(
+    'the servers are chosen',
+    (status) => mailboxOf(status).fileServers?.[0] === origin,
+  );
   expect(relayOf(await ada.invite())).toContain('/lockstep-relay/');
   expect(server.events.map(({ event }) => event)).not.toContain('admin-invite');
 });
@@ -177,6 +195,9 @@ test('a new server with the pass of a lost one joins through its own relay', asy
   await server.until('the history', () => server.texts().includes('before the loss'));
   ada.send({ cmd: 'go-on' });
   await server.event('gone-on');
-  await server.until('it has followed', () => server.events.filter(({ event }) => event === 'ready')[1]);
+  await server.until(
+    'it has followed',
+    () => server.events.filter(({ event }) => event === 'ready')[1],
+  );
   await makesFinal(server, 'after the loss');
 });

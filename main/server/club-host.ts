@@ -9,6 +9,7 @@ import { ok, type Result } from '../../shared/util/result.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { PageRoute } from '../platform/pages/page-route.ts';
+import { SERVER_FOLDER } from '../platform/server-folder.ts';
 import type { Logger } from '../util/logger.ts';
 import { advanceFirstAdmin } from './first-admin.ts';
 import { forwarderRoute } from './forwarder-route.ts';
@@ -149,5 +150,5 @@ export class ClubHost {
 }
 
 function folderOf({ data }: ClubHostOptions): string {
-  return join(data, 'server');
+  return join(data, SERVER_FOLDER);
 }

@@ -1,5 +1,6 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
 import type { ServerProbe, RelayRefusal, RelayState } from '../../../shared/status/mailbox.ts';
+import { withoutPass } from '../../../shared/mailbox/club-server.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { isFileServerUrl } from '../../../shared/record/file-servers.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
@@ -31,7 +32,7 @@ const REFUSALS: Readonly<Record<RelayRefusal, string>> = {
 };
 
 function relayLine(url: string, state: keyof typeof STATES, detail?: RelayRefusal): string {
-  return `${url}: ${STATES[state]}${detail === undefined ? '' : REFUSALS[detail]}`;
+  return `${withoutPass(url)}: ${STATES[state]}${detail === undefined ? '' : REFUSALS[detail]}`;
 }
 
 export function probeLine({ detail, result, url }: ServerProbe): string {

@@ -297,7 +297,13 @@ describe('with routes, behind a proxy', () => {
   test('the limits of /peer count the forwarded address', async () => {
     const enter = vi.fn<() => null>(() => null);
     const at = { host: HOST, port: 0 };
-    const server = new PageServer({ at, files: new Map(), publicOrigin: null, owner: { enter }, routes: [] });
+    const server = new PageServer({
+      at,
+      files: new Map(),
+      publicOrigin: null,
+      owner: { enter },
+      routes: [],
+    });
     const port = (await server.listen()).value;
     onTestFinished(() => server.close());
     await opens(port, { origin: `http://${HOST}:${port}`, 'x-forwarded-for': '192.0.2.1' });

@@ -1,4 +1,5 @@
 /** The app's connection to one relay: open while it is retained, and reconnected with jittered exponential backoff. */
+import { withoutPass } from '../../../../shared/mailbox/club-server.ts';
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
 import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.ts';
