@@ -26,11 +26,6 @@ export interface ClubServer {
   readonly pass: string;
 }
 
-/** A relay's URL as it may be shown or logged. */
-export function withoutPass(url: string): string {
-  return url.replace(RELAY_URL, 'ws$1');
-}
-
 export function relayUrlOf({ origin, pass }: ClubServer): string {
   return `${origin.replace(/^http/, 'ws')}${RELAY_PATH}${pass}`;
 }

@@ -3,7 +3,6 @@ import { withoutPass } from '../../../../shared/mailbox/club-server.ts';
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
 import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.ts';
-import { withoutPass } from '../../../../shared/mailbox/club-server.ts';
 import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
