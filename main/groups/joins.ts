@@ -4,6 +4,7 @@
  */
 import type { FormError, GroupRef, RequestedProfile } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
+import { joinLines } from './group-drafts/composer-draft.ts';
 import { isByMail, type JoinTarget, joinTargetOf, storedTargetOf } from './opener/join-target.ts';
 import { joinParams } from './opener/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
@@ -36,15 +37,28 @@ function isOwnMailJoin(join: StoredJoin): boolean {
   return join.isDevice !== true && isByMail(joinTargetOf(join));
 }
 
-/** A user who has lost a group may try its old invite first. That join never ends by itself, and would block the way back. */
+/** A user who has lost a group may try its old invite first. That join never ends by itself, and must not block the way back. */
+export function isRefusedJoin({ manager }: JoinsDeps, join: StoredJoin): boolean {
+  const phase = manager.get(join.ref)?.phase;
+  return isOwnMailJoin(join) && phase?.kind === 'joining' && phase.mail === 'refused';
+}
+
+/** Cancels the refused joins to the group of a new join, which must not have started. What the user wrote in them becomes its draft. */
 export async function cancelRefusedJoins(
-  { manager, settingsStore }: JoinsDeps,
-  target: JoinTarget,
+  deps: JoinsDeps,
+  { ref, target }: Omit<NewJoin, 'requested'>,
 ): Promise<void> {
-  for (const { ref } of joinsTo(settingsStore, target).filter(isOwnMailJoin)) {
-    const session = manager.get(ref);
-    if (session?.phase.kind === 'joining' && session.phase.mail === 'refused')
-      await manager.removeAndStop(session);
+  const { manager, settingsStore } = deps;
+  for (const join of joinsTo(settingsStore, target)) {
+    const session = manager.get(join.ref);
+    if (session === null || !isRefusedJoin(deps, join)) continue;
+    const early = session.earlyMessages.read().map(({ text }) => text);
+    settingsStore.saveDraft(
+      ref,
+      joinLines([settingsStore.draft(ref), ...early, settingsStore.draft(join.ref)]),
+    );
+    session.earlyMessages.write([]);
+    await manager.removeAndStop(session);
   }
 }
 

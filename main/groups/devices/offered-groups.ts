@@ -8,7 +8,7 @@ import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
-import { cancelRefusedJoins, joinsTo, storeJoin } from '../joins.ts';
+import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers({ deviceStore }: DeviceContext, offers: readonly GroupOffer[]): void {
@@ -61,8 +61,7 @@ async function advanceOffer(
       ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
   const target = joinTargetOf({ inviteLink: offer.invite });
-  await cancelRefusedJoins(deps, target);
-  const isJoining = joinsTo(settingsStore, target).length > 0;
+  const isJoining = joinsTo(settingsStore, target).some((other) => !isRefusedJoin(deps, other));
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > memberships.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -89,6 +88,7 @@ async function join(
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
   deviceStore.spendInvite(link.bearerInvite.invite.key);
   deviceStore.save();
+  await cancelRefusedJoins(deps, { ref, target });
   if ((await start()).ok) onJoining(ref);
 }
 

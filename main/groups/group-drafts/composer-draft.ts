@@ -60,6 +60,6 @@ export class ComposerDraft {
 }
 
 /** Joins the non-empty texts as the composer shows them, one per line. */
-function joinLines(texts: readonly string[]): string {
+export function joinLines(texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n');
 }

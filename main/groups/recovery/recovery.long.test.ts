@@ -1,11 +1,14 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import { until, valueOf } from '../../peer/testing/peers.ts';
+import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
+import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
+import { finalAt, SILENT, until, valueOf } from '../../peer/testing/peers.ts';
+import { startTestRelay } from '../../server/testing/test-relay.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
 import { cpSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
 
@@ -65,6 +68,38 @@ test('a file is used twice and finds a newer group; each time the earlier device
 
   await ada.start();
   await until(() => expect(ada.groupNames).toEqual([]));
+});
+
+test('what was written into a refused join is the draft of the restored group', async () => {
+  const relay = await startTestRelay();
+  onTestFinished(() => relay.close());
+  const open = (name: string) => {
+    const pool = createRelayPool({ allowed: [relay.url], logger: SILENT });
+    onTestFinished(() => pool.close());
+    return TestApp.open(name, { mailbox: { relays: async () => pool, choose: [relay.url] } });
+  };
+  const [ada, ben, fresh] = await Promise.all(['Ada', 'Ben', 'second'].map(open));
+  await meet('Choir', ben, ada);
+  const saved = await makeFile(ada);
+  const host = peerIn(ben, 'Choir');
+  const invite = valueOf(await host.membership.makeInvite({ until: 0, uses: 0 }));
+  await finalAt(host, host.membership.revokeInvite({ inviteKey: invite.key }));
+  await ada.quit();
+
+  // Without seeds the request goes only by mail.
+  const inviteLink = formatInvite({ ...valueOf(parseInvite(invite.link)), seeds: [] });
+  const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
+  valueOf(await fresh.session.startScreen.joinGroup({ ...form, inviteLink }));
+  const [refused] = fresh.manager.list();
+  const { drafts } = fresh.session;
+  drafts.queueEarlyMessage({ group: refused.ref, text: 'It is me' });
+  drafts.saveDraft({ group: refused.ref, text: 'My phone fell' });
+  await until(() => expect(refused.phase).toMatchObject({ mail: 'refused' }));
+
+  valueOf(await fresh.recovery.restoreFromFile({ ...saved, retiresOthers: true }));
+  const { ref } = await until(() => fresh.group('Choir'));
+  expect(drafts.textOf(ref, undefined)).toBe('It is me\nMy phone fell');
+  expect([fresh.store.refs(), refused.earlyMessages.read()]).toEqual([[ref], []]);
 });
 
 test('if the dead vote is needed, the restored device goes on without it, as the admin that it was', async () => {
