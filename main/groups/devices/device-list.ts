@@ -38,7 +38,25 @@ export function listDevices(
     };
   };
   const others = [...ids].map(rowOf).sort((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0));
-  return [rowOf(state.self.id), ...others];
+  return withUniqueNames([rowOf(state.self.id), ...others]);
+}
+
+/** Numbers equal names in the order of linking, which does not depend on the device that shows the list. */
+function withUniqueNames(devices: readonly DeviceView[]): readonly DeviceView[] {
+  const byAge = devices.toSorted(
+    (a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0) || (a.id < b.id ? -1 : 1),
+  );
+  const names: string[] = [];
+  for (const { name } of byAge) names.push(freeDeviceName(name, names));
+  return devices.map((device) => ({ ...device, name: names[byAge.indexOf(device)] ?? '' }));
+}
+
+/** “Android”, or “Android (2)” if that is taken. The empty name of an unknown device stays empty. */
+export function freeDeviceName(name: string, taken: readonly string[]): string {
+  if (name === '' || !taken.includes(name)) return name;
+  let ordinal = 2;
+  while (taken.includes(`${name} (${ordinal})`)) ordinal += 1;
+  return `${name} (${ordinal})`;
 }
 
 /** The devices that this device has invited to the group, and that are not members yet. */

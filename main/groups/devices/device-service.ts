@@ -61,7 +61,12 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     this.#retirer = new DeviceRetirer(this.#deps);
     this.sync = new DeviceSync(this.#deps, this.#retirer);
     this.#pairing = new Pairing(this.#deps);
-    this.linking = new Linking({ ...this.#deps, sync: this.sync, pairing: this.#pairing });
+    this.linking = new Linking({
+      ...this.#deps,
+      sync: this.sync,
+      pairing: this.#pairing,
+      listedNames: () => this.view().list.map(({ name }) => name),
+    });
     // Deletes any temporary pairing group that a crash has left on disk.
     void this.#pairing.close();
   }

@@ -26,6 +26,19 @@ describe('linking', () => {
     await until(() => expect(tab.deviceNames).toEqual(['Tab', 'Icon']));
   });
 
+  test('devices of one name are numbered alike on each of them, and while linking', async () => {
+    const [first, second] = [await TestApp.open('Android'), await TestApp.open('Android')];
+    await first.startGroup('Choir');
+    const number = await second.askWith(await first.offerLink());
+    expect(first.view.initiator).toMatchObject({ kind: 'asking', name: 'Android (2)' });
+    await first.devices.requests.confirmDevice({ number });
+    await until(() => {
+      expect(first.view.initiator).toMatchObject({ kind: 'linked', name: 'Android (2)' });
+      expect(first.deviceNames).toEqual(['Android', 'Android (2)']);
+      expect(second.deviceNames).toEqual(['Android (2)', 'Android']);
+    });
+  });
+
   test('a copy ends the links of the one before, and a link that has ended says so', async () => {
     const [tab, icon] = [await TestApp.open('Tab'), await TestApp.open('Icon')];
     await tab.startGroup('Choir');

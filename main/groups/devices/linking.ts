@@ -10,6 +10,7 @@ import { notReady } from '../error-text.ts';
 import { chosenRelaysOf } from '../mailbox/mailbox-setup.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
+import { freeDeviceName } from './device-list.ts';
 import {
   type DeviceProfile,
   type GroupOffer,
@@ -31,6 +32,8 @@ import * as v from 'valibot';
 export interface LinkingDeps extends DeviceContext {
   readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
   readonly pairing: Pairing;
+  /** The names in *My devices*. */
+  readonly listedNames: () => readonly string[];
 }
 
 /** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
@@ -70,6 +73,7 @@ export class Linking {
       medium,
       reach: this.#reachFor(medium),
       prefix: () => this.#prefixFor(medium),
+      listedNameOf: ({ name }) => freeDeviceName(name, this.#deps.listedNames()),
       grant: (device) => this.#grant(device, medium),
       onChanged: () => manager.notifyChanged(),
     });

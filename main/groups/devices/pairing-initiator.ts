@@ -35,6 +35,8 @@ export interface PairingInitiatorDeps {
   readonly reach: { readonly usesNatTraversal: boolean; readonly relays: readonly string[] };
   /** The prefix of the pairing link: a web page's URL up to and including `#`, or an empty string. */
   readonly prefix: () => Promise<Result<string, PeerError>>;
+  /** The name under which *My devices* will list a new device. */
+  readonly listedNameOf: (device: DeviceProfile) => string;
   /** Records the confirmed device, and makes its invites. */
   readonly grant: (
     device: DeviceProfile,
@@ -82,7 +84,7 @@ export class PairingInitiator {
     const { grant, pairing } = this.#deps;
     const requester = this.#requester;
     if (this.#step.kind !== 'asking' || this.#step.number !== number || requester === null) return;
-    this.#show({ kind: 'sending', name: requester.device.name });
+    this.#show({ kind: 'sending', name: this.#step.name });
     this.#deadline.clear();
     this.#deadline.within(ACKNOWLEDGEMENT_TIMEOUT_MS);
     const { devices, offers } = await grant(requester.device);
@@ -122,7 +124,7 @@ export class PairingInitiator {
     if (note.kind === 'hello' && step.kind === 'waiting') {
       const number = String(crypto.randomInt(0, 1_000_000)).padStart(6, '0');
       this.#requester = { key: author, device: note.device };
-      this.#show({ kind: 'asking', name: note.device.name, number });
+      this.#show({ kind: 'asking', name: this.#deps.listedNameOf(note.device), number });
       void this.#deps.pairing.send({ kind: 'number', number }, author);
     } else if (author !== this.#requester?.key) {
       if (step.kind === 'asking') this.#fail(t.devices.offer.usedTwice);
