@@ -12,6 +12,7 @@ const TOLERATED = [
   /highlight.* in .*\/(use-highlights\.ts|search-panel\.css)/i,
   /Navigator\.share in .*\/use-share\.ts/,
   /Navigator\.(canShare|share) in .*\/bridge\.ts/,
+  /setAppBadge in .*\/app-badge\.ts/,
   /webkitGetAsEntry in .*\/dropped-files\.ts/,
   // The failure is reported to the user.
   /ClipboardItem in .*\/(bridge\.ts|icon-hints\.tsx)/,

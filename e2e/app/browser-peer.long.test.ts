@@ -161,7 +161,7 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   const assets = readdirSync(join(folder, 'app', 'assets'));
   const cached = () =>
     page.evaluate(async () => {
-      const [name] = await caches.keys();
+      const name = (await caches.keys()).find((key) => key.startsWith(location.origin));
       const requests = name === undefined ? [] : await (await caches.open(name)).keys();
       return requests.map((request) => request.url.replace(/.*\//, ''));
     });

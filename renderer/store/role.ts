@@ -52,13 +52,17 @@ export function ownAddress({ key, members }: PeerStatus): string | null {
   return addresses.find((address) => address !== '' && !isDhtAddress(address)) ?? null;
 }
 
+/** The unread count of all groups, as the title and the app's icon show it. */
+export function totalUnreadOf(state: ChatState): number {
+  return state.app.groups.reduce((sum, group) => sum + titleUnreadCount(state, group), 0);
+}
+
 /** The window title: the unread count of all groups and the app's name. A lab tile shows its peer and role instead. */
 export function titleOf(state: ChatState): string {
   const { app, status } = state;
-  const unread = app.groups.reduce((sum, group) => sum + titleUnreadCount(state, group), 0);
   const isNamed = app.isTile === true && status !== null;
   const name = isNamed
     ? t.status.windowTitle(authorName(status, status.key), roleTextOf(status))
     : undefined;
-  return t.groups.windowTitle(unread, name);
+  return t.groups.windowTitle(totalUnreadOf(state), name);
 }

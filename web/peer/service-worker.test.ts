@@ -1,6 +1,7 @@
 /** The service worker's notifications, with a fake global scope. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { declarativePush } from '../../shared/push/notification.ts';
+import { setBadge } from './app-badge.ts';
 
 const SCOPE = 'https://site.invalid/app/';
 const NAVIGATE = `${SCOPE}#group=lake`;
@@ -46,6 +47,23 @@ test('a push for a page in front is silent, and closed at once', async () => {
   await push(PAYLOAD);
   expect(showNotification.mock.calls).toMatchObject([['Lake', { silent: true }]]);
   expect(close).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ['closed', [], [3, 4, 5]],
+  ['hidden', [{ url: SCOPE, visibilityState: 'hidden' }], [3, 4, 5]],
+  ['visible', [{ url: SCOPE, visibilityState: 'visible' }], [3]],
+])('pushes raise the page’s badge unless it is on screen: %s', async (_, pages, counts) => {
+  const [setAppBadge, cache] = [vi.fn(), new Map()];
+  vi.stubGlobal('navigator', { setAppBadge });
+  vi.stubGlobal('caches', {
+    open: () => ({ put: cache.set.bind(cache) }),
+    match: (key: string) => cache.get(key)?.clone(),
+  });
+  await setBadge(3);
+  const { push } = await startWorker(pages);
+  await Promise.all([push(PAYLOAD), push(PAYLOAD)]);
+  expect(setAppBadge.mock.calls.flat()).toEqual(counts);
 });
 
 test('a tap opens the group or its message, and never another site', async () => {

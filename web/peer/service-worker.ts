@@ -1,8 +1,9 @@
 /**
  * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is installed
  * beside it, and waits until the user accepts the update or all tabs have closed. The service worker touches none of the user's
- * data. It also shows push notifications and receives content shared by other apps.
+ * data. It also shows push notifications, counts them on the icon, and receives content shared by other apps.
  */
+import { incrementBadge } from './app-badge.ts';
 import { storeShare } from './share-target.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -81,7 +82,8 @@ async function showPush(data: PushMessageData | null): Promise<void> {
   const [title, body, navigate, tag] = ['title', 'body', 'navigate', 'tag'].map((name) =>
     typeof pushed[name] === 'string' ? pushed[name] : '',
   ) as [string, string, string, string];
-  const isFocused = (await openPages()).some(({ focused }) => focused);
+  const pages = await openPages();
+  const isFocused = pages.some(({ focused }) => focused);
   const options = {
     body,
     tag,
@@ -93,6 +95,8 @@ async function showPush(data: PushMessageData | null): Promise<void> {
   // The sender cannot know that a page without connections is open, and pushes anyway. Close the notification if the page has the focus.
   if (isFocused && tag !== '')
     for (const shown of await self.registration.getNotifications({ tag })) shown.close();
+  // A visible page sets the badge itself; a hidden one may be suspended.
+  if (!pages.some(({ visibilityState }) => visibilityState === 'visible')) await incrementBadge();
 }
 
 /** Only the group and the message are taken from the address, so a tap never leaves the page. */

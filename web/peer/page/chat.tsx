@@ -9,6 +9,7 @@ import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx'
 import { HostMenuItems } from '../../../renderer/features/shell/touch-header.tsx';
 import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
+import { totalUnreadOf } from '../../../renderer/store/role.ts';
 import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { Button } from '../../../renderer/ui/button.tsx';
@@ -33,6 +34,7 @@ import { PageLoading } from './screens.tsx';
 import { StorageHint } from './storage-hint.tsx';
 import { createTapHandler } from './tapped-message.ts';
 import { PageUpdates } from './updates.ts';
+import { useAppBadge } from './use-app-badge.ts';
 import { useIncomingShare } from './use-incoming-share.ts';
 import { usePersistentStorage } from './use-persistent-storage.ts';
 import type { WorkerClient } from './worker-client.ts';
@@ -100,6 +102,7 @@ function ChatPage(props: {
   readonly onNotify: () => void;
 }) {
   useIncomingShare();
+  useAppBadge(useChat(totalUnreadOf));
   usePersistentStorage(useChat(({ app }) => app.groups.length));
   const { isUpdateReady, questions } = usePage();
   const { theme } = useChat(({ app }) => app.settings);
