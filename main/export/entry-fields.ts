@@ -126,6 +126,7 @@ export function payloadFields(payload: Payload): {
     case 'admission':
     case 'revocation':
     case 'removal':
+    case 'replacement':
     case 'retirement':
     case 'appointment':
     case 'learner':

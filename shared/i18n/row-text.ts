@@ -89,7 +89,9 @@ export function rowAsText(
     case 'joined':
       return t.rows.joined(row.people.map(nameOf));
     case 'removal':
-      return t.rows.removed(nameOf(row.author), nameOf(row.who));
+      return row.replacedBy === undefined
+        ? t.rows.removed(nameOf(row.author), nameOf(row.who))
+        : t.rows.replaced(nameOf(row.author), nameOf(row.replacedBy));
     case 'retirement':
       return t.rows.retired(nameOf(row.author), nameOf(row.who));
     case 'appointment':

@@ -370,10 +370,10 @@ export const MEMBERSHIP_REQUESTS = {
   makeJoinCode: groupRequest({}, orError<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites for new people, since the member
-   * may hold any of them; otherwise only the one that they joined with.
+   * may hold any of them; otherwise only the one that they joined with. `replacedBy` is the namesake as whom they have joined again.
    */
   removeMember: groupRequest(
-    { who: key, revokesInvites: v.optional(v.boolean()) },
+    { who: key, revokesInvites: v.optional(v.boolean()), replacedBy: v.optional(key) },
     orError<MessageId>,
   ),
   /** Grants or revokes the admin role. Admins only. */

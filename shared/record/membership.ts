@@ -8,6 +8,7 @@
  *                   · joining peer 32 · signature with the private key 64
  *     revocation    public key 32
  *     removal       who 32
+ *     replacement   who 32
  *     appointment   who 32 · is an admin 1
  *     retirement    device 32
  *
@@ -187,7 +188,7 @@ export function decodeAdmission(content: Uint8Array): Admission | null {
   return decodeWhole(content, readAdmission);
 }
 
-/** The content of a revocation, a removal or a retirement. */
+/** The content of a revocation, a removal, a replacement or a retirement. */
 export function encodeKey(key: string): Uint8Array {
   writer.reset();
   writer.key(key);

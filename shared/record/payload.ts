@@ -157,6 +157,8 @@ export type Payload =
   | { readonly kind: 'revocation'; readonly inviteKey: InviteKey }
   /** Removes a member from the group. */
   | { readonly kind: 'removal'; readonly who: PersonKey }
+  /** `who` takes the place of the member whom the author's next record removes. */
+  | { readonly kind: 'replacement'; readonly who: PersonKey }
   /** Ends the membership of one device. */
   | { readonly kind: 'retirement'; readonly who: PeerKey }
   | ({ readonly kind: 'appointment' } & Appointment)
@@ -323,6 +325,10 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return who === null
         ? UNKNOWN
         : { kind: type === types.REMOVAL ? 'removal' : 'retirement', who };
+    }
+    case types.REPLACEMENT: {
+      const who = decodeKey(content);
+      return who === null ? UNKNOWN : { kind: 'replacement', who };
     }
     case types.APPOINTMENT:
       return withKind('appointment', decodeAppointment(content));

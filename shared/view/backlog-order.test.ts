@@ -41,6 +41,12 @@ describe('the order of a backlog', () => {
     expect(orderRecords(...backlog)).toEqual([1, 2, 3, 9, 4]);
   });
 
+  test('puts a removal first together with its replacement record', () => {
+    const replacement = item(2, 1, 30, { payload: { kind: 'replacement', who: keyOf(4) } });
+    const removal = item(3, 1, 30, { after: 2, payload: { kind: 'removal', who: keyOf(3) } });
+    expect(order(item(1, 3, 10), replacement, removal)).toEqual([2, 3, 1]);
+  });
+
   test('lets a closing overtake a backdated pick, but not one that arrived before it', () => {
     const pick = { payload: { kind: 'pick', message: idOf(1), option: 1, isOn: true } };
     const closing = { after: 1, payload: { kind: 'closing', message: idOf(1), asAdmin: false } };

@@ -39,6 +39,8 @@ interface Vertex<Item> {
 /** Records that end a member's rights go first, so that backdating can't get around them. */
 const URGENT: ReadonlySet<Payload['kind']> = new Set([
   'removal',
+  // It precedes a removal, and must not hold that back.
+  'replacement',
   'retirement',
   'revocation',
   'closing',
@@ -231,6 +233,7 @@ const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([
   'hiding',
   'mailbox',
   'removal',
+  'replacement',
 ]);
 
 function isBefore(a: Vertex<unknown>, b: Vertex<unknown>): boolean {

@@ -2,7 +2,14 @@
  * Folds final log entries into updates of the conversation's rows. Pure: the same entries give the same rows, however
  * they are batched.
  */
-import { firstDeviceOf, type PeerKey, type PersonKey, personKeyFrom, type Seq } from '../model.ts';
+import {
+  firstDeviceOf,
+  type MessageId,
+  type PeerKey,
+  type PersonKey,
+  personKeyFrom,
+  type Seq,
+} from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { isInfoChangePermitted } from '../record/group-info.ts';
@@ -38,6 +45,10 @@ export interface FoldState {
   readonly voters: readonly PeerKey[] | null;
   /** Topic assignments whose message has not been folded yet, by the device that wrote them. */
   readonly topicAssignments: Readonly<TopicAssignments>;
+  /** Each admin's latest replacement record. */
+  readonly replacements?: Readonly<
+    Record<string, { readonly id: MessageId; readonly who: PersonKey }>
+  >;
 }
 
 export interface KnownPerson {
@@ -187,6 +198,8 @@ function foldMessage(
       return foldInfo(state, entry, payload, members);
     case 'member-name':
       return foldName(state, entry, payload);
+    case 'replacement':
+      return foldReplacement(state, entry, payload);
     case 'removal':
     case 'retirement':
       return foldExclusion(state, entry, payload, verdicts);
@@ -223,6 +236,16 @@ function foldMessage(
   }
 }
 
+/** A replacement has no row of its own: it amends that of its author's next record. */
+function foldReplacement(
+  state: BatchState,
+  { author, id }: PersonEntry,
+  { who }: PayloadOfKind<'replacement'>,
+): null {
+  state.replacements = { ...state.replacements, [author]: { id, who } };
+  return null;
+}
+
 /** A removal or retirement gets a row if it took effect, unless a person retires their own device. */
 function foldExclusion(
   state: BatchState,
@@ -236,7 +259,14 @@ function foldExclusion(
     payload.kind === 'removal'
       ? verdicts.removals.includes(entry.id)
       : verdicts.devices.get(device)?.until === entry.seq && who !== entry.author;
-  return isShown ? addRow(state, entry, { ...payload, who }) : null;
+  if (!isShown) return null;
+  const replacement = state.replacements?.[entry.author];
+  const isReplaced = payload.kind === 'removal' && replacement?.id === entry.after;
+  return addRow(state, entry, {
+    ...payload,
+    who,
+    ...(isReplaced && { replacedBy: replacement.who }),
+  });
 }
 
 /**

@@ -41,9 +41,11 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'removal' | 'seat-notice'>
+  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'seat-notice'>
   /** The author made this person an admin. */
   | { readonly kind: 'appointment'; readonly who: PersonKey }
+  /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person. */
+  | (PayloadOfKind<'removal'> & { readonly replacedBy?: PersonKey })
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `previousName` is empty if no earlier name was known. */

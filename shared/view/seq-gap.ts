@@ -47,6 +47,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   admission: 'member',
   appointment: 'member',
   removal: 'member',
+  replacement: 'member',
   retirement: 'member',
   departure: 'member',
   'member-name': 'member',

@@ -31,6 +31,7 @@ import {
   encodeMailKeys,
   encodeRelayChoice,
 } from '../../../shared/record/mailbox.ts';
+import { encodeKey } from '../../../shared/record/membership.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_GROUP_INFO,
@@ -58,6 +59,7 @@ import {
   MEMBER_PICTURE,
   REACTION,
   REDUCED_PICTURE,
+  REPLACEMENT,
   SCHEDULE,
   SEAT_NOTICE,
   TEXT,
@@ -163,6 +165,7 @@ export function records(): FuzzTarget {
     record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.thumbnail })),
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
+    record(REPLACEMENT, encodeKey(keyOf(2))),
     ...listsAndTopics(),
     ...mailboxRecords(),
     ...groupInfoRecords(),
@@ -321,6 +324,8 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
       return encodeInfoChange(payload.change);
     case 'member-picture':
       return encodePicture(payload.picture);
+    case 'replacement':
+      return encodeKey(payload.who);
     case 'hiding':
       return encodeHiding(payload);
     case 'deletion':

@@ -167,6 +167,8 @@ export class EntryFormatter {
         return ' took back an invite';
       case 'removal':
         return ' removed somebody';
+      case 'replacement':
+        return ` confirmed the new phone of ${this.#names.ofKey(payload.who)}`;
       case 'retirement':
         return ' retired a device';
       case 'appointment':

@@ -19,7 +19,7 @@ import {
   type SafetyNumber,
   type SendOutcome,
 } from '../../../shared/model.ts';
-import { defaultNameOf } from '../../../shared/names.ts';
+import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
@@ -33,6 +33,7 @@ import {
   BROWSER_POLICY,
   INVITE,
   REMOVAL,
+  REPLACEMENT,
   REVOCATION,
 } from '../../../shared/record/record-types.ts';
 import type { InviteState } from '../../../shared/record/roster/roster-state.ts';
@@ -84,6 +85,8 @@ export type MembershipCommandsDeps = Pick<
 interface Removal {
   readonly who: DeviceOrPersonKey;
   readonly revokesInvites?: boolean | undefined;
+  /** The namesake as whom the member has joined again. */
+  readonly replacedBy?: PersonKey | undefined;
 }
 
 /** Commands resolve when their record is durable or rejected. */
@@ -178,7 +181,11 @@ export class MembershipCommands {
   }
 
   /** For admins. `revokesInvites` also revokes the other members' open invites for new people. */
-  async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
+  async removeMember({
+    replacedBy,
+    revokesInvites = false,
+    who: key,
+  }: Removal): Promise<SendOutcome> {
     const { group, options, outbox, runner, status } = this.#deps;
     const person = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
@@ -188,6 +195,8 @@ export class MembershipCommands {
     if (!group.roster.isPersonAuthorised(person))
       return badCommand('unknown-member', 'there is no such member');
     if (!group.roster.mayRemoveOrDemote(group.self, person)) return EARLIER_ADMIN_REJECTION;
+    if (replacedBy !== undefined && !canReplace(status.current().members, replacedBy, person))
+      return badCommand('unknown-member', 'only a later member of the same name can replace them');
     const devices = group.roster.unretiredDevicesOf(person);
     // By mail the other members learn of the takeover that follows.
     const takesOver =
@@ -201,6 +210,7 @@ export class MembershipCommands {
       );
     }
     this.#revokeInvitesOf(person, revokesInvites);
+    if (replacedBy !== undefined) void outbox.sendWithoutEvent(REPLACEMENT, encodeKey(replacedBy));
     return outbox.send(REMOVAL, encodeKey(person));
   }
 
@@ -286,6 +296,16 @@ export class MembershipCommands {
 function usefulSeeds(seeds: readonly string[], relays: readonly string[]): readonly string[] {
   const isHosted = clubServersIn(relays).some(({ origin }) => origin.startsWith('https:'));
   return isHosted ? seeds.filter((seed) => !parseAddressList(seed).every(isLoopbackHost)) : seeds;
+}
+
+function canReplace(
+  members: readonly MemberDevice[],
+  later: PersonKey,
+  earlier: PersonKey,
+): boolean {
+  const member = personsOf(members).find(({ key }) => key === later);
+  if (member === undefined || isFormerMember(member)) return false;
+  return seniorNamesakeOf(members, member)?.key === earlier;
 }
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */

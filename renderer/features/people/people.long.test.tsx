@@ -64,6 +64,7 @@ test('the removal dialog identifies which of two members with the same name is r
   expect(question.textContent).toContain('Who took my bike?');
   await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });
+  expect(fake.requests.at(-1).args).not.toHaveProperty('replacedBy');
 });
 
 test('an admin replaces a member who has joined again, and the other invitations stay open', async () => {
@@ -78,7 +79,7 @@ test('an admin replaces a member who has joined again, and the other invitations
   await userEvent.click(screen.getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({
     name: 'removeMember',
-    args: { who: keyOf(2), revokesInvites: false },
+    args: { who: keyOf(2), revokesInvites: false, replacedBy: keyOf(9) },
   });
 });
 

@@ -37,7 +37,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
     return (
       <RemovalDialog
         who={removing}
-        isReplaced={removing !== who}
+        replacedBy={removing === who ? undefined : who}
         onCancel={() => setRemoving(null)}
         onClose={onClose}
       />

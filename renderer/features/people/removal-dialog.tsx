@@ -12,17 +12,17 @@ import { PersonActivity } from './person-activity.tsx';
 
 export function RemovalDialog(props: {
   readonly who: PersonKey;
-  /** `who` is the old identity of a member who has rejoined with a new key. Revoking invites is then off by default. */
-  readonly isReplaced: boolean;
+  /** The new key with which `who` has rejoined. Revoking invites is then off by default. */
+  readonly replacedBy: PersonKey | undefined;
   readonly onCancel: () => void;
   readonly onClose: () => void;
 }) {
-  const { who } = props;
+  const { replacedBy, who } = props;
   const { getInvites, removeMember } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
-  const [revokesInvites, setRevokesInvites] = useState(!props.isReplaced);
+  const [revokesInvites, setRevokesInvites] = useState(replacedBy === undefined);
   const texts = t.person.removing;
 
   return (
@@ -30,7 +30,7 @@ export function RemovalDialog(props: {
       title={texts.title(name)}
       label={texts.remove}
       isDestructive
-      onConfirm={() => removeMember({ who, revokesInvites })}
+      onConfirm={() => removeMember({ who, revokesInvites, ...(replacedBy && { replacedBy }) })}
       onCancel={props.onCancel}
       onClose={props.onClose}
     >

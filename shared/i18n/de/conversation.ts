@@ -49,6 +49,7 @@ export const conversation = {
     departed: (who: string) => `${who} hat die Gruppe verlassen`,
     retired: (by: string, who: string) => `${by} hat ein Gerät von ${who} abgemeldet`,
     removed: (by: string, who: string) => `${by} hat ${who} entfernt`,
+    replaced: (by: string, who: string) => `${by} hat das neue Handy von ${who} bestätigt`,
     forked: (who: string) => `Das Gerät von ${who} ordnet jetzt die Nachrichten`,
     groupName: (who: string, name: string) => `${who} hat die Gruppe „${name}“ genannt`,
     memberName: (was: string, name: string) => `${was} heißt jetzt ${name}`,

@@ -48,6 +48,7 @@ export const conversation = {
     departed: (who: string) => `${who} left`,
     retired: (by: string, who: string) => `${by} retired a device of ${who}`,
     removed: (by: string, who: string) => `${by} removed ${who}`,
+    replaced: (by: string, who: string) => `${by} confirmed ${who}’s new phone`,
     forked: (who: string) => `${who}’s device now keeps the messages in order`,
     groupName: (who: string, name: string) => `${who} named the group “${name}”`,
     memberName: (was: string, name: string) => `${was} is now called ${name}`,
