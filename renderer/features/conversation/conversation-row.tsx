@@ -8,6 +8,7 @@ import {
   PenLine,
   Pin,
   ShieldCheck,
+  Smartphone,
   TriangleAlert,
   Vote,
 } from 'lucide-react';
@@ -32,9 +33,11 @@ import {
   type ShownRow,
   effectiveStateOf,
 } from '../../store/conversation/rows.ts';
+import { isSetupRow } from '../../store/conversation/setup-rows.ts';
 import { authorName, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { MessageLine } from '../message/message-line.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
@@ -245,6 +248,10 @@ const SYSTEM_ICONS = {
   'member-name': PenLine,
 } satisfies Record<ShownSystemRow['content']['kind'], unknown>;
 
+function iconOf(content: ShownSystemRow['content']) {
+  return 'replacedBy' in content ? Smartphone : SYSTEM_ICONS[content.kind];
+}
+
 function SystemLine(props: {
   readonly row: ShownSystemRow;
   readonly above: ShownRow | null;
@@ -260,10 +267,12 @@ function SystemLine(props: {
     collapsedJoins === null ? describeRow(status, content) : describeJoin(status, collapsedJoins),
   );
   const isImplied = useChat(({ status }) => !showsProtocol && isImpliedIn(status, row, above));
-  if (isImplied || collapsedJoins?.length === 0) return null;
+  const hidesSetup = useIsTouch() && !showsProtocol;
+  const isHiddenSetup = useChat((chat) => hidesSetup && isSetupRow(chat.conversation, content));
+  if (isImplied || isHiddenSetup || collapsedJoins?.length === 0) return null;
   const pinned =
     content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
-  const Icon = pinned === null ? SYSTEM_ICONS[content.kind] : Pin;
+  const Icon = pinned === null ? iconOf(content) : Pin;
   return (
     <div
       className="row row-system"

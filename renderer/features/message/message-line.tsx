@@ -328,7 +328,9 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
       {mayBeForged && (
         <p className="row-problem">
           <TriangleAlert size={14} aria-hidden />
-          <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
+          <span>
+            <RichSentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
+          </span>
         </p>
       )}
       {reactions !== undefined && (

@@ -95,6 +95,37 @@ test('a private chat has a line about the mailbox only if somebody has switched 
   expect(lines.map(({ dataset }) => dataset['seq'])).toEqual(['3', '4']);
 });
 
+test.each([
+  ['phone', 'name on', []],
+  ['phone', 'name text on rename off on', [5, 6, 7]],
+  ['phone', 'joined name on', [2, 3, 4]],
+  ['desktop', 'name on', [2, 3]],
+])('only a phone leaves out a new group’s set-up lines: %s, %s', async (host, story, seqs) => {
+  const contents = {
+    name: { kind: 'group-name', name: 'Lake' },
+    rename: { kind: 'group-name', name: 'Sea' },
+    on: { kind: 'mailbox', isOn: true },
+    off: { kind: 'mailbox', isOn: false },
+    joined: { kind: 'joined', people: [member(2).key] },
+  };
+  const rows = story.split(' ').map((word, i) => ({ ...textRow(i + 2), ...contents[word] }));
+  const app = appView();
+  onTouchScreen(host === 'phone' ? BROWSER_CAPABILITIES : DESKTOP_CAPABILITIES, {
+    app: { ...app, settings: { ...app.settings, hidesElections: true } },
+    snapshot: snapshot({ conversation: conversationOf([foundedRow(), ...rows]) }),
+  });
+  await screen.findByRole('note', { name: /^#1/ });
+  const lines = [...document.querySelectorAll<HTMLElement>('.row-system')];
+  expect(lines.map(({ dataset }) => Number(dataset['seq']))).toEqual([1, ...seqs]);
+});
+
+test('the warning of an unsigned message is one flex item beside its icon', async () => {
+  const conversation = conversationOf([{ ...textRow(1), mayBeForged: true }]);
+  onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ conversation }) });
+  const warning = (await screen.findByText(/^Not signed by/)).closest('.row-problem');
+  expect(warning.childNodes).toHaveLength(2);
+});
+
 test('focus is drawn after a key, and not after a touch', async () => {
   onTouchScreen();
   const row = await screen.findByRole('article');
