@@ -15,6 +15,8 @@ const CHECKPOINTS_MAX = 1_024;
 /** A checkpoint whose signature has been verified. */
 export interface VerifiedCheckpoint extends CheckpointRecord {
   readonly by: PeerKey;
+  /** It comes from a CHECKPOINT record, whose signature is valid in every fork. */
+  readonly isRecord?: boolean;
 }
 
 interface Linked {
@@ -70,7 +72,8 @@ export class EntryBuffer {
   }
 
   addCheckpoint(checkpoint: VerifiedCheckpoint): void {
-    this.#checkpoints.set(checkpoint.by + keyOf(checkpoint.hash), checkpoint);
+    const { by, hash, isRecord = false } = checkpoint;
+    this.#checkpoints.set(`${by}${keyOf(hash)}${isRecord}`, checkpoint);
     const [oldest] = this.#checkpoints.keys();
     if (this.#checkpoints.size > CHECKPOINTS_MAX && oldest !== undefined)
       this.#checkpoints.delete(oldest);

@@ -11,7 +11,7 @@ import {
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
 import { sizeOf } from '../../../shared/mailbox/select-records.ts';
-import type { MemberDevice, MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { MailInput } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -25,6 +25,7 @@ import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import { CheckpointTrust } from './checkpoint-trust.ts';
 import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
 import { acrossFork, otherForkOf } from './fork-letters.ts';
 import type { ReceivedLetter } from './fragments.ts';
@@ -58,6 +59,7 @@ export interface LetterApplierDeps extends Pick<
 }
 
 export class LetterApplier {
+  readonly trust: CheckpointTrust;
   readonly #deps: LetterApplierDeps;
   readonly #entries = new EntryBuffer(chainHash);
   readonly #rates = new KeyedTokenBuckets<PeerKey>(NON_VOTER_RATE);
@@ -65,6 +67,7 @@ export class LetterApplier {
 
   constructor(deps: LetterApplierDeps) {
     this.#deps = deps;
+    this.trust = new CheckpointTrust(deps);
   }
 
   /** Whether a letter comes from a current member, under the keys that it has published. */
@@ -167,6 +170,7 @@ export class LetterApplier {
     });
     for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
       this.#entries.addCheckpoint(checkpoint);
+    this.trust.trackLetter(letter);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) mailStore.skipGapTo(receipt.commit);
@@ -243,7 +247,7 @@ export class LetterApplier {
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
       return isFinal && payload.seq >= (group.knownGroup?.roots.fork?.from ?? 0)
-        ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
+        ? [{ by: record.author, seq: payload.seq, hash: payload.hash, isRecord: true }]
         : [];
     });
   }
@@ -257,55 +261,26 @@ export class LetterApplier {
       const commit = this.#deps.runner.commitIndex;
       this.#entries.prune(commit);
       const { commitLimit } = this.#deps.forkAnnouncements;
-      const trusted = this.#entries.checkpoints.filter(
-        ({ by, seq }) => seq <= commitLimit && this.#mayExtendLog(by),
-      );
-      for (const checkpoint of trusted) {
+      for (const checkpoint of this.#entries.checkpoints) {
+        const { by, hash, seq } = checkpoint;
+        const belief = this.trust.beliefIn(checkpoint, this.#welcomeSigners.has(by));
+        if (seq > commitLimit || belief === 'none') continue;
         const segment = this.#entries.segmentTo(checkpoint, commit);
-        const isVouched = this.vouchesFor(checkpoint.by);
-        if (segment !== null)
-          this.#feedReplica({
-            kind: 'checkpoint',
-            ...checkpoint,
-            isVouched,
-            promised: null,
-            segment,
-          });
+        if (segment === null) continue;
+        const isVouched = belief === 'vouched';
+        this.#feedReplica({
+          kind: 'checkpoint',
+          by,
+          seq,
+          hash,
+          isVouched,
+          promised: null,
+          segment,
+        });
         if (this.#deps.runner.commitIndex > commit) break;
       }
       if (this.#deps.runner.commitIndex === commit) return;
     }
-  }
-
-  /**
-   * A peer may learn that the old voters are gone before it has the entries that name a new one, and then believes nobody. An admin's
-   * word suffices there, as it does for a takeover.
-   */
-  vouchesFor(key: PeerKey): boolean {
-    const { group, runner } = this.#deps;
-    const { replica } = runner;
-    if (replica === null || group.hasTypedIds || !group.roster.mayChooseServers(key)) return false;
-    const { members, voterSets } = replica.status();
-    const isBelieved = (member: MemberDevice): boolean =>
-      member.voter && replica.trustsCheckpointBy(member.key);
-    return voterSets.length > 0 && !members.some(isBelieved);
-  }
-
-  #mayExtendLog(by: PeerKey): boolean {
-    if (this.vouchesFor(by)) return true;
-    const isAnchored = this.#welcomeSigners.has(by) || this.isTrustAnchor(by);
-    return isAnchored && this.#deps.runner.replica?.trustsCheckpointBy(by) === true;
-  }
-
-  /**
-   * A replica without a voter set trusts any signer: its log is empty, or ends before its fork begins. Its next checkpoint must therefore
-   * come from the founder, the fork's author or an earlier voter. Once there is a voter set, the replica decides alone.
-   */
-  isTrustAnchor(key: PeerKey): boolean {
-    const { group, runner } = this.#deps;
-    const roots = group.knownGroup?.roots;
-    if (key === roots?.founder || key === roots?.fork?.by || runner.wasEverVoter(key)) return true;
-    return runner.commitIndex >= (roots?.fork?.from ?? 1);
   }
 
   /** Gives the replica each signer's highest checkpoint, without entries, so that the replica can compare it with its own log. */

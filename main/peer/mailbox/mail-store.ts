@@ -66,6 +66,8 @@ const STATE = v.object({
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
+  /** For each admin's device, the signers that its last letter shows it to believe: see `CheckpointTrust`. */
+  believedBy: v.optional(v.record(key, v.array(key)), () => ({})),
   /** See `StorageReceipt.coveredTo`; 0 if mail can fill every gap. */
   coveredTo: count,
   /** The time of the newest envelope that was not encrypted for this device. */
@@ -144,6 +146,7 @@ function fresh(groupId: string): MailData {
     ...freshState(wallNow()),
     blobs: v.parse(BLOB_STATE, {}),
     checkpoint: null,
+    believedBy: {},
     coveredTo: 0,
     withoutQuorumSince: null,
     leftOutAt: 0,
@@ -177,6 +180,7 @@ function afterFork(data: MailData, { fork, id }: LoadedGroup): MailData {
     group: hexOf(id),
     blobs: blobStateAfterFork(data.blobs),
     checkpoint: null,
+    believedBy: {},
     coveredTo: Math.min(data.coveredTo, lastOldSeq),
     withoutQuorumSince: null,
     fork: '',
@@ -278,6 +282,10 @@ export class MailStore {
 
   setUnconfirmed(isUnconfirmed: boolean): void {
     this.#update({ isUnconfirmed });
+  }
+
+  trackBelievedBy(admin: PeerKey, signers: PeerKey[]): void {
+    this.#update({ believedBy: { ...this.#data.believedBy, [admin]: signers } });
   }
 
   trackInvitedTo(device: PeerKey, groupId: Uint8Array): void {

@@ -34,10 +34,7 @@ import { openPart } from './sealed-blob.ts';
 const JOB = 'history';
 
 export interface HistoryDownloaderDeps extends BlobContext, Pick<ServiceParts, 'group' | 'runner'> {
-  readonly applier: Pick<
-    LetterApplier,
-    'adopt' | 'checkpointsAmong' | 'isTrustAnchor' | 'vouchesFor'
-  >;
+  readonly applier: Pick<LetterApplier, 'adopt' | 'checkpointsAmong' | 'trust'>;
   readonly spool: PartSpool;
 }
 
@@ -47,7 +44,7 @@ type Failure = DownloadFailure | 'useless';
 /** The result of verifying that a history is one hash chain. */
 interface VerifiedHistory {
   /** The voters' checkpoints that agree with the history, in log order. */
-  readonly checkpoints: readonly Pick<VerifiedCheckpoint, 'by' | 'seq'>[];
+  readonly checkpoints: readonly Omit<VerifiedCheckpoint, 'hash'>[];
   /** The last seq of each part. */
   readonly ends: readonly Seq[];
 }
@@ -173,7 +170,7 @@ export class HistoryDownloader {
       }
       for (const checkpoint of applier.checkpointsAmong(records))
         if (voterSets.get(checkpoint.seq) === hexOf(checkpoint.hash))
-          checkpoints.push({ by: checkpoint.by, seq: checkpoint.seq });
+          checkpoints.push({ by: checkpoint.by, seq: checkpoint.seq, isRecord: true });
       ends.push(last.seq);
       this.#reportProgress((index + 1) / pointer.parts.length / 2);
     }
@@ -188,16 +185,15 @@ export class HistoryDownloader {
   }
 
   /**
-   * Whether a checkpoint by `signer`, in a history pointer from `sender`, can be trusted. While the log lists no voters, one of the two must
+   * Whether a checkpoint in a history pointer from `sender` can be trusted. While the log lists no voters, its signer or `sender` must
    * be a trust anchor, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
    */
-  #trusts(signer: PeerKey, sender: PeerKey): boolean {
-    const { applier, mailStore, runner } = this.#deps;
-    if (applier.vouchesFor(signer)) return true;
-    const mayStartLog = [signer, sender].some(
-      (key) => applier.isTrustAnchor(key) || mailStore.data.blobs.welcomedBy.includes(key),
+  #trusts(checkpoint: Omit<VerifiedCheckpoint, 'hash'>, sender: PeerKey): boolean {
+    const { applier, mailStore } = this.#deps;
+    const mayStartLog = [checkpoint.by, sender].some(
+      (key) => applier.trust.isAnchor(key) || mailStore.data.blobs.welcomedBy.includes(key),
     );
-    return mayStartLog && runner.replica?.trustsCheckpointBy(signer) === true;
+    return applier.trust.beliefIn(checkpoint, mayStartLog) !== 'none';
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
@@ -208,7 +204,7 @@ export class HistoryDownloader {
     const { isClosed, mailStore, runner } = this.#deps;
     for (let before = -1; before < runner.commitIndex;) {
       before = runner.commitIndex;
-      const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
+      const trusted = checkpoints.findLast((checkpoint) => this.#trusts(checkpoint, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       mailStore.scheduleSave();
       await mailStore.save();
@@ -241,16 +237,19 @@ export class HistoryDownloader {
     const listed = entries
       .flatMap((entry) => (entry.kind === 'voters' ? votersIn(entry) : []))
       .map(({ key }) => key);
-    const voters =
-      runner.replica?.status().voterSets.length === 0 ? listed : [...runner.knownPeers.keys()];
-    const by =
-      voters.find((key) => runner.replica?.trustsCheckpointBy(key) === true) ??
-      listed.find((key) => applier.vouchesFor(key));
+    const known = runner.replica?.status().voterSets.length === 0 ? [] : runner.knownPeers.keys();
+    const withBelief = (
+      keys: readonly PeerKey[],
+      belief: 'voter' | 'vouched',
+    ): PeerKey | undefined =>
+      keys.find((key) => applier.trust.beliefIn({ by: key }, true) === belief);
+    const voter = withBelief([...known, ...listed], 'voter');
+    const by = voter ?? withBelief(listed, 'vouched');
     if (by === undefined) return 'no-voter';
     const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
     const { hash, seq } = last;
     const segment = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
-    const isVouched = applier.vouchesFor(by);
+    const isVouched = voter === undefined;
     const mail = { kind: 'checkpoint', by, isVouched, seq, hash, promised: null, segment } as const;
     runner.queueAndSchedule({ kind: 'mail', mail });
     runner.runTurn();

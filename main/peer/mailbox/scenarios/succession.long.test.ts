@@ -4,43 +4,16 @@ import { hasUsableRelay } from '../../../../shared/mailbox/availability.ts';
 import { APP_FOUNDER_ID } from '../../../../shared/model.ts';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import { admit, PHONE } from './testing/blobs.ts';
+import { club } from './testing/club.ts';
 import {
   DAY_MS,
   finalTexts,
   letPass,
-  namesAt,
   pendingTexts,
   type Person,
   quit,
-  requestToJoin,
   World,
 } from './testing/world.ts';
-
-/** Ada is the sole voter, Ben the other admin, and Cleo a member. All are closed. */
-async function club(world: World) {
-  const [ada, ben, cleo] = [
-    world.person(APP_FOUNDER_ID, 'Ada'),
-    world.person(2, 'Ben'),
-    world.person(1, 'Cleo'),
-  ];
-  let peer = await ada.start(PHONE);
-  await until(() => expect(peer.status().mailbox?.state).toBe('on'));
-  const inviteLink = valueOf(await peer.membership.makeInvite({ until: 0, uses: 0 })).link;
-  await quit(peer);
-  for (const guest of [ben, cleo]) await requestToJoin(guest, inviteLink, PHONE);
-  peer = await ada.start(PHONE);
-  await until(() => expect(namesAt(peer)).toHaveLength(3));
-  const who = peer.status().members.find(({ name }) => name === 'Ben').key;
-  await finalAt(peer, peer.membership.setAdmin({ who, isAdmin: true }));
-  const { commit } = peer.status();
-  await quit(peer);
-  for (const guest of [ben, cleo]) {
-    peer = await guest.start({ ...PHONE, inviteLink });
-    await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(commit));
-    await quit(peer);
-  }
-  return { ada, ben, cleo, inviteLink };
-}
 
 async function goOn(person: Person): Promise<string> {
   const peer = await person.startAndRead({ ...PHONE, fork: { kind: 'create' } });
