@@ -13,9 +13,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { packServer } from '../../scripts/lib/pack-server.mjs';
 import { packagesIn } from '../bundled-packages.ts';
+import { freePort } from '../free-port.ts';
 import { projectNode } from '../../scripts/lib/paths.mjs';
 import { packagesOfServer } from '../../scripts/set-up/dependencies.mjs';
 import { PeerProcess } from './peer-process.ts';
@@ -91,6 +92,16 @@ test('a running peer reports its status and creates invite links, also after a c
     out: expect.stringMatching(/^lockstep:\/\/join\S+\n$/),
   });
   await second.quit();
+});
+
+test('the package hosts a club', async () => {
+  const origin = `http://127.0.0.1:${await freePort()}`;
+  const args = ['--json', '--data', join(folder, 'club'), '--serve', origin];
+  const server = new PeerProcess({ program, home: folder, args });
+  onTestFinished(async () => void (await server.kill()));
+  const { link } = await server.event('admin-invite');
+  expect(await (await fetch(link)).text()).toContain('name="club-server"');
+  await server.statusWhere('its relay answers', ({ mailbox }) => mailbox.relays[0].state === 'ok');
 });
 
 const wine = findWine();

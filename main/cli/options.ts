@@ -62,8 +62,7 @@ export interface CommandLine {
 export const USAGE = `Usage: lockstep --id N [options]      (from the sources: npm run peer -- --id N …)
        lockstep --data DIR --serve URL  hosts a club behind the HTTPS proxy at this address
        lockstep status --data DIR     how the peer stands that runs on this folder
-       lockstep invite --data DIR     a link with which others can join: a secret;
-                                      for --uses N people (1), within --hours N (24)
+       lockstep invite --data DIR     a link with which others can join: a secret
        lockstep members --data DIR    who belongs to the group
        lockstep admin NAME --data DIR  makes a member an admin; also unadmin and remove
        lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
@@ -92,7 +91,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --pages-url URL      with --pages: the address of a proxy in front of it, such as
                        https://chat.example.org
   --serve URL          serves the page, a relay, a file server and the push forwarder for the
-                       proxy at this address, on the port of --pages (8601). Needs no --id
+                       proxy at this address, on port 8601 or that of --pages. Needs no --id
   --serve-quota SIZE   with --serve: disk space for sealed messages and files (5G)
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
   --invite LINK        join with a link that a member gave you. Links are secret, and others
@@ -100,6 +99,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                        in the environment does the same
   --device-link LINK   join as another device of the person who made the link with /link;
                        also LOCKSTEP_DEVICE_LINK. Whoever runs this peer can speak as them
+  --uses N             for lockstep invite: how many people can join with the link (1)
+  --hours N            for lockstep invite: how long the link is valid (24)
   --code CODE          join at that seed with a code that a member has read out
   --data DIR           data folder (one per id in your user folder)
   --name NAME          display name (peer_ID)

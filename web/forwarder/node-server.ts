@@ -16,7 +16,8 @@ export async function answerPushRequest(
   incoming: IncomingMessage,
   outgoing: ServerResponse,
 ): Promise<void> {
-  const init: RequestInit =
+  // Also compiled with the DOM's `RequestInit`, which knows neither `duplex` nor Node's streams.
+  const init: object =
     incoming.method === 'POST' ? { method: 'POST', body: incoming, duplex: 'half' } : {};
   const env = { LOCKSTEP_PUSH: process.env['LOCKSTEP_PUSH'] };
   const response = await forward(new Request('http://127.0.0.1/', init), env);
