@@ -248,10 +248,6 @@ const SYSTEM_ICONS = {
   'member-name': PenLine,
 } satisfies Record<ShownSystemRow['content']['kind'], unknown>;
 
-function iconOf(content: ShownSystemRow['content']) {
-  return 'replacedBy' in content ? Smartphone : SYSTEM_ICONS[content.kind];
-}
-
 function SystemLine(props: {
   readonly row: ShownSystemRow;
   readonly above: ShownRow | null;
@@ -272,7 +268,8 @@ function SystemLine(props: {
   if (isImplied || isHiddenSetup || collapsedJoins?.length === 0) return null;
   const pinned =
     content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
-  const Icon = pinned === null ? iconOf(content) : Pin;
+  const iconOfKind = 'replacedBy' in content ? Smartphone : SYSTEM_ICONS[content.kind];
+  const Icon = pinned === null ? iconOfKind : Pin;
   return (
     <div
       className="row row-system"
