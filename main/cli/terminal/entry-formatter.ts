@@ -6,8 +6,9 @@ import { type MessageId, personKeyFrom, type Seq, type TopicId } from '../../../
 import type { Entry } from '../../../shared/protocol/types.ts';
 import {
   assignedTopicIn,
-  type Payload,
   type DecodedMessage,
+  type Payload,
+  type PayloadOfKind,
   verifiedPayloadOf,
 } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
@@ -95,6 +96,26 @@ export class EntryFormatter {
       : `${this.#names.ofKey(author)}${this.#payloadText(payload)}`;
   }
 
+  #listRecordText(
+    payload: PayloadOfKind<'pick' | 'option' | 'closing' | 'schedule' | 'seat-notice'>,
+  ): string {
+    const list = this.#referenceTo(payload.message);
+    switch (payload.kind) {
+      case 'pick':
+        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${list}`;
+      case 'option':
+        return ` added option ${payload.option} to ${list}: ${printable(payload.label)}`;
+      case 'closing':
+        return ` closed ${list}`;
+      case 'schedule':
+        return payload.isCancelled
+          ? ` cancelled ${list}`
+          : ` scheduled ${list} for ${printable(describeSchedule(payload.schedule, 'here'))}`;
+      case 'seat-notice':
+        return ` says that ${this.#names.ofKey(payload.who)} has moved up to a seat on ${list}`;
+    }
+  }
+
   /** The text that follows the author's name. */
   #payloadText(payload: Payload): string {
     switch (payload.kind) {
@@ -128,17 +149,11 @@ export class EntryFormatter {
       case 'hiding':
         return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#referenceTo(payload.message)}`;
       case 'pick':
-        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${this.#referenceTo(payload.message)}`;
       case 'option':
-        return ` added option ${payload.option} to ${this.#referenceTo(payload.message)}: ${printable(payload.label)}`;
       case 'closing':
-        return ` closed ${this.#referenceTo(payload.message)}`;
       case 'schedule':
-        return payload.isCancelled
-          ? ` cancelled ${this.#referenceTo(payload.message)}`
-          : ` scheduled ${this.#referenceTo(payload.message)} for ${printable(describeSchedule(payload.schedule, 'here'))}`;
       case 'seat-notice':
-        return ` says that ${this.#names.ofKey(payload.who)} has moved up to a seat on ${this.#referenceTo(payload.message)}`;
+        return this.#listRecordText(payload);
       case 'topic-assignment':
         return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':
