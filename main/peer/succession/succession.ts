@@ -36,6 +36,7 @@ export class Succession implements StatusExtension {
   #waitingSince: number | null = null;
   #isScheduled = false;
   #isTakingOver = false;
+  #hasKeptRank = false;
   readonly #dismissed = new Set<PersonKey>();
 
   constructor(deps: SuccessionDeps) {
@@ -149,7 +150,24 @@ export class Succession implements StatusExtension {
     if (lifecycle.rejectsCommands || this.#isTakingOver || !this.#isCaughtUp(status)) return;
     this.#isTakingOver = this.#isTakeoverDue(status);
     if (this.#isTakingOver) lifecycle.emit({ kind: 'takeover-due' });
-    else if (status.voterSets.length > 0) this.#dismissInterimAdmins();
+    else if (status.voterSets.length > 0) {
+      this.#dismissInterimAdmins();
+      this.#keepRank();
+    }
+  }
+
+  /**
+   * An interim admin appoints itself, which fixes its rank in every version. Otherwise its own appointees would outrank and dismiss it
+   * after its next fork, as when it gets a new phone.
+   */
+  #keepRank(): void {
+    const { group, outbox } = this.#deps;
+    if (this.#hasKeptRank || !group.roster.sharesForkRank(group.selfPerson)) return;
+    this.#hasKeptRank = true;
+    void outbox.sendWithoutEvent(
+      APPOINTMENT,
+      encodeAppointment({ who: group.selfPerson, isAdmin: true }),
+    );
   }
 
   #isTakeoverDue(status: PeerStatus): boolean {

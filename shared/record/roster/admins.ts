@@ -118,6 +118,13 @@ export class Admins {
     return this.isAdmin(by, seq) && this.#rankOf(by, seq) <= this.#rankOf(who, seq);
   }
 
+  /** Whether another admin has this admin's rank, which rests on a fork alone. This admin's next fork would give it a higher one. */
+  sharesForkRank(who: PersonKey, seq: Seq): boolean {
+    const rank = this.#rankOf(who, seq);
+    if (!this.isAdmin(who, seq) || this.#ranked.get(who)?.rank === rank) return false;
+    return this.#candidates().some((other) => other !== who && this.#rankOf(other, seq) === rank);
+  }
+
   appoint(by: PersonKey, who: PersonKey, seq: Seq): void {
     const rank = Math.min(this.#rankOf(by, seq), this.#rankOf(who, seq));
     this.#ranked.set(who, { rank, since: seq });

@@ -246,6 +246,11 @@ export class Roster {
     return this.#current.mayRemove(by, who, PENDING_SEQ);
   }
 
+  /** See `Admins.sharesForkRank`. */
+  sharesForkRank(who: PersonKey): boolean {
+    return this.#current.adminRights.sharesForkRank(who, PENDING_SEQ);
+  }
+
   /** When the device's person was last appointed admin, by the appointer's clock; 0 if never. */
   appointedAt(device: PeerKey): number {
     return this.#current.evidence.get(this.personOf(device))?.sentAt ?? 0;
