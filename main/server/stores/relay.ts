@@ -101,6 +101,7 @@ export class Relay {
       const clients = [...this.#clients.keys()];
       const held = clients.reduce((sum, { heldBytes }) => sum + heldBytes, 0);
       if (held <= HELD_BYTES_MAX) return held;
+      this.#thread.warn('relay-overloaded');
       clients.reduce((a, b) => (b.heldBytes > a.heldBytes ? b : a)).close();
     }
   }
