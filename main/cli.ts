@@ -6,6 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
+import { LIMITATION, OWN_FEATURES } from '../shared/features.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
@@ -107,6 +108,7 @@ async function main(argv: readonly string[]): Promise<number> {
           ? null
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
+      ...(pages.value && { features: OWN_FEATURES | (1 << LIMITATION.oneGroup) }),
       ...club?.peerOptions,
     },
     onEvent: (event) => club?.host.onEvent(event),

@@ -97,6 +97,10 @@ test('the first guest becomes admin once, and the operator manages the members',
   await first.statusWhere('Ada is admin and votes', ({ lists, members }) => {
     return lists.every((ids) => ids.includes(7)) && members.every(({ admin }) => admin);
   });
+  expect(await ada.ask({ cmd: 'invite' })).toMatchObject({
+    link: expect.stringMatching(/^lockstep:/),
+    url: expect.stringContaining(`${new URL(link).origin}/join/#lockstep:`),
+  });
   await ada.kill();
   await makesFinal(first, 'the laptop is closed');
   expect(run('unadmin', 'Ada')).toEqual({ code: 0, text: 'Ada is no admin any more' });

@@ -1,7 +1,6 @@
 /** The server package: it is self-contained, and reports the status of its running peer. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -14,11 +13,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { packServer } from '../../scripts/lib/pack-server.mjs';
 import { packagesIn } from '../bundled-packages.ts';
 import { freePort } from '../free-port.ts';
 import { projectNode } from '../../scripts/lib/paths.mjs';
 import { packagesOfServer } from '../../scripts/set-up/dependencies.mjs';
+import { installServer } from './installed-server.ts';
 import { PeerProcess } from './peer-process.ts';
 import { findWine, runInWine, windowsPath } from './wine.ts';
 
@@ -31,19 +30,7 @@ let data: string;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-server-'));
   data = join(folder, 'data');
-  execFileSync('tar', ['-xzf', await packServer(), '-C', folder]);
-  // Stands in for the dependencies that npm would install.
-  const addons = join(folder, 'package', 'node_modules');
-  mkdirSync(addons);
-  for (const name of ['sodium-native', 'udx-native']) {
-    symlinkSync(join(root, 'node_modules', name), join(addons, name));
-  }
-  // Omits any addon that set-up compiled for an old Node, and its sources.
-  const sqlite = join(root, 'node_modules', 'better-sqlite3');
-  for (const part of ['package.json', 'lib', 'prebuilds']) {
-    cpSync(join(sqlite, part), join(addons, 'better-sqlite3', part), { recursive: true });
-  }
-  program = join(folder, 'package', 'program', 'cli.js');
+  program = await installServer(folder);
 });
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -5,6 +5,7 @@ import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlHandlers } from '../platform/control-socket.ts';
 import type { PageHost } from '../platform/pages/page-host.ts';
 import type { ClubHost } from '../server/club-host.ts';
+import { clubUrlOf } from './invite-url.ts';
 import { logBatchOf } from './log-batch.ts';
 import { changeMember, INVITE_DEFAULTS } from './terminal/membership-commands.ts';
 
@@ -20,7 +21,7 @@ export function controlHandlersOf(
       const made = await peer.membership.makeInvite({ uses, until });
       const link = made.ok ? made.value.link : null;
       const page = pages?.url ?? null;
-      return link === null || page === null ? link : `${page}#${link}`;
+      return link === null || page === null ? (clubUrlOf(link) ?? link) : `${page}#${link}`;
     },
     member: ({ command, name }) => changeMember(peer, name, `/${command}`),
     log: (from) => logBatchOf(peer, from),

@@ -129,7 +129,7 @@ export interface MailboxStatus {
 /** The mailbox delivery state of one of the user's recent messages. */
 export interface MailDelivery {
   readonly message: string;
-  /** Two relays serve an envelope with the message that these absent members can open. Excludes `deliveredTo`. */
+  /** Two relays, or the group's club server, serve an envelope with the message that these absent members can open. Excludes `deliveredTo`. */
   readonly leftFor: readonly string[];
   /** The members whose receipts or heartbeats show that they have stored the message. */
   readonly deliveredTo: readonly string[];

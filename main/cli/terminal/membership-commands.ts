@@ -10,6 +10,7 @@ import {
 import { devicesOf, personKeyOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
+import { clubUrlOf } from '../invite-url.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, report, type SlashCommandTable, usageError } from './command.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
@@ -71,6 +72,8 @@ async function makeInvite(peer: Peer, argument: string): Promise<Lines> {
   const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
   if (!made.ok) return [errorLine(made.error)];
   const link = made.value.link ?? '';
+  const url = clubUrlOf(link);
+  if (url !== null) return [printable(url)];
   const note = localLinkWarning(link);
   return [printable(note === null ? link : `${link}\n-- ${note}`)];
 }

@@ -125,7 +125,8 @@ describe('the page server', () => {
     expect(gunzipSync(script.body).toString()).toBe(SCRIPT);
     const headers = { 'if-none-match': script.headers.etag };
     expect((await get(port, '/assets/a.js', { headers })).status).toBe(304);
-    expect((await get(port, '/join/')).headers.location).toBe('/');
+    for (const path of ['/join/', '/app/'])
+      expect((await get(port, path)).headers.location).toBe('/');
   });
 
   test.each([

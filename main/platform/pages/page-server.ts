@@ -160,9 +160,8 @@ export class PageServer {
     if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
     if ('transfer-encoding' in headers || Number(headers['content-length']) > 0)
       return refuse(response, 413);
-    // An invite link made in a browser has the path of the site's invitation page. The redirect keeps its fragment, which is
-    // the invite.
-    if (path === `/${INVITATION_PAGE}`)
+    // Invite and pairing links have the paths of the static site. The redirect keeps the fragment, which is the link.
+    if (path === `/${INVITATION_PAGE}` || path === '/app/')
       return void response.writeHead(302, { location: '/' }).end();
     const fragment = withRestoredFragment(url)?.split('#')[1];
     if (fragment !== undefined)

@@ -30,9 +30,9 @@ export const FRAME_PIECES = { maxFragments: 128, maxBufferedChunks: 512 };
 export const EVENT_JSON_BYTES_MAX = 48 * KIB;
 /** For a connection. A client allows itself 80 frames and 1.5 a second, plus three for each event. */
 export const FRAMES = { capacity: 400, rate: 10 };
-/** For a connection. A client allows itself 10 events, and 10 a minute. */
+/** For a connection. A client allows itself 20 events, and 20 a minute. */
 export const EVENTS = { capacity: 30, rate: 0.5 };
-/** For an address, so that reconnecting gains nothing: what 180 clients allow themselves. */
+/** For an address, so that reconnecting gains nothing: what 90 clients allow themselves. */
 export const EVENTS_PER_SOURCE = { capacity: 1_800, rate: 30 };
 /** A client has at most 12 live subscriptions, two that replace others, and four queries. */
 export const SUBSCRIPTIONS_MAX = 24;

@@ -63,7 +63,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
         <ServerChoices
           texts={t.mailbox}
           isOn={mailbox !== undefined}
-          offersDefaults={mayProbe && !isOnClubServer({ status })}
+          offersDefaults={mayProbe && !(reachesOthers && isOnClubServer({ status }))}
           offersOwn={mayProbe && reachesOthers}
           choose={chooseRelays}
           switchOff={switchMailboxOff}

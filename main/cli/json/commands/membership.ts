@@ -1,7 +1,9 @@
 /** JSON commands for names, invites and members. Invites and members are identified by their public keys. */
 import * as v from 'valibot';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
-import { INVITE_USES_MAX } from '../../../../shared/model.ts';
+import { INVITE_USES_MAX, type InviteView } from '../../../../shared/model.ts';
+import { ok } from '../../../../shared/util/result.ts';
+import { clubUrlOf } from '../../invite-url.ts';
 import {
   fieldlessCommand,
   jsonCommand,
@@ -22,6 +24,11 @@ const BAD_ADMIN = '"admin" needs the key of a "member"';
 /** `revoke`, `remove` and `admin` all validate `endsInvites` and `on`, even where they ignore the value. */
 const endsInvites = v.optional(v.boolean('"endsInvites" is true or false'), false);
 
+function withUrl(invite: InviteView): InviteView & { readonly url?: string } {
+  const url = clubUrlOf(invite.link);
+  return url === null ? invite : { ...invite, url };
+}
+
 export function jsonMembershipCommands(): JsonCommandTable {
   return {
     'name-self': recordCommand(
@@ -39,11 +46,14 @@ export function jsonMembershipCommands(): JsonCommandTable {
       }),
       ({ hours, uses }, context) => {
         const until = hours === 0 ? 0 : Math.round(Date.now() + hours * HOUR_MS);
-        return replyWith('invite', context.peer.membership.makeInvite({ uses, until }), context);
+        const invite = context.peer.membership
+          .makeInvite({ uses, until })
+          .then((made) => (made.ok ? ok(withUrl(made.value)) : made));
+        return replyWith('invite', invite, context);
       },
     ),
     invites: fieldlessCommand(({ events, peer, correlationId }) =>
-      events.reply('invites', { invites: peer.membership.invites() }, correlationId),
+      events.reply('invites', { invites: peer.membership.invites().map(withUrl) }, correlationId),
     ),
     revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),

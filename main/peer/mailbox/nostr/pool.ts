@@ -4,6 +4,7 @@
  */
 import { type WebSockets, webSockets as platformWebSockets } from '#platform/websocket';
 import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
+import { areClubRelays } from '../../../../shared/mailbox/club-server.ts';
 import type { ServerProbe, RelayStatus } from '../../../../shared/status/mailbox.ts';
 import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { canonicalRelayUrl, findRelay } from '../../../../shared/mailbox/relay-url.ts';
@@ -183,7 +184,7 @@ class RelayPool implements Relays {
   #limitsOf(url: string): ServerLimits {
     const server = serverOf(url);
     const limits = this.#limits.get(server) ?? {
-      limiter: new WriteLimiter(server, this.#rateLimitedServers),
+      limiter: new WriteLimiter(server, this.#rateLimitedServers, areClubRelays([url])),
       frames: new TokenBucket(FRAME_LIMITS, monotonicNow()),
     };
     this.#limits.set(server, limits);

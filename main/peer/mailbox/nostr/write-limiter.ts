@@ -6,6 +6,8 @@ import { monotonicNow } from '../../../util/clock.ts';
 import type { RateLimitedServers } from './rate-limited-servers.ts';
 
 const LIMITS: BucketLimits = { capacity: 10, rate: 10 / 60 };
+/** A club server takes all of its groups' letters, which public relays would share. It allows more than this. */
+const CLUB_LIMITS: BucketLimits = { capacity: 20, rate: 20 / 60 };
 /** For a relay that has recently rate-limited this client. */
 const STRICT_LIMITS: BucketLimits = { capacity: 6, rate: 3 / 60 };
 const BACKOFF_MS = 60_000;
@@ -38,12 +40,15 @@ export class WriteLimiter {
   readonly #backoff = new Backoff();
   readonly #server: string;
   readonly #rateLimitedServers: RateLimitedServers;
-  readonly #bucket = new TokenBucket(LIMITS, monotonicNow());
+  readonly #limits: BucketLimits;
+  readonly #bucket: TokenBucket;
   readonly #strictBucket = new TokenBucket(STRICT_LIMITS, monotonicNow());
   #fault: WriteFault | null = null;
   #isTestDue = false;
 
-  constructor(server: string, rateLimitedServers: RateLimitedServers) {
+  constructor(server: string, rateLimitedServers: RateLimitedServers, isClub: boolean) {
+    this.#limits = isClub ? CLUB_LIMITS : LIMITS;
+    this.#bucket = new TokenBucket(this.#limits, monotonicNow());
     this.#server = server;
     this.#rateLimitedServers = rateLimitedServers;
   }
@@ -95,6 +100,6 @@ export class WriteLimiter {
   get #current(): { readonly bucket: TokenBucket; readonly rate: number } {
     return this.#rateLimitedServers.has(this.#server)
       ? { bucket: this.#strictBucket, rate: STRICT_LIMITS.rate }
-      : { bucket: this.#bucket, rate: LIMITS.rate };
+      : { bucket: this.#bucket, rate: this.#limits.rate };
   }
 }

@@ -44,7 +44,7 @@ export class MockPushService {
   readonly #ended = new Set<string>();
 
   /** Until the test ends, it is the only push service that this process and its children may contact. */
-  static async start(): Promise<MockPushService> {
+  static async start(host = '127.0.0.1'): Promise<MockPushService> {
     const service = new MockPushService();
     const server = createServer((request, response) => {
       void buffer(request)
@@ -55,8 +55,8 @@ export class MockPushService {
           response.writeHead(status, { location: '/elsewhere' }).end();
         });
     });
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    service.origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    await once(server.listen(0, host), 'listening');
+    service.origin = `http://${host}:${(server.address() as AddressInfo).port}`;
     vi.stubEnv('LOCKSTEP_PUSH', service.origin);
     onTestFinished(() => {
       vi.unstubAllEnvs();
