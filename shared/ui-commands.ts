@@ -11,6 +11,7 @@ const KEYS = {
   bookmarks: [],
   gallery: ['Mod+G'],
   poll: [],
+  event: [],
   task: [],
   list: [],
   queue: [],

@@ -64,7 +64,10 @@ test('three members claim one seat while the leader is killed: all windows show 
   await third.saveScreenshots('list-in-line');
 
   await seat(first).press('Space');
-  await second.page.getByText(t.lists.turns.seated(QUESTION)).waitFor();
+  await second.conversation
+    .getByRole('note', { name: t.rows.personal['seat-notice'] })
+    .getByRole('button', { name: QUESTION })
+    .waitFor();
   await seat(third).getByText(t.lists.waits(1)).waitFor();
   await ada.page.getByRole('tab', { name: t.lists.title }).click();
   await ada.page

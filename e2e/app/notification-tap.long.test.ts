@@ -42,7 +42,7 @@ test('a tap shows the message in its topic, on a closed page and on an open one'
   await expectShown(ids[15]);
   await app.saveScreenshots('tap-in-topic');
 
-  const outside = await send('Cancelled');
+  const outside = await send('Rained off');
   await page.goto(addressOf(outside));
   await expectShown(outside);
 
@@ -51,7 +51,7 @@ test('a tap shows the message in its topic, on a closed page and on an open one'
     groupFragment(group, ids[29]),
   );
   await expectShown(ids[29]);
-  expect(await app.conversation.getByText('Cancelled').count()).toBe(0);
+  expect(await app.conversation.getByText('Rained off').count()).toBe(0);
 });
 
 /** The worker gets no message until `releaseWorker()`. */

@@ -3,6 +3,7 @@ import { expect, onTestFinished } from 'vitest';
 import { ringsAt } from '../../main/peer/push/testing/phones.ts';
 import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
+import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { startForwarder } from '../../web/forwarder/testing/start-forwarder.ts';
 import { english } from '../../web/peer/i18n/en.ts';
@@ -38,6 +39,7 @@ export async function openWeek(launcher: AppLauncher) {
   const site = await serveSite(launcher, [], forwarder.url);
   const env = { LOCKSTEP_SITE: site.url, LOCKSTEP_STUN: 'none', LOCKSTEP_PUSH: push.origin };
   const world = await openMailWorld(launcher, 5, env);
+  const home = `${site.url}/app/`;
   // Every visit begins with this one, which `look` waits out.
   const wordings = new Set<string>([t.mailbox.fetching]);
 
@@ -52,6 +54,7 @@ export async function openWeek(launcher: AppLauncher) {
         selector,
       );
     return {
+      evaluate,
       textsOf,
       reads: (text) => expect.poll(async () => (await textsOf('body'))[0]).toContain(text),
       /** Waits for the words below the user's newest message. */
@@ -83,7 +86,7 @@ export async function openWeek(launcher: AppLauncher) {
   }
 
   /** `isDirect`: its network lets it connect to the laptop. */
-  async function joinInChromium(name: string, url: string, isDirect: boolean) {
+  async function openChromium(name: string, url: string, isDirect: boolean) {
     const phone = await Phone.open(launcher, 'about:blank', WEBRTC_ARGS);
     const { app } = phone;
     if (!isDirect) {
@@ -100,10 +103,9 @@ export async function openWeek(launcher: AppLauncher) {
     const endpoints = [];
     await mockPushManager(app.page, push, endpoints);
     await app.page.goto(url);
-    await phone.accept(name);
-    const home = new URL('.', app.page.url()).href;
     return {
       ...screenOfApp(name, app),
+      accept: () => phone.accept(name),
       app,
       close: () => app.page.goto('about:blank'),
       endpoints,
@@ -114,6 +116,19 @@ export async function openWeek(launcher: AppLauncher) {
     };
   }
 
+  async function joinInChromium(name: string, url: string, isDirect: boolean) {
+    const phone = await openChromium(name, url, isDirect);
+    await phone.accept();
+    return phone;
+  }
+
+  /** For a group without a laptop. The site then names the relays, so that a page can start a group. */
+  async function openFounderPhone() {
+    const relays = world.relays.map(({ url }) => url);
+    await buildSite(site.folder, { site: null, releases: null, forwarder: forwarder.url, relays });
+    return openChromium('Ada', home, false);
+  }
+
   /** WebKitGTK has neither WebRTC nor push. Where it is not installed, Chromium stands in. */
   async function joinInWebKit(name: string, url: string) {
     if (WEBKIT_DRIVER === null) return joinInChromium(name, url, false);
@@ -122,7 +137,6 @@ export async function openWeek(launcher: AppLauncher) {
     await phone.click(siteEnglish.invitation.browserButton);
     await phone.read(english.keepsLittle);
     await phone.type('//form//input', '\uE007');
-    const home = await phone.evaluate(() => new URL('.', location.href).href);
     return {
       ...screenOf(name, {
         evaluate: (...call) => phone.evaluate(...call),
@@ -145,5 +159,5 @@ export async function openWeek(launcher: AppLauncher) {
     };
   }
 
-  return { joinInChromium, joinInWebKit, openLaptop, setClock, site, wordings };
+  return { joinInChromium, joinInWebKit, openFounderPhone, openLaptop, setClock, site, wordings };
 }

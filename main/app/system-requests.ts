@@ -13,6 +13,7 @@ import {
 } from '../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
 import { ok } from '../../shared/util/result.ts';
+import { calendarFileName } from '../../shared/files/names.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { exportClosedFolder } from '../export/closed-folder.ts';
 import { EXPORT_FORMATS } from '../export/formats.ts';
@@ -90,6 +91,10 @@ export function createSystemHandlers(
     ...options.backups,
     saveRecoveryFile: async ({ text }) => {
       const path = await askSavePath(RECOVERY_FILE_NAME);
+      return path === null ? ok(false) : saveFile(path, [text]);
+    },
+    saveCalendarFile: async ({ text, title }) => {
+      const path = await askSavePath(calendarFileName(title));
       return path === null ? ok(false) : saveFile(path, [text]);
     },
     showExportInFolder: () => {

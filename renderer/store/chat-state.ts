@@ -41,7 +41,7 @@ export type DialogState =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
-  | { readonly kind: ListStyle; readonly question?: string }
+  | { readonly kind: ListStyle | 'event'; readonly question?: string }
   | { readonly kind: 'bookmarks' }
   | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
@@ -49,6 +49,7 @@ export type DialogState =
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
+  | { readonly kind: 'move-event' | 'cancel-event'; readonly messageId: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
   /** If `file` is given, the import dialog reads it as soon as it opens. */
   | { readonly kind: 'import'; readonly file?: File }
@@ -99,8 +100,11 @@ export interface OptionDraft {
 
 /** The unsent content of the form for a poll, task, list or queue. */
 export interface ListFormDraft {
+  readonly style: ListStyle;
   readonly question: string;
   readonly options: readonly OptionDraft[];
+  /** A task's only option. It is apart from `options`, so that a change of style loses nothing. */
+  readonly task: OptionDraft;
   readonly isSingle: boolean;
 }
 

@@ -48,6 +48,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return phase.kind === 'open' && removerName(state.status) === null;
     case 'import':
     case 'poll':
+    case 'event':
     case 'task':
     case 'list':
     case 'queue':

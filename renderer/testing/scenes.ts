@@ -31,7 +31,7 @@ import {
   textRow,
   waitingMessage,
 } from './samples.ts';
-import { albumRows, fileRows, pollRows, taskRows } from './sent-things.ts';
+import { albumRows, eventRows, fileRows, pollRows, taskRows } from './sent-things.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
@@ -254,6 +254,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   task: () => over({ kind: 'task' }),
   list: () => over({ kind: 'list' }),
   queue: () => over({ kind: 'queue' }),
+  event: () => over({ kind: 'event' }),
+  'cancel-event': () => over({ kind: 'cancel-event', messageId: 'm2' }, showing(eventRows())),
   'add-option': () => over({ kind: 'add-option', messageId: 'm1' }, showing(pollRows())),
   'close-list': () => over({ kind: 'close-list', messageId: 'm1' }, showing(pollRows())),
   'list-result': () => over({ kind: 'list-result', messageId: 'm2' }, showing(pollRows())),
@@ -298,6 +300,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   million: () => talk(1_000_000),
   short: () => talk(14),
   polls: () => showing(pollRows()),
+  events: () => showing(eventRows()),
   tasks: () => showing(taskRows()),
   files: () => showing(fileRows()),
   'files-gone': () => {

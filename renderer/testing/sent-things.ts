@@ -56,6 +56,33 @@ export function taskRows(): readonly Row[] {
   ]);
 }
 
+/** A cancelled event, a coming one with a waiting list, and the user's seat notice. */
+export function eventRows(): readonly Row[] {
+  const list = listOf('list', [
+    ['Going', 2, [2, 1, 3]],
+    ['Maybe', 0, [4]],
+    ['Can’t', 0, []],
+  ]);
+  const start = new Date(new Date().getFullYear() + 1, 2, 27, 18).getTime();
+  const event = {
+    isAllDay: false,
+    start,
+    end: start + 7_200_000,
+    place: 'Boathouse, Lake Road 12',
+    isCancelled: false,
+    sequence: 0,
+    changes: [],
+  };
+  return rowsOf([
+    {
+      text: 'Night swim',
+      list: { ...list, isClosed: true, event: { ...event, isCancelled: true } },
+    },
+    { author: keyOf(1), text: 'Canoe tour', list: { ...list, event } },
+    { kind: 'seat-notice', message: 'm2', who: keyOf(1) },
+  ]);
+}
+
 function fileOf(name: string, media: Attachment['media']): Attachment {
   const [width, height] = media === 'picture' ? [1200, 800] : [0, 0];
   return { digest: name, size: 2_400_000, media, width, height, name, thumbnail: new Uint8Array() };

@@ -24,9 +24,15 @@ export interface SidebarState {
   readonly toggle: () => void;
 }
 
+export type DetailsTab = 'people' | 'lists';
+
 export interface Sidebars {
   readonly groups: SidebarState;
-  readonly details: SidebarState;
+  readonly details: SidebarState & {
+    /** The tab with which the panel opens. */
+    readonly firstTab: DetailsTab;
+    readonly toggleLists: () => void;
+  };
   /** The details panel is above the conversation: a lab tile shows it at any width. */
   readonly isStacked: boolean;
   /** Another screen hides the conversation, so its messages are not being read. */
@@ -74,6 +80,13 @@ export function useSidebars(): Sidebars {
     if (event.key === 'Escape' && !hasDialog) setOverlay(null);
   });
 
+  const [firstTab, setFirstTab] = useState<DetailsTab>('people');
+  function toggleDetails(tab: DetailsTab): void {
+    setFirstTab(tab);
+    if (detailsFit) changeSettings({ statusPanel: !settings.statusPanel });
+    else setOverlay(overlay === 'details' ? null : 'details');
+  }
+
   return {
     closeOverlay: () => setOverlay(null),
     isCovering: isTouch && (isGroupsOverlayOpen || isDetailsOverlayOpen),
@@ -86,10 +99,9 @@ export function useSidebars(): Sidebars {
     details: {
       shown: detailsFit ? settings.statusPanel : overlay === 'details',
       isOverlay: !detailsFit,
-      toggle: () => {
-        if (detailsFit) changeSettings({ statusPanel: !settings.statusPanel });
-        else setOverlay(overlay === 'details' ? null : 'details');
-      },
+      firstTab,
+      toggle: () => toggleDetails('people'),
+      toggleLists: () => toggleDetails('lists'),
     },
   };
 }

@@ -46,3 +46,12 @@ export function sanitizeFileName(name: string): string {
   const stem = clean.slice(0, clean.length - extension.length);
   return truncateToBytes(stem, NAME_BYTES_MAX - encodeUtf8(extension).length) + extension;
 }
+
+/** The name of an event's iCalendar file. It is no path and no hidden file, whatever the title. */
+export function calendarFileName(title: string): string {
+  const stem = title
+    .split(FORBIDDEN)
+    .join(' ')
+    .replace(/^[\s.]+/, '');
+  return portableFileName(`${truncateToBytes(stem, 100).trim() || 'event'}.ics`);
+}

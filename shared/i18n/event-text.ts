@@ -50,10 +50,14 @@ export function describeEventTime({ end, isAllDay, start }: Schedule, where: Rea
   return format.formatRange(start, end ?? start);
 }
 
+export function placeLineOf({ place }: Schedule): string {
+  return sanitizeLine(place.replaceAll(/\n+/g, ', '));
+}
+
 /** Time and place, in one line. */
 export function describeSchedule(schedule: Schedule, where: ReadWhere): string {
   const time = describeEventTime(schedule, where);
-  const place = sanitizeLine(schedule.place.replaceAll(/\n+/g, ', '));
+  const place = placeLineOf(schedule);
   return place === '' ? time : `${time} · ${place}`;
 }
 

@@ -570,6 +570,8 @@ export const SYSTEM_REQUESTS = {
     { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
     orError<boolean>,
   ),
+  /** Saves an iCalendar file, which is named after `title`, through a save dialog. False if the user cancels. */
+  saveCalendarFile: appRequest({ title: shortString, text }, orError<boolean>),
   /** Whether a message's file is an animated image. */
   isAnimated: groupRequest({ message }, (): boolean => false),
   /** Opens a read-only copy of a message's file in the default application. */

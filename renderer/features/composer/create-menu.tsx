@@ -1,5 +1,5 @@
-/** The composer's menu: a poll, a task, a list, a queue or a topic. */
-import { ChartBarBig, CircleCheck, Hand, Hash, ListChecks, Plus } from 'lucide-react';
+/** The composer's menu: a poll, an event, a list or a topic. */
+import { CalendarDays, ChartBarBig, Hash, ListChecks, Plus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
@@ -8,9 +8,8 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 const ITEMS = [
   ['poll', ChartBarBig],
-  ['task', CircleCheck],
+  ['event', CalendarDays],
   ['list', ListChecks],
-  ['queue', Hand],
   ['topic', Hash],
 ] as const;
 

@@ -39,6 +39,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
+import { SeatNoticeLink } from '../lists/seat-notice-link.tsx';
 import { MessageLine } from '../message/message-line.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from '../message/row-number.tsx';
@@ -291,6 +292,7 @@ function SystemLine(props: {
       <span className="row-system-text">
         {words}
         {pinned !== null && <ShowPinned messageId={pinned} />}
+        {content.kind === 'seat-notice' && <SeatNoticeLink notice={content} />}
       </span>
     </div>
   );

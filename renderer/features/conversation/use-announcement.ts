@@ -37,8 +37,10 @@ export function useAnnouncement(selfPerson: PersonKey): string {
     awaitingNames.current = lacksName ? messages : [];
     const describe = (message: AnnouncedMessage): string =>
       `${authorName(status, message.author)}: ${truncateToLength(concealSpoilers(message.text), ANNOUNCED_LENGTH)}`;
-    if (messages.length > ANNOUNCED_MAX) setText(t.conversation.news(messages.length));
-    else if (messages.length > 0) setText(messages.map(describe).join('. '));
+    const news = personalNewsSince(before, conversation, selfPerson);
+    if (messages.length > ANNOUNCED_MAX) news.push(t.conversation.news(messages.length));
+    else news.push(...messages.map(describe));
+    if (news.length > 0) setText(news.join('. '));
   }, [conversation, selfPerson, status]);
   return text;
 }
@@ -57,6 +59,21 @@ function messagesAddedSince(
     if (row?.kind === 'text' && !wasPending.has(row.id)) messages.unshift(row);
   }
   return messages;
+}
+
+/** The new lines that address the user, such as “The seat is yours now”. */
+function personalNewsSince(
+  before: ConversationState,
+  after: ConversationState,
+  selfPerson: PersonKey,
+): string[] {
+  const news: string[] = [];
+  for (let rowIndex = before.rowCount + 1; rowIndex <= after.rowCount; rowIndex += 1) {
+    const row = finalRowAt(after, rowIndex);
+    if ((row?.kind === 'seat-notice' || row?.kind === 'appointment') && row.who === selfPerson)
+      news.push(t.rows.personal[row.kind]);
+  }
+  return news;
 }
 
 interface AnnouncedMessage {

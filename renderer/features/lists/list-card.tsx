@@ -1,18 +1,20 @@
 /** A list's options, below its question. A click toggles the user's pick of an option. */
 import { Check, Lock, Plus } from 'lucide-react';
-import { type CSSProperties, useState } from 'react';
+import { type CSSProperties, type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { optionLabelOf } from '../../../shared/i18n/event-text.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
+import { useMinute } from '../../hooks/use-today.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { dependsOnOrder, summarisePick } from './list-summary.ts';
+import { EventActions, EventHead } from './event-parts.tsx';
+import { dependsOnOrder, isCurrentHere, summarisePick } from './list-summary.ts';
 import './list-card.css';
 
 /** Maximum number of avatars per option; further members are counted. */
@@ -31,6 +33,9 @@ interface ListCardProps {
 export function ListCard(props: ListCardProps) {
   const { list, message, selfPerson } = props;
   const { pick, showWarning } = useActions();
+  const { event } = list;
+  const now = useMinute();
+  const hasEnded = event !== undefined && !isCurrentHere(list, now);
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const clickedOption = list.options.find(({ number }) => number === clicked);
@@ -48,15 +53,23 @@ export function ListCard(props: ListCardProps) {
   }
 
   return (
-    <div className="seats" role="group" aria-label={t.lists.styles[list.style]}>
+    <div className="seats" role="group" aria-label={kindOf(list)}>
+      {event && <EventHead event={event} hasEnded={hasEnded} />}
       <ul>
         {list.options.map((option) => (
           <li key={option.number}>
-            <OptionButton {...props} option={option} onClick={() => void toggle(option)} />
+            <OptionButton
+              {...props}
+              option={option}
+              hasEnded={hasEnded}
+              onClick={() => void toggle(option)}
+            />
           </li>
         ))}
       </ul>
-      <Footer {...props} />
+      <Footer {...props}>
+        {event && <EventActions {...props} event={event} hasEnded={hasEnded} />}
+      </Footer>
       <span className="sr-only" role="status">
         {announcement === '' ? t.lists.off : announcement}
       </span>
@@ -64,16 +77,25 @@ export function ListCard(props: ListCardProps) {
   );
 }
 
+function kindOf({ event, style }: List): string {
+  return event === undefined ? t.lists.styles[style] : t.events.name;
+}
+
 /** An option without a label, as in a task or a queue, is named after its action. */
-export function labelOf({ style }: List, { label }: ListOption): string {
-  return label === '' ? t.lists.take[style] : sanitizeLine(label);
+export function labelOf(list: List, option: ListOption): string {
+  return option.label === '' ? t.lists.take[list.style] : optionLabelOf(list, option);
 }
 
 function OptionButton(
-  props: ListCardProps & { readonly option: ListOption; readonly onClick: () => void },
+  props: ListCardProps & {
+    readonly option: ListOption;
+    /** The list is an event that is cancelled or over. */
+    readonly hasEnded: boolean;
+    readonly onClick: () => void;
+  },
 ) {
-  const { list, message, option, selfPerson } = props;
-  const isDisabled = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
+  const { hasEnded, list, message, option, selfPerson } = props;
+  const isDisabled = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed || hasEnded;
   const { isProvisional, words } = summarisePick(selfPerson, option, list, message.finalList);
   const isOn = option.by.includes(selfPerson);
   // If the order of picks doesn't matter, the check mark says enough, so the text about the user's pick is omitted.
@@ -92,8 +114,10 @@ function OptionButton(
       onClick={props.onClick}
     >
       <span className="seat-mark">{isOn && <Check size={12} strokeWidth={3} aria-hidden />}</span>
-      <bdi className="seat-label">{labelOf(list, option)}</bdi>{' '}
-      <span className="seat-count">{describeCount(list, option)}</span>{' '}
+      <span className="seat-head">
+        <bdi className="seat-label">{labelOf(list, option)}</bdi>{' '}
+        <span className="seat-count">{describeCount(list, option)}</span>
+      </span>{' '}
       {option.by.length > 0 && (
         <span className="seat-people">
           <Avatars people={seatedIn(option)} isOrdered={list.style === 'queue'} />
@@ -101,7 +125,7 @@ function OptionButton(
           <Avatars people={waitingList} isOrdered />
         </span>
       )}{' '}
-      {words !== '' && !ignoresOrder && (
+      {words !== '' && !ignoresOrder && !hasEnded && (
         <span
           className="seat-standing"
           data-so-far={isProvisional}
@@ -147,16 +171,21 @@ function Avatars(props: { readonly people: readonly PersonKey[]; readonly isOrde
 }
 
 /** The card's footer: the list's kind and further actions. */
-function Footer({ isTabbable, list, message: { author, id, content, finalList } }: ListCardProps) {
+function Footer(props: ListCardProps & { readonly children: ReactNode }) {
+  const { isTabbable, list } = props;
+  const { author, id, content, finalList } = props.message;
+  const isEvent = list.event !== undefined;
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
-  const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
+  const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen && !isEvent;
   const isOwn =
     useChat(({ status }) => isSelfPerson(status, author)) && content.mayBeForged !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.
   const mayChangeOutcome = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
+  // An event's head shows what it is, and that it is cancelled.
+  const showsKind = !isEvent || (!isOpen && list.event?.isCancelled === false);
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({
       type: 'button',
@@ -165,12 +194,14 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
     }) as const;
   return (
     <p className="seats-foot">
-      <span>
-        {!isOpen && <Lock size={12} aria-hidden />}
-        {t.lists.styles[list.style]}
-        {!isOpen && ` · ${t.lists.closed}`}
-        {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
-      </span>
+      {showsKind && (
+        <span>
+          {!isOpen && <Lock size={12} aria-hidden />}
+          {kindOf(list)}
+          {!isOpen && ` · ${t.lists.closed}`}
+          {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
+        </span>
+      )}
       {list !== finalList && mayChangeOutcome && (
         <span className="seats-so-far" title={t.lists.soFarHint}>
           {t.lists.resultSoFar}
@@ -186,6 +217,7 @@ function Footer({ isTabbable, list, message: { author, id, content, finalList } 
         </button>
       )}
       {mayClose && <button {...button('close-list')}>{t.lists.close}</button>}
+      {props.children}
     </p>
   );
 }

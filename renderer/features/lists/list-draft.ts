@@ -13,9 +13,9 @@ import type { OptionDraft } from '../../store/chat-state.ts';
 /** Parses a slash command such as `/poll Where do we eat?`; null for any other text. */
 export function parseListCommand(
   text: string,
-): { readonly kind: ListStyle; readonly question: string } | null {
+): { readonly kind: ListStyle | 'event'; readonly question: string } | null {
   const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
-  const kind = LIST_STYLES.find((style) => style === name?.toLowerCase());
+  const kind = ([...LIST_STYLES, 'event'] as const).find((style) => style === name?.toLowerCase());
   return kind === undefined ? null : { kind, question };
 }
 

@@ -15,7 +15,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions } from './list-draft.ts';
-import type { OptionDraft } from '../../store/chat-state.ts';
+import type { ListFormDraft, OptionDraft } from '../../store/chat-state.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -24,24 +24,30 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { useListDraft } from './use-list-draft.ts';
 import './list-form.css';
 
+/** The styles that the form for a list offers. A poll has a form of its own. */
+const PRESETS = ['list', 'task', 'queue'] as const;
+
 export function ListForm(props: {
   readonly kind: ListStyle;
   readonly question?: string;
   readonly onClose: () => void;
 }) {
-  const { kind: style, onClose, question = '' } = props;
-  const { hasLabels, ...preset } = LIST_PRESETS[style];
+  const { kind, onClose, question = '' } = props;
+  const preset = LIST_PRESETS[kind === 'poll' ? 'poll' : 'list'];
   const { form } = t.lists;
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
   const blank = blankOption(preset.seats);
-  const draft = useListDraft(style, (savedDraft) => ({
-    options: hasLabels ? [blank, blank] : [blank],
+  const draft = useListDraft<ListFormDraft>(kind, (savedDraft) => ({
+    style: kind,
+    options: [blank, blank],
+    task: blankOption(LIST_PRESETS.task.seats),
     isSingle: preset.isSingle,
     ...savedDraft,
     question: question || (savedDraft?.question ?? ''),
   }));
-  const { isSingle, options: typed, question: text } = draft.typed;
+  const { isSingle, options: typed, question: text, style, task } = draft.typed;
+  const { hasLabels } = LIST_PRESETS[style];
 
   function change(next: OptionDraft, index: number): void {
     const options = typed.with(index, next);
@@ -53,12 +59,13 @@ export function ListForm(props: {
 
   async function send() {
     if (text.trim() === '') return err({ message: form.noQuestion });
-    const options = validateOptions(typed, hasLabels);
+    const unlabelled = style === 'task' ? task : blankOption(0);
+    const options = validateOptions(hasLabels ? typed : [unlabelled], hasLabels);
     if (!options.ok) return options;
     return sendList({
       text: text.trim(),
       style,
-      isSingle,
+      isSingle: isSingle || !hasLabels,
       options: options.value,
       ...(topic !== undefined && { topic }),
     });
@@ -66,6 +73,19 @@ export function ListForm(props: {
 
   return (
     <Form title={form.titles[style]} action={form.send} send={send} draft={draft} onClose={onClose}>
+      {kind !== 'poll' && (
+        <div className="list-presets" role="radiogroup" aria-label={form.preset}>
+          {PRESETS.map((one) => (
+            <ToggleField
+              key={one}
+              radioGroup="preset"
+              label={t.lists.styles[one]}
+              checked={one === style}
+              onChange={() => draft.change({ style: one })}
+            />
+          ))}
+        </div>
+      )}
       <Field
         label={form.question}
         placeholder={form.examples[style]}
@@ -74,13 +94,9 @@ export function ListForm(props: {
       />
       {hasLabels && <Options typed={typed} hasSeats={style !== 'poll'} onChange={change} />}
       {style === 'task' && (
-        <Field
-          label={form.seats}
-          hint={form.seatsHint}
-          numeric
-          placeholder={form.noLimit}
-          value={typed[0]?.seats ?? ''}
-          onChange={(seats) => draft.change({ options: [{ label: '', seats }] })}
+        <SeatsField
+          value={task.seats}
+          onChange={(seats) => draft.change({ task: { ...task, seats } })}
         />
       )}
       {hasLabels && (
@@ -102,9 +118,9 @@ export function OptionForm(props: {
 }) {
   const { addOption } = useActions();
   const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
-  const draft = useListDraft(
+  const draft = useListDraft<Pick<ListFormDraft, 'options'>>(
     props.messageId,
-    (savedDraft) => savedDraft ?? { question: '', options: [blank], isSingle: false },
+    (savedDraft) => savedDraft ?? { options: [blank] },
   );
   const typed = draft.typed.options;
 
@@ -131,6 +147,14 @@ export function OptionForm(props: {
       />
     </Form>
   );
+}
+
+export function SeatsField(props: {
+  readonly value: string;
+  readonly onChange: (seats: string) => void;
+}) {
+  const { noLimit, seats, seatsHint } = t.lists.form;
+  return <Field label={seats} hint={seatsHint} numeric placeholder={noLimit} {...props} />;
 }
 
 function Options(props: {
@@ -187,7 +211,7 @@ function Options(props: {
 }
 
 /** Names the members whose app is too old to display lists. */
-function OlderAppsHint() {
+export function OlderAppsHint() {
   const status = useChat((state) => state.status);
   const older = membersWithout(FEATURE.lists, personsOf(status?.members ?? []));
   if (older.length === 0) return null;
@@ -214,11 +238,11 @@ function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
   next.focus();
 }
 
-function Form(props: {
+export function Form(props: {
   readonly title: string;
   readonly action: string;
   /** Validates and submits the form. */
-  readonly send: () => Promise<Result<unknown, { readonly message: string }>>;
+  readonly send: (form: HTMLFormElement) => Promise<Result<unknown, { readonly message: string }>>;
   /** Escape and a click outside keep the draft; submitting and Cancel discard it. */
   readonly draft: Pick<ReturnType<typeof useListDraft>, 'discard' | 'keep'>;
   readonly onClose: () => void;
@@ -227,7 +251,7 @@ function Form(props: {
   const { draft, onClose } = props;
   const { clear, problem, run } = useCommand();
   const form = useRef<HTMLFormElement>(null);
-  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+  useEffect(() => form.current?.querySelector<HTMLElement>('.field-input')?.focus(), []);
 
   function onSent(): void {
     draft.discard();
@@ -249,7 +273,7 @@ function Form(props: {
         onKeyDown={goToNextOption}
         onSubmit={(event) => {
           event.preventDefault();
-          void run(props.send, onSent);
+          void run(() => props.send(event.currentTarget), onSent);
         }}
       >
         {props.children}

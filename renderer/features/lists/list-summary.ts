@@ -1,7 +1,9 @@
 /** Text summaries of a list's state and of the user's own pick. Pure. */
 import type { PersonKey } from '../../../shared/model.ts';
 import type { List, ListOption } from '../../../shared/record/list.ts';
+import { answerOf, describeEventTime } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { isCurrentList } from '../../../shared/view/events.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
 
 export interface PickSummary {
@@ -32,16 +34,46 @@ export function dependsOnOrder({ style }: List, { seats }: ListOption): boolean 
   return seats > 0 || style === 'queue';
 }
 
-function describePlace(selfPerson: PersonKey, { style }: List, { by, seats }: ListOption): string {
+/** {@link isCurrentList} in this device's zone. */
+export function isCurrentHere(list: List, now: number): boolean {
+  return isCurrentList(list, now, zoneMsAt(now));
+}
+
+/** Sorts events by their start in this device's zone, ahead of all other lists. */
+export function byStart(a: List, b: List): number {
+  const startOf = ({ event }: List): number => {
+    if (event === undefined) return Number.MAX_SAFE_INTEGER;
+    return event.isAllDay ? event.start - zoneMsAt(event.start) : event.start;
+  };
+  return startOf(a) - startOf(b);
+}
+
+/** This device's offset from UTC. */
+export function zoneMsAt(time: number): number {
+  return -new Date(time).getTimezoneOffset() * 60_000;
+}
+
+function describePlace(
+  selfPerson: PersonKey,
+  { event, style }: List,
+  { by, seats }: ListOption,
+): string {
   const place = by.indexOf(selfPerson) + 1;
   if (place === 0) return '';
   if (seats === 0) return style === 'queue' ? t.lists.waits(place) : t.lists.picked;
   if (place > seats) return t.lists.waits(place - seats);
-  return seats === 1 ? t.lists.yours : t.lists.seated;
+  return seats === 1 && event === undefined ? t.lists.yours : t.lists.seated;
 }
 
 /** “Task · free”, “Poll · 7 people”: a whole list in a few words. */
-export function describeList({ isClosed, style, options }: List): string {
+export function describeList(list: List): string {
+  const { event, isClosed, style, options } = list;
+  if (event !== undefined) {
+    const time = describeEventTime(event, 'here');
+    if (event.isCancelled) return t.events.notices.cancelled(time);
+    const going = options.find((option) => answerOf(list, option) === 'going');
+    return going === undefined ? time : `${time} · ${t.events.going(seatedIn(going).length)}`;
+  }
   const isLimited = options.every(({ seats }) => seats > 0);
   const sum = (count: (option: ListOption) => number): number =>
     options.reduce((total, option) => total + count(option), 0);

@@ -1,7 +1,8 @@
-/** The group's open lists, so that a task does not get lost in the history. A click jumps to the list. */
+/** The group's next events and open lists, so that a task does not get lost in the history. A click jumps to the list. */
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
+import { useMinute } from '../../hooks/use-today.ts';
 import {
   isText,
   rowAt,
@@ -11,7 +12,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
-import { describeList } from './list-summary.ts';
+import { byStart, describeList, isCurrentHere } from './list-summary.ts';
 import './open-lists.css';
 
 /** Older lists can be found through search. */
@@ -23,14 +24,15 @@ const RELOAD_INTERVAL_MS = 500;
 export function OpenLists() {
   const { goTo, goToMessage, run } = useActions();
   const conversation = useChat((state) => state.conversation);
+  const now = useMinute();
   const final = useFinalLists();
   const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.map((_, i) => rowAt(conversation, rowCount + i + 1)).reverse();
   const open = [...pending, ...(final ?? []).map((row) => withPendingChanges(conversation, row))]
     .filter(isText)
-    .flatMap((row) =>
-      row.content.list?.isClosed === false ? [{ row, list: row.content.list }] : [],
-    );
+    .flatMap((row) => (row.content.list ? [{ row, list: row.content.list }] : []))
+    .filter(({ list }) => isCurrentHere(list, now))
+    .sort((a, b) => byStart(a.list, b.list));
   const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
   return (
     <>
@@ -47,6 +49,9 @@ export function OpenLists() {
           ))}
         </ul>
       )}
+      <Button look="soft" onClick={() => run('event')}>
+        {t.commands.event}
+      </Button>
       <Button look="soft" onClick={() => run('poll')}>
         {t.commands.poll}
       </Button>

@@ -1,24 +1,23 @@
 /** Keeps a list form's draft after its dialog closes, until it is submitted or explicitly cancelled. */
 import { useState } from 'react';
-import type { ListFormDraft } from '../../store/chat-state.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** By group, topic and form. */
-const drafts = new Map<string, ListFormDraft>();
+const drafts = new Map<string, object>();
 
-/** `form` identifies the form within the visible topic. `initialise` maps the saved draft to the form's initial values. */
-export function useListDraft(
+/** `form` identifies the form within the visible topic, and so the draft's type. `initialise` maps the saved draft to the form's initial values. */
+export function useListDraft<Draft extends object>(
   form: string,
-  initialise: (saved: ListFormDraft | undefined) => ListFormDraft,
+  initialise: (saved: Draft | undefined) => Draft,
 ) {
   const shownKey = useChat(({ app, conversation }) =>
     [app.selected, conversation.topic, form].join('/'),
   );
   const [key] = useState(shownKey);
-  const [typed, setTyped] = useState(() => initialise(drafts.get(key)));
+  const [typed, setTyped] = useState(() => initialise(drafts.get(key) as Draft | undefined));
   return {
     typed,
-    change: (part: Partial<ListFormDraft>): void => {
+    change: (part: Partial<Draft>): void => {
       setTyped({ ...typed, ...part });
       drafts.set(key, { ...typed, ...part });
     },

@@ -33,6 +33,7 @@ import { useSeqGap } from './use-seq-gap.ts';
 import { AttachedFile } from '../attachments/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { PinMark } from '../group-info/pin-parts.tsx';
+import { ReplyText } from '../lists/event-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
 import { BookmarkSign } from '../overview/bookmark.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
@@ -286,6 +287,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   const isTouch = useIsTouch();
   // In touch mode, `AlbumCaption` shows an album's text below its last picture instead.
   const hasText = !isTouch || props.part === 'alone';
+  const shown = { text, mentions, unfolded: props.unfolded, onToggle: () => props.onToggle(id) };
   return (
     <div className="row-body">
       {replyTo !== undefined && <Quote id={replyTo} isTabbable={isActive} />}
@@ -300,14 +302,13 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           isTile={props.columns > 1}
         />
       )}
-      {hasText && (file === undefined || text !== '') && (
-        <MessageText
-          text={text}
-          mentions={mentions}
-          unfolded={props.unfolded}
-          onToggle={() => props.onToggle(id)}
-        />
-      )}
+      {hasText &&
+        (file === undefined || text !== '') &&
+        (replyTo === undefined ? (
+          <MessageText {...shown} />
+        ) : (
+          <ReplyText {...shown} reply={props} replyTo={replyTo} />
+        ))}
       {list !== undefined && (
         <ListCard message={props} list={list} selfPerson={props.selfPerson} isTabbable={isActive} />
       )}

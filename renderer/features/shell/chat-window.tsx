@@ -110,7 +110,12 @@ export function ChatWindow(props: {
         </main>
       </div>
       {details.shown && (details.isOverlay || !isSearching) && (
-        <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
+        <DetailsPanel
+          firstTab={details.firstTab}
+          over={details.isOverlay}
+          health={health}
+          onClose={closeOverlay}
+        />
       )}
     </div>
   );

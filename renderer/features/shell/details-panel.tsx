@@ -9,6 +9,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import type { DetailsTab } from '../../ui/use-sidebars.ts';
 import { OpenLists } from '../lists/open-lists.tsx';
 import { PeopleTab } from '../people/people.tsx';
 import { OwnStatus } from '../status/own-status.tsx';
@@ -17,6 +18,7 @@ import { BackButton } from '../../ui/touch/back-button.tsx';
 import './details-panel.css';
 
 export function DetailsPanel(props: {
+  readonly firstTab: DetailsTab;
   readonly over: boolean;
   readonly health: GroupHealth | null;
   readonly onClose: () => void;
@@ -42,7 +44,7 @@ export function DetailsPanel(props: {
           </h1>
         </div>
       )}
-      <Tabs.Root className="details-root" defaultValue="people">
+      <Tabs.Root className="details-root" defaultValue={props.firstTab}>
         <Tabs.List className="tabs" aria-label={t.common.details} activateOnFocus>
           <Tabs.Tab className="tab" value="people">
             {t.people.title}

@@ -30,6 +30,13 @@ const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
 }));
 
+const NewEventForm = lazy(async () => ({
+  default: (await import('../lists/event-form.tsx')).NewEventForm,
+}));
+const ChangeEventDialog = lazy(async () => ({
+  default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
+}));
+
 /** The dialogs that take no prop but `onClose`. */
 const SIMPLE_DIALOGS = {
   'always-on': AlwaysOnDialog,
@@ -116,7 +123,12 @@ function OpenDialog() {
     case 'task':
     case 'list':
     case 'queue':
-      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
+      return <ListForm key={dialog.kind} {...dialog} kind={dialog.kind} onClose={close} />;
+    case 'event':
+      return <NewEventForm {...dialog} onClose={close} />;
+    case 'move-event':
+    case 'cancel-event':
+      return <ChangeEventDialog {...dialog} onClose={close} />;
     case 'add-option':
     case 'close-list':
     case 'list-result':

@@ -4,6 +4,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/i18n/row-text.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
   askingForker,
@@ -104,10 +106,18 @@ function StaleNotice() {
   );
 }
 
+/** News of a seat waits this long for the leader's line in the conversation, which dismisses it (seat-notice-link.tsx). */
+const SEAT_LINE_WAIT_MS = 3_000;
+
+function listNoticeDelay(notice: ChatState['listNotice']): number {
+  return notice?.event.kind === 'seated' ? SEAT_LINE_WAIT_MS : 0;
+}
+
 /** Reports a list's last seat being taken, or the user moving up in it, since the list may be scrolled out of view. */
 function ListNoticeBanner() {
   const { dismissListNotice, goTo } = useActions();
-  const notice = useChat((state) => state.listNotice);
+  const newest = useChat((state) => state.listNotice);
+  const notice = useDelayedValue(newest, listNoticeDelay);
   if (notice === null) return null;
 
   function show(seq: number): void {

@@ -1,6 +1,6 @@
 /** The conversation header in touch mode: back, the group with who is online, search, and the group's menu. */
 import { Menu } from '@base-ui/react/menu';
-import { EllipsisVertical, Search, UserPlus, Users } from 'lucide-react';
+import { EllipsisVertical, ListChecks, Search, UserPlus, Users } from 'lucide-react';
 import { createContext, type ReactNode, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -57,7 +57,14 @@ export function TouchHeader(props: {
             <MenuItem Icon={UserPlus} label={t.invite.title} onClick={() => run('invite')} />
           )}
           {!sides.details.shown && (
-            <MenuItem Icon={Users} label={t.people.title} onClick={sides.details.toggle} />
+            <>
+              <MenuItem Icon={Users} label={t.people.title} onClick={sides.details.toggle} />
+              <MenuItem
+                Icon={ListChecks}
+                label={t.lists.title}
+                onClick={sides.details.toggleLists}
+              />
+            </>
           )}
           {hostItems}
         </Menu.Group>

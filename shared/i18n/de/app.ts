@@ -28,6 +28,7 @@ export const app = {
     bookmarks: 'Gemerkte Nachrichten',
     gallery: 'Fotos und Dateien',
     poll: 'Neue Umfrage …',
+    event: 'Neuer Termin …',
     task: 'Neue Aufgabe …',
     list: 'Neue Liste …',
     queue: 'Neue Redeliste …',

@@ -1,10 +1,47 @@
 /** Texts of events. */
 import type { events as english } from '../en/events.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { count } = grammarOf('de');
 
 export const events = {
   events: {
     answers: { going: 'Bin dabei', maybe: 'Vielleicht', declined: 'Kann nicht' },
     cancelled: 'Abgesagt',
+    name: 'Termin',
+    over: 'Vorbei',
+    going: (people: number) => `${count(people)} dabei`,
+    addToCalendar: 'In den Kalender',
+    updateCalendar: 'Kalender aktualisieren',
+    move: 'Verlegen …',
+    cancel: {
+      open: 'Absagen …',
+      title: 'Den Termin für alle absagen?',
+      words: 'Die Gruppe bekommt eine Nachricht. Das lässt sich nicht zurücknehmen.',
+      confirm: 'Termin absagen',
+      keep: 'Behalten',
+    },
+    form: {
+      create: 'Neuer Termin',
+      move: 'Termin verlegen',
+      moveHint: 'Die Gruppe bekommt eine Nachricht. Alle Antworten bleiben.',
+      title: 'Titel',
+      isAllDay: 'Ganztägig',
+      start: { label: 'Beginn', date: 'Beginn: Datum', time: 'Beginn: Uhrzeit' },
+      end: { label: 'Ende (optional)', date: 'Ende: Datum', time: 'Ende: Uhrzeit' },
+      place: 'Ort (optional)',
+      noTitle: 'Schreib einen Titel.',
+      noDate: 'Wähle den Tag.',
+      noStartTime: 'Wähle eine Uhrzeit für den Beginn oder „Ganztägig“.',
+      noEndTime: 'Wähle auch für das Ende eine Uhrzeit.',
+      incomplete: 'Ein Datum oder eine Uhrzeit ist unvollständig oder ungültig.',
+      wrongYear: 'Prüfe das Jahr.',
+      skippedTime: (time: string) =>
+        `${time} Uhr gibt es an diesem Tag nicht: Die Uhren werden vorgestellt.`,
+      endsEarly: 'Das Ende liegt vor dem Beginn.',
+      longPlace: 'Der Ort ist zu lang. Nimm weniger Wörter.',
+      unchanged: 'Ändere die Zeit oder den Ort.',
+    },
     notices: {
       moved: (timeAndPlace: string) => `Verlegt auf ${timeAndPlace}`,
       cancelled: (time: string) => `Abgesagt: ${time}`,

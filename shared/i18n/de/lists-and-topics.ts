@@ -7,7 +7,7 @@ const { and, count, countUpTo, plural } = grammarOf('de');
 export const listsAndTopics = {
   lists: {
     title: 'Listen',
-    add: 'Umfrage, Liste oder Thema',
+    add: 'Umfrage, Termin, Liste oder Thema',
     styles: { poll: 'Umfrage', task: 'Aufgabe', list: 'Liste', queue: 'Redeliste' },
     take: { poll: 'Ja', task: 'Mache ich', list: 'Ich bin dabei', queue: 'Ich melde mich' },
     seats: (taken: number, seats: number) =>
@@ -42,7 +42,7 @@ export const listsAndTopics = {
     showAll: 'Wer ist eingetragen?',
     nobody: 'Noch niemand',
     addOption: 'Option hinzufügen',
-    none: 'Keine offenen Listen. Umfragen, Aufgaben und Listen stehen hier, bis jemand sie schließt.',
+    none: 'Nichts geplant. Hier stehen die nächsten Termine, offene Umfragen und Listen.',
     show: 'Zeigen',
     turns: {
       full: (list: string) => `Alles ist vergeben: ${list}`,
@@ -62,6 +62,7 @@ export const listsAndTopics = {
         list: 'Wer bringt was mit?',
         queue: 'Wer möchte etwas sagen?',
       },
+      preset: 'Art der Liste',
       question: 'Frage',
       options: 'Optionen',
       option: (number: number) => `Option ${number}`,

@@ -6,9 +6,8 @@ export const touch = {
     sources: { camera: 'Kamera', photos: 'Fotos', file: 'Datei' },
     creates: {
       poll: 'Umfrage',
-      task: 'Aufgabe',
+      event: 'Termin',
       list: 'Liste',
-      queue: 'Redeliste',
       topic: 'Thema',
     },
     technical: 'Erweitert',

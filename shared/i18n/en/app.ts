@@ -28,6 +28,7 @@ export const app = {
     bookmarks: 'Saved messages',
     gallery: 'Photos and files',
     poll: 'New poll…',
+    event: 'New event…',
     task: 'New task…',
     list: 'New list…',
     queue: 'Take turns…',

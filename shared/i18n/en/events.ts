@@ -1,8 +1,45 @@
 /** Texts of events. */
+import { grammarOf } from '../grammar.ts';
+
+const { count } = grammarOf('en-GB');
+
 export const events = {
   events: {
     answers: { going: 'Going', maybe: 'Maybe', declined: 'Can’t' },
     cancelled: 'Cancelled',
+    name: 'Event',
+    over: 'Over',
+    going: (people: number) => `${count(people)} going`,
+    addToCalendar: 'Add to calendar',
+    updateCalendar: 'Update calendar',
+    move: 'Move…',
+    cancel: {
+      open: 'Cancel…',
+      title: 'Cancel this event?',
+      words: 'The group gets a message. You can’t undo this.',
+      confirm: 'Cancel event',
+      keep: 'Keep it',
+    },
+    form: {
+      create: 'New event',
+      move: 'Move the event',
+      moveHint: 'The group gets a message. All answers stay.',
+      title: 'Title',
+      isAllDay: 'All day',
+      start: { label: 'Start', date: 'Start date', time: 'Start time' },
+      end: { label: 'End (optional)', date: 'End date', time: 'End time' },
+      place: 'Place (optional)',
+      noTitle: 'Write a title.',
+      noDate: 'Choose the day.',
+      noStartTime: 'Choose the start time, or tick “All day”.',
+      noEndTime: 'Choose the end time too.',
+      incomplete: 'A date or time is incomplete or doesn’t exist.',
+      wrongYear: 'Check the year.',
+      skippedTime: (time: string) => `There is no ${time} on that day: the clocks go forward.`,
+      endsEarly: 'The event can’t end before it starts.',
+      longPlace: 'The place is too long. Use fewer words.',
+      unchanged: 'Change the time or the place.',
+    },
     notices: {
       moved: (timeAndPlace: string) => `Moved to ${timeAndPlace}`,
       cancelled: (time: string) => `Cancelled: ${time}`,

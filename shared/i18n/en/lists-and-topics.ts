@@ -8,7 +8,7 @@ const FIRST_PLACES = ['first', 'second', 'third', 'fourth', 'fifth'];
 export const listsAndTopics = {
   lists: {
     title: 'Lists',
-    add: 'Poll, list or topic',
+    add: 'Poll, event, list or topic',
     styles: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns' },
     /** The option of a task or a queue has no label of its own. */
     take: { poll: 'Yes', task: 'I’ll do it', list: 'Count me in', queue: 'Raise my hand' },
@@ -40,7 +40,7 @@ export const listsAndTopics = {
     showAll: 'Who is on it',
     nobody: 'Nobody yet',
     addOption: 'Add an option',
-    none: 'No open lists. Polls, tasks and lists stand here until somebody closes them.',
+    none: 'Nothing is planned. The next events, open polls and lists stand here.',
     show: 'Show',
     turns: {
       full: (list: string) => `Everything is taken: ${list}`,
@@ -55,6 +55,7 @@ export const listsAndTopics = {
         list: 'Who brings what?',
         queue: 'Who wants to say something?',
       },
+      preset: 'Kind of list',
       question: 'Question',
       options: 'Options',
       option: (number: number) => `Option ${number}`,

@@ -4,7 +4,7 @@ export const touch = {
     back: 'Back',
     attach: 'Add',
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
-    creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
+    creates: { poll: 'Poll', event: 'Event', list: 'List', topic: 'Topic' },
     technical: 'Advanced',
     showDetails: 'Show technical details',
     showDetailsHint: 'Message numbers, elections, and the tab “Under the hood” beside “People”.',

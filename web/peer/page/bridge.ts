@@ -4,6 +4,7 @@
  */
 import { base64UrlOf, bytesOfHex } from '../../../main/util/bytes.ts';
 import { trackJoined } from '../../../renderer/store/site-storage.ts';
+import { calendarFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isInviteLink } from '../../../shared/invites/join-text.ts';
 import {
@@ -70,6 +71,10 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     },
     saveRecoveryFile({ text }) {
       download(new File([text], RECOVERY_FILE_NAME, { type: 'text/plain' }));
+      return Promise.resolve(ok(true));
+    },
+    saveCalendarFile({ text, title }) {
+      download(new File([text], calendarFileName(title), { type: 'text/calendar' }));
       return Promise.resolve(ok(true));
     },
     async openLink({ url }) {

@@ -1,0 +1,120 @@
+/** From the event form's fields to a calendar file, which an independent parser reads back. */
+import ICAL from 'ical.js';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { calendarFileName } from '../../../shared/files/names.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { calendarFileOf } from './calendar-file.ts';
+import { draftOf, validateSchedule } from './event-draft.ts';
+
+const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
+const { form } = t.events;
+
+beforeEach(() => void vi.stubEnv('TZ', 'Europe/Berlin'));
+afterEach(() => void vi.unstubAllEnvs().unstubAllGlobals());
+
+function typed(start, end = '', part = {}) {
+  const moment = ([date, time = '']) => ({ date, time });
+  return validateSchedule({
+    isAllDay: false,
+    start: moment(start.split(' ')),
+    end: moment(end.split(' ')),
+    place: '',
+    ...part,
+  });
+}
+
+function readBack(part, title = 'Tour') {
+  const event = { ...typed('2027-03-27 18:00').value, isCancelled: false, sequence: 0, ...part };
+  const { text } = calendarFileOf(ID, title, event);
+  for (const line of text.split('\r\n')) {
+    expect(line).not.toMatch(/[\p{Cc}\p{Surrogate}]/u);
+    expect(Buffer.byteLength(line)).toBeLessThanOrEqual(75);
+  }
+  const events = ICAL.Component.fromString(text).getAllSubcomponents();
+  expect(events).toHaveLength(1);
+  const fieldsOf = (component) =>
+    Object.fromEntries(
+      component.getAllProperties().map((one) => [one.name, String(one.getFirstValue())]),
+    );
+  return { ...fieldsOf(events[0]), alarms: events[0].getAllSubcomponents().map(fieldsOf) };
+}
+
+test('an event keeps its local times across the change to summer time', () => {
+  expect(readBack(typed('2027-03-27 18:00', '2027-03-28 18:00').value)).toMatchObject({
+    dtstart: '2027-03-27T17:00:00Z',
+    dtend: '2027-03-28T16:00:00Z',
+    alarms: [{ action: 'DISPLAY', trigger: '-PT1H' }],
+  });
+});
+
+test.each(['Europe/Berlin', 'Pacific/Kiritimati', 'Pacific/Pago_Pago'])(
+  'an all-day event keeps its days in %s',
+  (zone) => {
+    vi.stubEnv('TZ', zone);
+    for (const [last, dtend] of [
+      ['', '2027-03-28'],
+      ['2027-03-28', '2027-03-29'],
+    ]) {
+      const { value } = typed('2027-03-27', last, { isAllDay: true });
+      expect(readBack(value)).toMatchObject({ dtstart: '2027-03-27', dtend });
+      expect(validateSchedule(draftOf(value)).value).toEqual(value);
+    }
+  },
+);
+
+test('a changed event keeps its UID', () => {
+  expect([{}, { sequence: 2, isCancelled: true }].map((part) => readBack(part))).toMatchObject([
+    { uid: ID, sequence: '0', status: 'CONFIRMED' },
+    { uid: ID, sequence: '2', status: 'CANCELLED', alarms: [] },
+  ]);
+});
+
+test.each([
+  'a, b; c: "d"',
+  'C:\\new\\, \\',
+  'a\r\nEND:VEVENT\rBEGIN:VEVENT\n b',
+  'Grüße 🛶 湖'.repeat(30),
+])('users’ text stays text (%#)', (text) => {
+  const same = text.replaceAll(/\r\n?/g, '\n');
+  expect(readBack({ place: text }, `\0${text}`)).toMatchObject({
+    summary: same,
+    location: same,
+    alarms: [{ description: same }],
+  });
+});
+
+test('a page on plain http makes the file too', () => {
+  vi.stubGlobal('crypto', {});
+  expect(readBack({}).uid).toBe(ID);
+});
+
+test.each([
+  ['../../a/b?', 'a b_.ics'],
+  ['NUL', '_NUL.ics'],
+  ['\u202e.\n', 'event.ics'],
+  ['ü'.repeat(300), `${'ü'.repeat(50)}.ics`],
+])('the file’s name is safe (%#)', (title, name) => {
+  expect(calendarFileName(title)).toBe(name);
+});
+
+test.each([
+  ['', '', form.noDate],
+  ['2027-03-27', '', form.noStartTime],
+  ['2027-03-27 18:00', '2027-03-28', form.noEndTime],
+  ['2027-03-27 18:00', ' 17:59', form.endsEarly],
+  ['2027-03-28 02:30', '', form.skippedTime('02:30')],
+  ['2027-03-28 01:00', ' 02:00', form.skippedTime('02:00')],
+  ['0027-03-27 18:00', '', form.wrongYear],
+])('from “%s” to “%s” is refused', (start, end, message) => {
+  expect(typed(start, end)).toEqual({ ok: false, error: { message } });
+});
+
+test('an untouched time stays in the hour that occurs twice', () => {
+  const before = {
+    isAllDay: false,
+    start: Date.parse('2027-10-31T02:30+01:00'),
+    end: null,
+    place: '',
+  };
+  expect(validateSchedule(draftOf(before), before).value).toEqual(before);
+});

@@ -1,0 +1,84 @@
+/** Converts between a schedule and the fields of the event form, which are in this device's zone. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { EVENT_TIME_MAX, type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { zoneMsAt } from './list-summary.ts';
+
+/** The values of a date input and a time input. Each may be empty. */
+interface MomentDraft {
+  readonly date: string;
+  readonly time: string;
+}
+
+export interface ScheduleDraft {
+  readonly isAllDay: boolean;
+  readonly start: MomentDraft;
+  /** Without a date it is on the day of the start. */
+  readonly end: MomentDraft;
+  readonly place: string;
+}
+
+type Validated<Value> = Result<Value, { readonly message: string }>;
+
+const NO_MOMENT: MomentDraft = { date: '', time: '' };
+
+export const BLANK_SCHEDULE: ScheduleDraft = {
+  isAllDay: false,
+  start: NO_MOMENT,
+  end: NO_MOMENT,
+  place: '',
+};
+
+/** An end on the same day gets no date, so that it follows the start to another day. */
+export function draftOf(schedule: Schedule): ScheduleDraft {
+  const { isAllDay } = schedule;
+  const start = momentOf(schedule.start, isAllDay);
+  const end = schedule.end === null ? NO_MOMENT : momentOf(schedule.end, isAllDay);
+  return {
+    isAllDay,
+    start,
+    end: end.date === start.date ? { ...end, date: '' } : end,
+    place: schedule.place.replaceAll(/\n+/g, ', '),
+  };
+}
+
+/** `before` is the schedule that the form changes. The error is user-facing text. */
+export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Validated<Schedule> {
+  const { form } = t.events;
+  const { isAllDay } = draft;
+  const hasEnd = draft.end.date !== '' || (!isAllDay && draft.end.time !== '');
+  if (draft.start.date === '') return err({ message: form.noDate });
+  if (!isAllDay && draft.start.time === '') return err({ message: form.noStartTime });
+  if (!isAllDay && hasEnd && draft.end.time === '') return err({ message: form.noEndTime });
+  const start = timeOf(draft.start, isAllDay, before?.start ?? null);
+  const endMoment = { ...draft.end, date: draft.end.date || draft.start.date };
+  const end = hasEnd ? timeOf(endMoment, isAllDay, before?.end ?? null) : ok(null);
+  if (!start.ok) return start;
+  if (!end.ok) return end;
+  if (end.value !== null && end.value < start.value) return err({ message: form.endsEarly });
+  const place = draft.place.replaceAll(/[\s\p{Cc}\p{Surrogate}]+/gu, ' ').trim();
+  const schedule = { isAllDay, start: start.value, end: end.value, place };
+  return scheduleProblem(schedule) === null ? ok(schedule) : err({ message: form.longPlace });
+}
+
+function momentOf(time: number, isAllDay: boolean): MomentDraft {
+  const iso = new Date(isAllDay ? time : time + zoneMsAt(time)).toISOString();
+  return { date: iso.slice(0, 10), time: isAllDay ? '' : iso.slice(11, 16) };
+}
+
+/** When the clocks go back an hour occurs twice. That is read as the first, unless `before` is the second. */
+function timeOf(
+  { date, time }: MomentDraft,
+  isAllDay: boolean,
+  before: number | null,
+): Validated<number> {
+  // A date alone is parsed in UTC, and one with a time in this device's zone.
+  const parsed = Date.parse(isAllDay ? date : `${date}T${time}`);
+  if (!(parsed >= 0 && parsed < EVENT_TIME_MAX)) return err({ message: t.events.form.wrongYear });
+  if (isAllDay) return ok(parsed);
+  const found = [before ?? parsed, parsed].find((candidate) => {
+    const moment = momentOf(candidate, false);
+    return moment.date === date && moment.time === time;
+  });
+  return found === undefined ? err({ message: t.events.form.skippedTime(time) }) : ok(found);
+}

@@ -1,0 +1,169 @@
+/** The dialogs that create, move and cancel an event. Loaded on demand. */
+import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
+import { err } from '../../../shared/util/result.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+import { useTextMessage } from '../message-text/quote.tsx';
+import { BLANK_SCHEDULE, draftOf, type ScheduleDraft, validateSchedule } from './event-draft.ts';
+import { validateOptions } from './list-draft.ts';
+import { Form, OlderAppsHint, SeatsField } from './list-form.tsx';
+import { useListDraft } from './use-list-draft.ts';
+
+interface EventDraft extends ScheduleDraft {
+  readonly title: string;
+  readonly seats: string;
+}
+
+export function NewEventForm(props: { readonly question?: string; readonly onClose: () => void }) {
+  const { onClose, question = '' } = props;
+  const { form } = t.events;
+  const { sendList } = useActions();
+  const topic = useChat(({ conversation }) => conversation.topic);
+  const draft = useListDraft<EventDraft>('event', (saved) => ({
+    ...BLANK_SCHEDULE,
+    seats: '',
+    ...saved,
+    title: question || (saved?.title ?? ''),
+  }));
+  const { change, typed } = draft;
+
+  async function send(element: HTMLFormElement) {
+    const text = typed.title.trim();
+    if (text === '') return err({ message: form.noTitle });
+    const schedule = scheduleIn(element, typed);
+    if (!schedule.ok) return schedule;
+    const going = validateOptions([{ label: '', seats: typed.seats }], false);
+    if (!going.ok) return going;
+    return sendList({
+      text,
+      ...eventListOf(going.value[0]?.seats ?? 0),
+      schedule: schedule.value,
+      ...(topic !== undefined && { topic }),
+    });
+  }
+
+  return (
+    <Form
+      title={form.create}
+      action={t.lists.form.send}
+      send={send}
+      draft={draft}
+      onClose={onClose}
+    >
+      <Field label={form.title} value={typed.title} onChange={(title) => change({ title })} />
+      <ScheduleFields typed={typed} onChange={change} />
+      <SeatsField value={typed.seats} onChange={(seats) => change({ seats })} />
+      <OlderAppsHint />
+    </Form>
+  );
+}
+
+interface ChangeProps {
+  readonly messageId: MessageId;
+  readonly onClose: () => void;
+}
+
+export function ChangeEventDialog(
+  props: ChangeProps & { readonly kind: 'move-event' | 'cancel-event' },
+) {
+  const { kind, messageId, onClose } = props;
+  const { cancel } = t.events;
+  const { cancelEvent } = useActions();
+  const message = useTextMessage(
+    messageId,
+    ({ list }) => list?.event?.isCancelled === false,
+    onClose,
+  );
+  const event = message?.content.list?.event;
+  if (event === undefined) return null;
+  if (kind === 'move-event') return <MoveForm {...props} event={event} />;
+  return (
+    <ConfirmDialog
+      title={cancel.title}
+      label={cancel.confirm}
+      cancelLabel={cancel.keep}
+      isDestructive
+      onConfirm={() => cancelEvent({ message: messageId })}
+      onClose={onClose}
+    >
+      <p>{cancel.words}</p>
+    </ConfirmDialog>
+  );
+}
+
+function MoveForm({ event, messageId, onClose }: ChangeProps & { readonly event: CalendarEvent }) {
+  const { form } = t.events;
+  const { moveEvent } = useActions();
+  // A draft from before another member's change would undo that change.
+  const draft = useListDraft<ScheduleDraft>(
+    `${messageId}/${event.sequence}`,
+    (saved) => saved ?? draftOf(event),
+  );
+
+  async function send(element: HTMLFormElement) {
+    const schedule = scheduleIn(element, draft.typed, event);
+    if (!schedule.ok) return schedule;
+    if (isSameSchedule(schedule.value, event)) return err({ message: form.unchanged });
+    return moveEvent({ message: messageId, schedule: schedule.value });
+  }
+
+  return (
+    <Form title={form.move} action={t.lists.form.send} send={send} draft={draft} onClose={onClose}>
+      <ScheduleFields typed={draft.typed} onChange={draft.change} />
+      <p className="field-hint">{form.moveHint}</p>
+    </Form>
+  );
+}
+
+/** A half-filled date or time input has an empty value, which must not pass for “no end”. */
+function scheduleIn(element: HTMLFormElement, typed: ScheduleDraft, before?: CalendarEvent) {
+  const isIncomplete = [...element.querySelectorAll('input')].some(
+    ({ validity }) => validity.badInput,
+  );
+  return isIncomplete
+    ? err({ message: t.events.form.incomplete })
+    : validateSchedule(typed, before);
+}
+
+function ScheduleFields(props: {
+  readonly typed: ScheduleDraft;
+  readonly onChange: (part: Partial<ScheduleDraft>) => void;
+}) {
+  const { onChange, typed } = props;
+  const { form } = t.events;
+  const input = (moment: 'start' | 'end', type: 'date' | 'time') => (
+    <input
+      className="field-input"
+      type={type}
+      // It also limits the year to four digits.
+      max={type === 'date' ? '2999-12-31' : undefined}
+      aria-label={form[moment][type]}
+      value={typed[moment][type]}
+      onChange={({ target }) => onChange({ [moment]: { ...typed[moment], [type]: target.value } })}
+    />
+  );
+  return (
+    <>
+      {(['start', 'end'] as const).map((moment) => (
+        <div key={moment} className="event-moment" role="group" aria-label={form[moment].label}>
+          <span className="field-label" aria-hidden>
+            {form[moment].label}
+          </span>
+          {input(moment, 'date')}
+          {!typed.isAllDay && input(moment, 'time')}
+        </div>
+      ))}
+      <ToggleField
+        label={form.isAllDay}
+        checked={typed.isAllDay}
+        onChange={(isAllDay) => onChange({ isAllDay })}
+      />
+      <Field label={form.place} value={typed.place} onChange={(place) => onChange({ place })} />
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+/** An event in the conversation: the head and the actions of its card, and the replies that tell of its changes. */
+import { CalendarDays, MapPin } from 'lucide-react';
+import type { ComponentProps } from 'react';
+import {
+  describeEventTime,
+  describeScheduleChange,
+  placeLineOf,
+} from '../../../shared/i18n/event-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { plainText } from '../../../shared/markup/plain-text.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import type { CalendarEvent } from '../../../shared/record/schedule.ts';
+import type { ShownText } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { mayManage } from '../../store/topics.ts';
+import { MessageText } from '../message-text/message-text.tsx';
+import { useMessage } from '../message-text/quote.tsx';
+
+interface EventProps {
+  readonly event: CalendarEvent;
+  /** The event is cancelled or over. */
+  readonly hasEnded: boolean;
+}
+
+export function EventHead({ event, hasEnded }: EventProps) {
+  const time = describeEventTime(event, 'here');
+  return (
+    <div className="event-head" data-ended={hasEnded}>
+      <CalendarDays size={16} aria-hidden />
+      <p>
+        {hasEnded && <strong>{event.isCancelled ? t.events.cancelled : t.events.over} </strong>}
+        {event.isCancelled ? <s>{time}</s> : time}
+      </p>
+      {event.place !== '' && (
+        <>
+          <MapPin size={16} aria-hidden />
+          <bdi>{placeLineOf(event)}</bdi>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** An event that is over can still be moved, since its date may be a slip. */
+export function EventActions(
+  props: EventProps & { readonly message: ShownText; readonly isTabbable: boolean },
+) {
+  const { event, hasEnded } = props;
+  const { author, content, id } = props.message;
+  const { openDialog, saveCalendarFile, showWarning } = useActions();
+  const mayChange = useChat(({ status }) => mayManage(status, author)) && !event.isCancelled;
+
+  async function save(): Promise<void> {
+    const loaded = await import('./calendar-file.ts').catch(() => null);
+    if (loaded === null) return showWarning(t.cards.notLoaded.body);
+    const saved = await saveCalendarFile(loaded.calendarFileOf(id, plainText(content.text), event));
+    if (!saved.ok) showWarning(saved.error.message);
+  }
+
+  const button = (label: string, onClick: () => void) => (
+    <button type="button" tabIndex={props.isTabbable ? 0 : -1} onClick={onClick}>
+      {label}
+    </button>
+  );
+  return (
+    <>
+      {!hasEnded && button(t.events.addToCalendar, () => void save())}
+      {event.isCancelled && button(t.events.updateCalendar, () => void save())}
+      {mayChange && button(t.events.move, () => openDialog({ kind: 'move-event', messageId: id }))}
+      {mayChange &&
+        !hasEnded &&
+        button(t.events.cancel.open, () => openDialog({ kind: 'cancel-event', messageId: id }))}
+    </>
+  );
+}
+
+/** A reply's text. The notice of an event's change is worded anew, in the reader's zone and language. */
+export function ReplyText({
+  reply,
+  replyTo,
+  ...written
+}: ComponentProps<typeof MessageText> & {
+  readonly reply: ShownText;
+  readonly replyTo: MessageId;
+}) {
+  const quoted = useMessage(replyTo)?.content;
+  const event = quoted?.kind === 'text' ? quoted.list?.event : undefined;
+  const change = event?.changes.find(
+    ({ author, notice }) => notice === reply.id && author === reply.author,
+  );
+  if (change === undefined || reply.content.isEdited === true) return <MessageText {...written} />;
+  return (
+    <MessageText {...written} text={describeScheduleChange(change, 'here')} mentions={undefined} />
+  );
+}

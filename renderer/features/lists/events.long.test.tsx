@@ -1,0 +1,172 @@
+/** UI tests of events, as Ann sees them in Tokyo. */
+import { act, cleanup, fireEvent, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { eventListOf } from '../../../shared/i18n/event-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { forwardDialogFor } from '../../store/conversation/references.ts';
+import { transcriptOf } from '../../store/conversation/transcript.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  changeTo,
+  conversationOf,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
+
+const [ann, ben] = [keyOf(1), keyOf(2)];
+const SCHEDULE = {
+  isAllDay: false,
+  start: Date.parse('2099-03-27T18:00+09:00'),
+  end: null,
+  place: '',
+};
+const { form } = t.events;
+let fake;
+
+beforeEach(() => void vi.stubEnv('TZ', 'Asia/Tokyo'));
+afterEach(() => {
+  cleanup();
+  vi.unstubAllEnvs();
+});
+
+function show(...rows) {
+  fake = createFakeBridge({
+    snapshot: snapshot({ conversation: conversationOf(rows) }),
+    far: rows,
+  });
+  renderApp(fake);
+}
+
+function eventRow(rowIndex, part = {}, author = ben) {
+  const event = part && { ...SCHEDULE, isCancelled: false, sequence: 0, changes: [], ...part };
+  const options = [{ number: 1, label: 'Bin dabei', seats: 1, by: [] }];
+  const list = { style: 'list', isSingle: true, isClosed: false, options, ...(event && { event }) };
+  return textRow(rowIndex, { author, text: `Tour ${rowIndex}`, list });
+}
+
+const asked = (name) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
+const press = async (name, role = 'button') =>
+  userEvent.click(await screen.findByRole(role, { name }));
+const fill = async (label, value) =>
+  fireEvent.change(await screen.findByLabelText(label), { target: { value } });
+const textsOf = (selector) =>
+  [...document.querySelectorAll(selector)].map((one) => one.textContent);
+
+async function create(command) {
+  await press(t.lists.add);
+  await press(t.commands[command], 'menuitem');
+}
+
+test('the form keeps its draft after Escape', async () => {
+  show();
+  await create('event');
+  await fill(form.title, 'Tour');
+  await fill(form.start.date, '2099-03-27');
+  await fill(form.start.time, '18:00');
+  await fill(t.lists.form.seats, '4');
+  act(() => screen.getByRole('dialog').close());
+  await create('event');
+  await press(t.lists.form.send);
+  expect(asked('sendList')).toEqual([
+    { group: 'here', text: 'Tour', ...eventListOf(4), schedule: SCHEDULE },
+  ]);
+});
+
+test.each([
+  ['task', true, '', 1],
+  ['queue', true, '', 0],
+  ['list', false, 'Bread', 1],
+])(
+  'the list form has the preset %s, and trying another loses nothing',
+  async (style, isSingle, label, seats) => {
+    show();
+    await create('list');
+    await fill(t.lists.form.question, 'Who?');
+    await fill(t.lists.form.option(1), 'Bread');
+    for (const one of ['task', style]) await press(t.lists.styles[one], 'radio');
+    await press(t.lists.form.send);
+    expect(asked('sendList')).toMatchObject([
+      { text: 'Who?', style, isSingle, options: [{ label, seats }] },
+    ]);
+  },
+);
+
+test.each([
+  ['another member’s', {}, ben, false, [t.events.addToCalendar]],
+  ['an own', {}, ann, false, [t.events.addToCalendar, t.events.move, t.events.cancel.open]],
+  ['a past', { start: 0 }, ann, true, [t.events.move]],
+  ['a cancelled', { isCancelled: true }, ann, true, [t.events.updateCalendar]],
+])('the actions of %s event', async (_, part, author, isDisabled, actions) => {
+  show(eventRow(1, part, author));
+  expect((await screen.findByRole('button', { name: /^Going/ })).disabled).toBe(isDisabled);
+  expect(textsOf('.seats-foot > *')).toEqual(actions);
+});
+
+test('cancelling asks first', async () => {
+  show(eventRow(1, {}, ann));
+  await press(t.events.cancel.open);
+  expect(asked('cancelEvent')).toEqual([]);
+  await press(t.events.cancel.confirm);
+  expect(asked('cancelEvent')).toEqual([{ group: 'here', message: 'm1' }]);
+});
+
+test('the next events stand first under Lists', async () => {
+  const sameDay = { isAllDay: true, start: Date.parse('2099-03-27') };
+  const morning = { start: Date.parse('2099-03-27T07:00+09:00') };
+  show(
+    ...[null, {}, morning, sameDay, { start: 0 }, { isCancelled: true }].map((part, at) =>
+      eventRow(at + 1, part),
+    ),
+  );
+  await press(t.lists.title, 'tab');
+  await expect
+    .poll(() => textsOf('.open-list-question'))
+    .toEqual(['Tour 4', 'Tour 3', 'Tour 2', 'Tour 1']);
+});
+
+test.each([
+  [{}, /^Moved to .*(18|6):00/],
+  [{ isEdited: true }, /^Verlegt$/],
+  [{ author: ann }, /^Verlegt$/],
+  [{ id: 'other' }, /^Verlegt$/],
+])('a notice with %o reads %s', async (part, words) => {
+  const changes = [{ author: ben, notice: 'm2', isCancelled: false, schedule: SCHEDULE }];
+  show(eventRow(1, { changes }), textRow(2, { text: 'Verlegt', replyTo: 'm1', ...part }));
+  await expect.poll(() => textsOf('.text')[1]).toMatch(words);
+});
+
+test('the line about a seat replaces the banner, and is announced', async () => {
+  show(eventRow(1));
+  await screen.findByRole('group', { name: t.events.name });
+  act(() =>
+    fake.emit('list-notice', {
+      message: 'm1',
+      seq: 1,
+      question: 'Tour 1',
+      event: { kind: 'seated', label: '' },
+    }),
+  );
+  const banner = await screen.findByText(t.lists.turns.seated('Tour 1'));
+  act(() =>
+    fake.emit(
+      'rows-changed',
+      changeTo(textRow(2, { kind: 'seat-notice', message: 'm1', who: ann })),
+    ),
+  );
+  await screen.findByRole('button', { name: 'Tour 1' });
+  expect(banner.isConnected).toBe(false);
+  expect(textsOf('.sr-only')).toContain(t.rows.personal['seat-notice']);
+});
+
+test('a copied or forwarded event keeps its time', () => {
+  const messages = [{ kind: 'message', author: ben, content: eventRow(1) }];
+  for (const text of [
+    transcriptOf(messages, status(), 0),
+    forwardDialogFor(messages, status()).messages[0].text,
+  ])
+    expect(text).toMatch(/2099.*(18|6):00.*GMT\+9/);
+});
