@@ -50,18 +50,19 @@ const batch = v.pipe(
   v.maxLength(PUSHES_MAX, `must be at most ${PUSHES_MAX}`),
 );
 
-/** Handles one request: posts its pushes, and answers with their statuses. Never rejects. */
+/** Handles one request: posts its pushes, and answers with their statuses. `signal` cancels the pushes. Never rejects. */
 export async function forward(
   request: Request,
   env: ForwarderEnv,
   timeoutMs: number = TIMEOUT_MS,
+  signal?: AbortSignal,
 ): Promise<Response> {
   if (request.method !== 'POST')
     return refuse({ status: 405, cause: "Lockstep's push forwarder takes only POST" });
   const body = await readBody(request, timeoutMs);
   const pushes = body.ok ? parsePushes(body.value) : body;
   if (!pushes.ok) return refuse(pushes.error);
-  const statuses = await postAll(pushes.value, env.LOCKSTEP_PUSH ?? '', timeoutMs);
+  const statuses = await postAll(pushes.value, env.LOCKSTEP_PUSH ?? '', timeoutMs, signal);
   return Response.json(statuses, { headers: replyHeaders() });
 }
 
@@ -115,6 +116,7 @@ async function postAll(
   pushes: readonly SealedPush[],
   setting: string,
   timeoutMs: number,
+  signal?: AbortSignal,
 ): Promise<readonly PushStatus[]> {
   const statuses = pushes.map((): PushStatus => 'unreachable');
   const jobs = pushes.map((push, at) => ({ push, at, service: serviceOf(push, setting) }));
@@ -125,7 +127,8 @@ async function postAll(
       const next = jobs.findIndex(({ service }) => service === preferred);
       const [job] = jobs.splice(Math.max(0, next), 1);
       if (job === undefined) return;
-      statuses[job.at] = job.service === null ? 'forbidden' : await post(job.push, timeoutMs / 2);
+      statuses[job.at] =
+        job.service === null ? 'forbidden' : await post(job.push, timeoutMs / 2, signal);
     }
   };
   await Promise.all(
@@ -141,14 +144,19 @@ function serviceOf({ endpoint }: SealedPush, setting: string): string | null {
   return url.host.split('.').slice(-2).join('.');
 }
 
-async function post(push: SealedPush, timeoutMs: number): Promise<PushStatus> {
+async function post(
+  push: SealedPush,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Promise<PushStatus> {
+  const timeout = AbortSignal.timeout(timeoutMs);
   try {
     const response = await fetch(new URL(push.endpoint), {
       method: 'POST',
       headers: pushHeadersOf(push),
       body: decodeBase64Url(push.body),
       redirect: 'manual',
-      signal: AbortSignal.timeout(timeoutMs),
+      signal: signal === undefined ? timeout : AbortSignal.any([timeout, signal]),
     });
     // Frees the connection, of which a Worker has few.
     void response.body?.cancel().catch(() => undefined);

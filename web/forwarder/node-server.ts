@@ -15,12 +15,13 @@ export async function serveForwarder(port: number): Promise<Server> {
 export async function answerPushRequest(
   incoming: IncomingMessage,
   outgoing: ServerResponse,
+  signal?: AbortSignal,
 ): Promise<void> {
   // Also compiled with the DOM's `RequestInit`, which knows neither `duplex` nor Node's streams.
   const init: object =
     incoming.method === 'POST' ? { method: 'POST', body: incoming, duplex: 'half' } : {};
   const env = { LOCKSTEP_PUSH: process.env['LOCKSTEP_PUSH'] };
-  const response = await forward(new Request('http://127.0.0.1/', init), env);
+  const response = await forward(new Request('http://127.0.0.1/', init), env, undefined, signal);
   // A refused request may not have been read to its end.
   const headers = { ...Object.fromEntries(response.headers), connection: 'close' };
   outgoing.writeHead(response.status, headers).end(await response.text());
