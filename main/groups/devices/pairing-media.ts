@@ -3,7 +3,7 @@
  * website can join only groups that have a mailbox.
  */
 import type { PairingMedium } from '../../../shared/ipc/devices.ts';
-import { relayUrlsOf, usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { clubSiteOf } from '../../../shared/mailbox/club-server.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 
@@ -23,8 +23,8 @@ export function pairingMediaOf(deps: DeviceServiceDeps): readonly PairingMedium[
 }
 
 /**
- * The site at which a new phone opens its pairing link. That page gets all of the user's groups, so it is a club server only if every group
- * with a mailbox uses that one.
+ * The site at which a new phone opens its pairing link. That page gets all of the user's groups, and any group's admin can name a club
+ * server. So it is a club server only if there is no other site, and every group uses that one.
  */
 export function pairingSiteOf({
   manager,
@@ -32,7 +32,7 @@ export function pairingSiteOf({
 }: Pick<DeviceServiceDeps, 'manager' | 'site'>): string | null {
   const [first = null, ...others] = manager
     .list()
-    .filter((session) => usesMailbox(session.lastStatus) && !session.hasMembershipEnded)
+    .filter((session) => !session.hasMembershipEnded)
     .map(({ lastStatus }) => clubSiteOf(relayUrlsOf(lastStatus)));
-  return site(others.every((other) => other === first) ? first : null);
+  return site(null) ?? site(others.every((other) => other === first) ? first : null);
 }

@@ -174,7 +174,9 @@ function PhoneCode(props: {
         <QrCode text={props.link} label={texts.code} />
       </div>
       <p>{texts.scan[props.medium]}</p>
-      {props.medium === 'wifi' && <p className="field-hint">{texts.trust}</p>}
+      <p className="field-hint">
+        {props.medium === 'wifi' ? texts.trust : texts.trustSite(new URL(props.link).host)}
+      </p>
     </>
   );
 }

@@ -165,6 +165,7 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   await press(t.mailbox.invite.addPhone);
   expect(asked(fake, 'createPairingLink')).toMatchObject([{ args: { medium: 'site' } }]);
   await screen.findByRole('img', { name: t.devices.offer.code });
+  screen.getByText(t.devices.offer.trustSite(new URL(onSite).host));
   own('computer', 'phone');
   await screen.findByRole('button', { name: t.invite.copy });
   expect(screen.queryByText(t.mailbox.invite.addPhone)).toBeNull();

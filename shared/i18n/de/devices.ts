@@ -47,6 +47,8 @@ export const devices = {
       },
       trust:
         'Nimm ein WLAN, dem du vertraust: Wer es manipuliert, könnte als du lesen und schreiben.',
+      trustSite: (host: string) =>
+        `Wer ${host} betreibt, könnte in all deinen Gruppen als du lesen und schreiben.`,
       code: 'QR-Code für dein Handy',
       paste:
         'Installiere Lockstep auf dem anderen Computer, wähle „Das ist ein weiteres Gerät von mir“ und füge diesen Link ein.',

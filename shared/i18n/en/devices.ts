@@ -42,6 +42,8 @@ export const devices = {
         site: 'Point your phone’s camera at this code, and open the address that it shows.',
       },
       trust: 'Use a Wi-Fi that you trust: whoever tampers with it could read and write as you.',
+      trustSite: (host: string) =>
+        `Whoever runs ${host} could read and write as you, in all your groups.`,
       code: 'QR code for your phone',
       paste:
         'Install Lockstep on the other computer, choose “This is another device of mine”, and paste this link.',
