@@ -260,6 +260,14 @@ test('an invitation whose # was percent-encoded is redirected to the page', asyn
 describe('with routes, behind a proxy', () => {
   const serveRoute = (route: PageRoute) => serve(null, { routes: [route], settings: () => ({}) });
 
+  test('the proxy may send any `Host`, but only the public page opens /peer', async () => {
+    const [origin, host] = ['https://chat.example.org', 'lockstep:8601'];
+    const { port } = await serve(origin, { routes: [], settings: () => ({}) });
+    expect((await get(port, '/', { headers: { host } })).status).toBe(200);
+    expect(await opens(port, { host, origin })).toBe(true);
+    expect(await opens(port, { host, origin: `http://${host}` })).toBe(false);
+  });
+
   test('one connection carries the bodies of several clients', async () => {
     const sockets = new Set();
     const { port } = await serveRoute({

@@ -139,7 +139,9 @@ export class PageServer {
   #originOf(request: IncomingMessage): string | null {
     const { headers } = request;
     const socket = gateOf(request)?.socket ?? request.socket;
-    const { at, publicOrigin } = this.#options;
+    const { at, publicOrigin, routes } = this.#options;
+    // A proxy may send any `Host`. DNS rebinding gains nothing: the routes are open to all sites, and `/peer` checks `Origin`.
+    if (routes !== undefined && publicOrigin !== null) return publicOrigin;
     // The `Host` header usually equals the socket's local address. Checking that first avoids listing the network interfaces.
     const likelyHosts = [socket.localAddress ?? '', at.host.toLowerCase()];
     return (
