@@ -19,7 +19,7 @@ export async function listMembers(argv: readonly string[]): Promise<SubcommandRe
   const persons = personsOf(members)
     .filter(isCurrentMember)
     .map(({ admin = false, id, key, name }) => {
-      return { id, name: names.get(firstDeviceOf(key)) ?? name, admin };
+      return { id, name: names.get(firstDeviceOf(key)) ?? name, admin, key };
     });
   const lines = persons.map(
     ({ admin, id, name }) => `${id}\t${admin ? 'admin' : 'member'}\t${printable(name)}`,

@@ -15,6 +15,11 @@ test.each([
     null,
     '!! 2 people are called Ben: say the number, 1 for Ben (2), 2 for Ben [BAD_COMMAND]',
   ],
+  [
+    `key:${keyOf(2)}`,
+    2,
+    '-- Ben does not belong to the group any more; open invites have ended, too',
+  ],
   ['Cleo', null, '!! nobody here is called Cleo [BAD_COMMAND]'],
 ])('/remove %s', async (asked, removed, said) => {
   // The second peer had the name first.

@@ -138,7 +138,9 @@ export async function changeMember(peer: Peer, nameOrId: string, command: string
   const found = personsOf(members).filter((person) => {
     const ids = devicesOf(person.key, members).map(({ id }) => String(id));
     const isEligible = command === '/leave' ? isCurrentMember(person) : person.excluded !== true;
-    return isEligible && [person.name, displayNameOf(person), ...ids].includes(nameOrId);
+    // A member may take another's name or id as a name, but this form is longer than any name.
+    const byKey = `key:${person.key}`;
+    return isEligible && [person.name, displayNameOf(person), byKey, ...ids].includes(nameOrId);
   });
   const [member, second] = found;
   if (member === undefined) return usageError(`nobody here is called ${nameOrId}`);
