@@ -63,7 +63,7 @@ async function main(argv: readonly string[]): Promise<number> {
   };
   const { serve } = options;
   const opened =
-    serve && (await (await import('./cli/serve.ts')).openClub(options, serve, logger, print));
+    serve && (await import('./cli/serve.ts')).createClub(options, serve, logger, print);
   if (opened?.ok === false) return rejectOption(argv, opened.error);
   const club = opened?.value;
   const pages = await servePages(options.pages, logger, club?.host);

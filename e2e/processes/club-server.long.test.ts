@@ -1,7 +1,7 @@
 /** `--serve` as its operator uses it. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseInvite } from '../../main/peer/keys/invite.ts';
@@ -61,7 +61,8 @@ test('as a service it prints one link across restarts, and works while its proxy
   const { groupId, seeds } = parseInvite(link).value;
   const pass = relayOf(link).slice(-32);
   expect(seeds).toEqual([]);
-  expect((await fetch(`${origin}/healthz`)).status).toBe(200);
+  for (const query of ['', '?probe'])
+    expect((await fetch(`${origin}/healthz${query}`)).status).toBe(200);
   const page = await (await fetch(origin)).text();
   const hash = createHash('sha256').update('lockstep served group\0').update(groupId).digest('hex');
   expect(page).toContain(`<meta name="club-server" content="${hash}">`);
@@ -73,7 +74,7 @@ test('as a service it prints one link across restarts, and works while its proxy
   expect(status).toContain('the quota is 5000 MB');
   expect(page + check + status).not.toContain(pass);
   expect(JSON.parse(run('status', '--json').text).disk.letterBytes).toBeGreaterThan(0);
-  expect(run(...args)).toEqual({ code: 2, text: expect.stringContaining('a peer runs on') });
+  expect(run(...args)).toEqual({ code: 2, text: expect.stringContaining('is in use already') });
 
   await server.kill();
   const again = await startService();
@@ -84,6 +85,22 @@ test('as a service it prints one link across restarts, and works while its proxy
   expect(run(...args)).toEqual({ code: 2, text: expect.stringContaining('is damaged') });
   rmSync(stateFile);
   expect(relayOf((await startService()).link)).not.toContain(pass);
+});
+
+test('it writes nothing into a folder that it has not locked', async () => {
+  const { origin, run, start, stateFile } = await setUp();
+  const other = start('--json', '--id', '5', '--port', '0');
+  await makesFinal(other, 'mine');
+  // Like a group's folder in the app, which has no control socket.
+  rmSync(join(stateFile, '..', '..', 'peer.sock'));
+  expect(run('--serve', origin).text).toContain('DATA_IN_USE');
+  expect(existsSync(join(stateFile, '..'))).toBe(false);
+});
+
+test('stores that fail to open end it with a code after which systemd tries again', async () => {
+  const { origin, run, stateFile } = await setUp();
+  mkdirSync(join(stateFile, '..', 'relay.db'), { recursive: true });
+  expect(run('--serve', origin)).toEqual({ code: 1, text: expect.stringContaining('relay.db') });
 });
 
 test('the first guest becomes admin once, and the operator manages the members', async () => {
@@ -120,7 +137,8 @@ test('the first guest becomes admin once, and the operator manages the members',
   expect([invite.uses, Math.round((invite.until - Date.now()) / 3_600_000)]).toEqual([30, 2]);
   expect(run('admin', 'Ben')).toEqual({ code: 1, text: expect.stringContaining('nobody here') });
   expect(run('admin', '7')).toEqual({ code: 0, text: 'Ada is an admin now' });
-  expect(run('remove', 'Ada').code).toBe(0);
+  const { key } = JSON.parse(run('members', '--json').text).find(({ id }) => id === 7);
+  expect(run('remove', `key:${key}`).code).toBe(0);
   await makesFinal(second, 'alone again');
   expect(JSON.parse(run('members', '--json').text)).toHaveLength(1);
   expect(second.events.map(({ event }) => event)).not.toContain('admin-invite');

@@ -5,7 +5,7 @@ import { lazy } from '../../shared/util/lazy.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { createRelayPool } from '../peer/mailbox/nostr/pool.ts';
 import { nameError, type PeerOptions } from '../peer/peer-options.ts';
-import { queryControlSocket } from '../platform/control-socket.ts';
+import { openSqliteLogStore } from '../peer/storage/sqlite-log-store.ts';
 import { webSockets } from '../platform/websocket.ts';
 import { ClubHost, type ClubNotice } from '../server/club-host.ts';
 import { formatAddress, isEveryInterface } from '../util/addresses.ts';
@@ -24,24 +24,37 @@ export interface Club {
 }
 
 /** The error is worded for the user. */
-export async function openClub(
+export function createClub(
   options: CommandLine,
   serve: ServeOption,
   logger: Logger,
   print: (line: string) => void,
-): Promise<Result<Club, string>> {
+): Result<Club, string> {
   const { data, json } = options;
-  // The stores open before the peer locks the folder.
-  if ((await queryControlSocket(data, 'status')).ok)
-    return err(`--serve: a peer runs on the data in ${data} already`);
   const onNotice = (notice: ClubNotice): void => {
     const { kind: event, ...fields } = notice;
     for (const line of json ? [JSON.stringify({ event, ...fields })] : linesOf(notice)) print(line);
   };
-  const host = await ClubHost.open({ ...serve, data, logger, onNotice });
+  const host = ClubHost.create({ ...serve, data, logger, onNotice });
   if (!host.ok) return err(`--serve: ${host.error}`);
   const mailbox = mailboxOf(serve, host.value.relayUrl, logger);
-  return ok({ host: host.value, peerOptions: { ...defaultsOf(options, serve), mailbox } });
+  const openStore = storeOpenerOf(host.value);
+  return ok({
+    host: host.value,
+    peerOptions: { ...defaultsOf(options, serve), mailbox, openStore },
+  });
+}
+
+/** Opens the log first, because its lock guards the whole data folder. */
+function storeOpenerOf(host: ClubHost): typeof openSqliteLogStore {
+  return async (options) => {
+    const log = await openSqliteLogStore(options);
+    if (!log.ok) return log;
+    const stores = await host.openStores();
+    if (stores.ok) return log;
+    await log.value.close();
+    return err({ code: 'DISK', message: `--serve: ${stores.error}`, fatal: true });
+  };
 }
 
 function defaultsOf(options: CommandLine, { origin }: ServeOption): Partial<PeerOptions> {

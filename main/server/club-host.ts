@@ -1,5 +1,4 @@
 /** What `--serve` adds to a headless peer: the stores, the forwarder and the health check as routes, and the group's set-up. */
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { FORWARDER_PATH, relayUrlOf } from '../../shared/mailbox/club-server.ts';
 import { isInviteUsable } from '../../shared/model.ts';
@@ -7,13 +6,20 @@ import { selfMemberOf } from '../../shared/persons.ts';
 import { must } from '../../shared/util/assert.ts';
 import { ok, type Result } from '../../shared/util/result.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
+import { servedGroupHashOf } from '../peer/network/pages/served-group.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { PageRoute } from '../platform/pages/page-route.ts';
 import { SERVER_FOLDER } from '../platform/server-folder.ts';
+import { bytesOfHex } from '../util/bytes.ts';
 import type { Logger } from '../util/logger.ts';
 import { advanceFirstAdmin } from './first-admin.ts';
 import { forwarderRoute } from './forwarder-route.ts';
-import { openServerState, saveServerState, type ServerState } from './server-state.ts';
+import {
+  newServerState,
+  readServerState,
+  saveServerState,
+  type ServerState,
+} from './server-state.ts';
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
 
 /** How soon an expired link of the first admin is replaced. */
@@ -37,9 +43,10 @@ export class ClubHost {
   readonly routes: readonly PageRoute[];
   readonly relayUrl: string;
   readonly #options: ClubHostOptions;
-  readonly #stores: MailStores;
+  readonly #isNew: boolean;
   readonly #timer = setInterval(() => this.#setUpSoon(), RENEWAL_CHECK_MS).unref();
   #state: ServerState;
+  #stores: MailStores | null = null;
   #peer: Peer | null = null;
   /** The group's id before any fork, hex; null until the peer has founded or joined it. */
   #groupOrigin: string | null = null;
@@ -48,22 +55,37 @@ export class ClubHost {
   #settingUp: Promise<void> = Promise.resolve();
   #isSetUpQueued = false;
 
-  /** The error is worded for the operator. */
-  static async open(options: ClubHostOptions): Promise<Result<ClubHost, string>> {
-    const { logger, quotaBytes } = options;
-    const folder = folderOf(options);
-    const state = openServerState(folder);
-    if (!state.ok) return state;
-    const stores = await openMailStores({ folder, pass: state.value.pass, quotaBytes, logger });
-    return stores.ok ? ok(new ClubHost(options, state.value, stores.value)) : stores;
+  /** Writes nothing. The error is worded for the operator. */
+  static create(options: ClubHostOptions): Result<ClubHost, string> {
+    const stored = readServerState(folderOf(options));
+    return stored.ok ? ok(new ClubHost(options, stored.value)) : stored;
   }
 
-  private constructor(options: ClubHostOptions, state: ServerState, stores: MailStores) {
+  private constructor(options: ClubHostOptions, stored: ServerState | null) {
     this.#options = options;
-    this.#state = state;
-    this.#stores = stores;
-    this.relayUrl = relayUrlOf({ origin: options.origin, pass: state.pass });
-    this.routes = [stores.route, forwarderRoute(), this.#healthRoute()];
+    this.#isNew = stored === null;
+    this.#state = stored ?? newServerState();
+    this.relayUrl = relayUrlOf({ origin: options.origin, pass: this.#state.pass });
+    const storesRoute: PageRoute = {
+      answer: (...request) => this.#stores?.route.answer(...request) === true,
+      upgrade: (...request) => this.#stores?.route.upgrade(...request) === true,
+    };
+    this.routes = [storesRoute, forwarderRoute(), this.#healthRoute()];
+  }
+
+  /** Call once the data folder is locked, and before the peer starts. Idempotent. The error is worded for the operator. */
+  async openStores(): Promise<Result<null, string>> {
+    if (this.#stores !== null) return ok(null);
+    const { logger, origin, quotaBytes } = this.#options;
+    const folder = folderOf(this.#options);
+    const saved = this.#isNew ? saveServerState(folder, this.#state) : ok(null);
+    if (!saved.ok) return saved;
+    const { pass } = this.#state;
+    const isProxied = origin.startsWith('https:');
+    const stores = await openMailStores({ folder, pass, isProxied, quotaBytes, logger });
+    if (!stores.ok) return stores;
+    this.#stores = stores.value;
+    return ok(null);
   }
 
   /** Also holds the page back until its settings are known. */
@@ -71,7 +93,7 @@ export class ClubHost {
     return {
       answer: ({ url }, response) => {
         const isReady = this.#groupOrigin !== null;
-        if (isReady && url !== '/healthz') return false;
+        if (isReady && url?.split('?')[0] !== '/healthz') return false;
         response
           .writeHead(isReady ? 200 : 503, { 'cache-control': 'no-store', connection: 'close' })
           .end(isReady ? 'ok\n' : 'This server has not joined its group yet.\n');
@@ -82,14 +104,13 @@ export class ClubHost {
 
   readonly settings = (): Readonly<Record<string, string>> => ({
     forwarder: this.#options.origin + FORWARDER_PATH,
-    'club-server': createHash('sha256')
-      .update('lockstep served group\0')
-      .update(must(this.#groupOrigin, 'the page is held back until the group is known'), 'hex')
-      .digest('hex'),
+    'club-server': servedGroupHashOf(
+      bytesOfHex(must(this.#groupOrigin, 'the page is held back until the group is known')),
+    ),
   });
 
   usage(): ReturnType<MailStores['usage']> {
-    return this.#stores.usage();
+    return must(this.#stores, 'the stores open before the peer').usage();
   }
 
   onOpened(peer: Peer): void {
@@ -103,9 +124,9 @@ export class ClubHost {
     else if (event.kind === 'status' || event.kind === 'final') this.#setUpSoon();
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
     clearInterval(this.#timer);
-    return this.#stores.close();
+    await this.#stores?.close();
   }
 
   #setUpSoon(): void {
@@ -136,11 +157,8 @@ export class ClubHost {
   #storeAdminInvite(adminInvite: string | null): void {
     if (adminInvite === this.#state.adminInvite) return;
     this.#state = { ...this.#state, adminInvite };
-    try {
-      saveServerState(folderOf(this.#options), this.#state);
-    } catch (error) {
-      this.#options.logger.error('server-state-not-saved', { why: (error as Error).message });
-    }
+    const saved = saveServerState(folderOf(this.#options), this.#state);
+    if (!saved.ok) this.#options.logger.error('server-state-not-saved', { why: saved.error });
   }
 
   #notify(id: string, notice: ClubNotice): void {

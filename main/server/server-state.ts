@@ -18,18 +18,16 @@ const schema = v.object({
 
 export type ServerState = Readonly<v.InferOutput<typeof schema>>;
 
-/** Creates the file if it is missing. A damaged one is an error, because a new pass would lock the members out. */
-export function openServerState(folder: string): Result<ServerState, string> {
+export function newServerState(): ServerState {
+  return { pass: randomBytes(PASS_BYTES).toString('hex'), adminInvite: null };
+}
+
+/** Null if the file is missing. A damaged one is an error, because a new pass would lock the members out. */
+export function readServerState(folder: string): Result<ServerState | null, string> {
   const path = join(folder, FILE);
   try {
     const text = documents.read(path);
-    if (text === null) {
-      const state = { pass: randomBytes(PASS_BYTES).toString('hex'), adminInvite: null };
-      documents.makeFolder(folder);
-      fsyncPath(dirname(folder));
-      saveServerState(folder, state);
-      return ok(state);
-    }
+    if (text === null) return ok(null);
     const parsed = v.safeParse(schema, parseJson(text));
     if (parsed.success) return ok(parsed.output);
     return err(
@@ -40,8 +38,15 @@ export function openServerState(folder: string): Result<ServerState, string> {
   }
 }
 
-/** Durable; throws file system errors. */
-export function saveServerState(folder: string, state: ServerState): void {
-  documents.write(join(folder, FILE), `${JSON.stringify(state)}\n`);
-  fsyncPath(folder);
+/** Durable. */
+export function saveServerState(folder: string, state: ServerState): Result<null, string> {
+  const path = join(folder, FILE);
+  try {
+    documents.makeFolder(folder);
+    documents.write(path, `${JSON.stringify(state)}\n`);
+    for (const changed of [folder, dirname(folder)]) fsyncPath(changed);
+    return ok(null);
+  } catch (error) {
+    return err(`cannot write ${path}: ${(error as Error).message}`);
+  }
 }

@@ -8,8 +8,16 @@ export function isLocalProxy(socketAddress: string): boolean {
   return socketAddress === '::1' || isLoopbackHost({ host: sourceNameOf(socketAddress) });
 }
 
-/** The client's IPv4 address or IPv6 /64 prefix. The proxy writes the last hop of `X-Forwarded-For`; the client may have written the others. */
-export function clientOf(socketAddress: string, forwardedFor: string | string[] = ''): string {
+/** Null unless a local proxy has named the client. The proxy writes the last hop of `X-Forwarded-For`; the client may have written the others. */
+export function forwardedAddressOf(
+  socketAddress: string,
+  forwardedFor: string | string[] = '',
+): string | null {
   const lastHop = String(forwardedFor).split(',').at(-1)?.trim() ?? '';
-  return sourceNameOf(isLocalProxy(socketAddress) && isIP(lastHop) !== 0 ? lastHop : socketAddress);
+  return isLocalProxy(socketAddress) && isIP(lastHop) !== 0 ? lastHop : null;
+}
+
+/** The client's IPv4 address or IPv6 /64 prefix. */
+export function clientOf(socketAddress: string, forwardedFor?: string | string[]): string {
+  return sourceNameOf(forwardedAddressOf(socketAddress, forwardedFor) ?? socketAddress);
 }

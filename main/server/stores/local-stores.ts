@@ -23,6 +23,7 @@ export async function serveLocalStores(
     folder,
     logger,
     pass: null,
+    isProxied: false,
     quotaBytes: QUOTA_BYTES,
     ...options,
   });

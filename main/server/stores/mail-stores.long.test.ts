@@ -161,6 +161,17 @@ describe('the file server', () => {
     socket.close();
     await expect.poll(probe).toBe('refusing');
   });
+
+  test('lets no older app vouch for all clients of a proxy that hides their addresses', async () => {
+    const warn = vi.fn();
+    const server = await start({ isProxied: true, logger: { ...silentLogger, warn } });
+    const probe = async () => (await probeFileServer(server.origin, [server.origin])).result;
+    await dial(server, '');
+    expect(await probe()).toBe('refusing');
+    expect(warn.mock.calls).toEqual([['client-address-unknown', expect.anything()]]);
+    await dial(server, '', { 'x-forwarded-for': '127.0.0.1' });
+    expect(await probe()).toBe('keeps');
+  });
 });
 
 test('a client whose clock is a week off posts and uploads', async () => {

@@ -6,6 +6,7 @@ import { RELAY_PATH, SENDS_PASS_QUERY } from '../../../shared/mailbox/club-serve
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
 import { ConnectionLimiter, sourceNameOf } from '../../peer/network/connection-limiter.ts';
+import { forwardedAddressOf } from '../../platform/pages/client-address.ts';
 import {
   EVENTS_PER_SOURCE,
   FRAME_BYTES_MAX,
@@ -20,12 +21,14 @@ import type { StoreThread } from './store-thread.ts';
 
 interface ClientInfo {
   readonly source: string;
-  readonly sendsPass: boolean;
+  /** Uploads from `source` need no pass while this client is connected. */
+  readonly vouchesForSource: boolean;
 }
 
 export class Relay {
   readonly #thread: StoreThread;
   readonly #pass: string | null;
+  readonly #isProxied: boolean;
   readonly #clients = new Map<RelayClient, ClientInfo>();
   readonly #limiter = new ConnectionLimiter(() => performance.now(), RELAY_CONNECTIONS);
   readonly #events = new KeyedTokenBuckets<string>(EVENTS_PER_SOURCE);
@@ -39,9 +42,10 @@ export class Relay {
     for (const client of this.#clients.keys()) client.ping();
   }, PING_INTERVAL_MS);
 
-  constructor(thread: StoreThread, pass: string | null) {
+  constructor(thread: StoreThread, pass: string | null, isProxied: boolean) {
     this.#thread = thread;
     this.#pass = pass;
+    this.#isProxied = isProxied;
   }
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, address: string): boolean {
@@ -54,7 +58,8 @@ export class Relay {
     const slot = this.#limiter.enter(address, () => socket.destroy());
     if (slot === null) return refuse(socket, 429);
     socket.once('close', () => slot.release());
-    const info = { source: sourceNameOf(address), sendsPass: url.endsWith(SENDS_PASS_QUERY) };
+    const vouchesForSource = !url.endsWith(SENDS_PASS_QUERY) && this.#checkAddress(request);
+    const info = { source: sourceNameOf(address), vouchesForSource };
     this.#webSockets.handleUpgrade(request, socket, head, (opened) => this.#accept(opened, info));
     return true;
   }
@@ -63,7 +68,7 @@ export class Relay {
   hasOlderAppAt(address: string): boolean {
     const wanted = sourceNameOf(address);
     return [...this.#clients.values()].some(
-      ({ sendsPass, source }) => !sendsPass && source === wanted,
+      ({ source, vouchesForSource }) => vouchesForSource && source === wanted,
     );
   }
 
@@ -71,6 +76,17 @@ export class Relay {
     clearInterval(this.#pings);
     this.#webSockets.close();
     for (const client of this.#clients.keys()) client.close();
+  }
+
+  /** False, with a warning, if only the proxy's address is known, which every stranger shares. */
+  #checkAddress({ headers, socket }: IncomingMessage): boolean {
+    const forwarded = forwardedAddressOf(socket.remoteAddress ?? '', headers['x-forwarded-for']);
+    if (!this.#isProxied || forwarded !== null) return true;
+    this.#thread.warn(
+      'client-address-unknown',
+      'older apps can upload only through a proxy on loopback that sets X-Forwarded-For',
+    );
+    return false;
   }
 
   #accept(socket: WebSocket, info: ClientInfo): void {

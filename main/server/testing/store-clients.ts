@@ -62,8 +62,11 @@ export function upload({ origin, pass }: ClubServer, { body, hash }: ReturnType<
   return status;
 }
 
-export async function dial(server: ClubServer, query = SENDS_PASS_QUERY) {
-  const socket = new WebSocket(relayUrlOf(server) + query).on('error', () => undefined);
+export async function dial(server: ClubServer, query = SENDS_PASS_QUERY, headers = {}) {
+  const socket = new WebSocket(relayUrlOf(server) + query, { headers }).on(
+    'error',
+    () => undefined,
+  );
   onTestFinished(() => socket.terminate());
   const closed = new Promise<number>((resolve) => void socket.once('close', resolve));
   /** The ids of the events that have arrived. */

@@ -1,12 +1,11 @@
 /** What a page may use of the server that it came from. */
-import { crypto } from '#platform/crypto';
 import { knownClubRelays } from '../../../main/groups/mailbox/club-relays.ts';
 import { joinTargetOf } from '../../../main/groups/opener/join-target.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
+import { servedGroupHashOf } from '../../../main/peer/network/pages/served-group.ts';
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../../../main/util/bytes.ts';
+import { bytesOfHex } from '../../../main/util/bytes.ts';
 import { clubServersIn, RELAY_PATH, relayUrlOf } from '../../../shared/mailbox/club-server.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 const LOOPBACK = String.raw`://(?:localhost|127\.0\.0\.1):\d+`;
 
@@ -36,8 +35,5 @@ export function isServedGroup(
   const stored = settingsStore.groups().find(({ ref }) => settingsStore.folderOf(ref) === data);
   const { parsedLink } = joinTargetOf({ inviteLink: deviceLink ?? inviteLink });
   const origin = stored ? bytesOfHex(stored.origin) : (parsedLink?.origin ?? parsedLink?.groupId);
-  if (origin === undefined) return false;
-  return (
-    hexOf(crypto.sha256(concatBytes(encodeUtf8('lockstep served group\0'), origin))) === clubServer
-  );
+  return origin !== undefined && servedGroupHashOf(origin) === clubServer;
 }
