@@ -101,7 +101,7 @@ function* checkPeople(club: Club, name: string, screen: ChatState): Violations {
 }
 
 function* checkEvent(club: Club, name: string, screen: ChatState): Violations {
-  const list = textsOf(screen).find(({ id }) => id === club.list)?.content.list;
+  const list = textsOf(screen).find(({ id }) => id === club.list)?.finalList;
   if (list?.event?.start !== club.eventStart) yield `events: ${name} shows the wrong time`;
   const notices = rowsOf(screen).flatMap(({ content }) =>
     content.kind === 'seat-notice' ? content : [],
