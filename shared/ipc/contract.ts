@@ -300,6 +300,7 @@ export interface InviteLinkInfo {
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
+  readonly usesClubServer?: true;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
   readonly existingGroup: GroupRef | null;
 }

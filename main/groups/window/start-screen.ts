@@ -1,5 +1,6 @@
 /** The state of a window's start screen, and the ways in which a user starts or joins a group. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 import { hasLink, isDeviceOrPairingLink } from '../../../shared/invites/join-text.ts';
 import type {
   FormError,
@@ -143,6 +144,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       existingGroup,
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
+      ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
     });
   }
 

@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
+import { hasServerMember } from '../mailbox/use-mailbox.ts';
 
 /** Once the invitation is copied, adding a phone becomes the primary action. */
 export function OfflineJoinOptions({
@@ -19,6 +20,7 @@ export function OfflineJoinOptions({
       devices?.media.includes('site') === true &&
       devices.list.every(({ kind }) => kind === 'computer'),
   );
+  if (useChat(hasServerMember)) return null;
   if (!isOffered || !isSiteLink(link))
     return <p className="invite-hosts">{t.mailbox.invite.anyTime}</p>;
   const add = (): void => {

@@ -10,7 +10,12 @@ import { invitationWith, isLanOnlyLink, isMailLink, isSiteLink } from '../../tex
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
-import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
+import {
+  canSwitchMailboxOn,
+  explainMailbox,
+  hasServerMember,
+  useMailboxCommand,
+} from '../mailbox/use-mailbox.ts';
 import { FullGroupHint } from './full-group-hint.tsx';
 import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
@@ -51,6 +56,7 @@ function MailboxFirst() {
 function Invitations() {
   const invites = useInvites();
   const { markCopied, make, own } = invites;
+  const hasServer = useChat(hasServerMember);
   const hint = use(HostInviteHint);
   return (
     <>
@@ -59,7 +65,7 @@ function Invitations() {
           {isLanOnlyLink(own.link) && <p>{t.browser.invite.near}</p>}
           <ShareButton key={own.link} invite={own} onShare={markCopied} />
           <TermsLine invite={own} onChange={make} />
-          {isMailLink(own.link) && hint}
+          {isMailLink(own.link) && !hasServer && hint}
           {/* Expanded for a LAN-only link, whose guests are near enough to scan the QR code. */}
           <details className="invites" open={isLanOnlyLink(own.link)}>
             <summary>{t.phones.showCode}</summary>

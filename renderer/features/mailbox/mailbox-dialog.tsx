@@ -45,7 +45,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       </div>
       <div className="field-hint mailbox-standing">
         <p>{explained}</p>
-        <p>{t.mailbox.serversSee}</p>
+        <p>{isOnClubServer({ status }) ? t.mailbox.club.sees : t.mailbox.serversSee}</p>
         <p>{t.mailbox.noPromise}</p>
       </div>
       {mailbox?.state === 'on' && (

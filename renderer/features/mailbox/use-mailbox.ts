@@ -1,5 +1,7 @@
 /** The selected group's mailbox: its status, and the commands that change it. */
 import { t } from '../../../shared/i18n/texts.ts';
+import { hasFeature, LIMITATION } from '../../../shared/features.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
 import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 import { relayName } from '../../../shared/mailbox/relay-text.ts';
@@ -24,6 +26,13 @@ export function canSwitchMailboxOn(state: ChatState): boolean {
 /** Whether the group's mailbox is on a club server alone. Such a group is offered no public servers. */
 export function isOnClubServer({ status }: Pick<ChatState, 'status'>): boolean {
   return areClubRelays(relayUrlsOf(status));
+}
+
+/** Whether a server is a member. It admits guests at any time. */
+export function hasServerMember({ status }: ChatState): boolean {
+  return (status?.members ?? [])
+    .filter(isCurrentMember)
+    .some(({ features = 0 }) => hasFeature(features, LIMITATION.oneGroup));
 }
 
 /** What the mailbox puts on servers, or would if this app switched it on. */

@@ -54,7 +54,8 @@ export function ReachHint({ invite }: { readonly invite: InviteLinkInfo }) {
   const { seeds, usesMailbox } = invite;
   if (usesMailbox === true) {
     const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
-    const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
+    const seen = invite.usesClubServer === true ? t.mailbox.club.sees : t.mailbox.serversSee;
+    const words = [...dht, t.mailbox.invite.privacy, seen];
     return <PrivacyHint words={words.join(' ')} />;
   }
   if (seeds.some(isDhtAddress)) return <PrivacyHint words={t.invitation.elsewhere} />;

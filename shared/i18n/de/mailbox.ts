@@ -16,6 +16,7 @@ export const mailbox = {
     explainedWithFiles:
       'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist zwei bis sechs Wochen.',
     club: {
+      sees: 'Der Server sieht Internetadressen und wer mit wem Post tauscht. Ist er Mitglied der Gruppe, liest er auch die Nachrichten.',
       explained: (server: string) =>
         `Nachrichten für Abwesende warten verschlüsselt auf ${server}.`,
       offer:

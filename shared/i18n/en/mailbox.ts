@@ -17,6 +17,7 @@ export const mailbox = {
     explainedWithFiles:
       'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for two to six weeks.',
     club: {
+      sees: 'The server sees internet addresses, and who exchanges mail with whom. If it is a member of the group, it also reads the messages.',
       explained: (server: string) => `Messages for people who are away wait sealed on ${server}.`,
       offer:
         'You can use the server of one of your groups, if you trust whoever runs it. Invitations then lead there.',

@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
-import { ownClubRelays, ownServersOf } from './own-server.ts';
+import { isServedGroup, ownClubRelays, ownServersOf } from './own-server.ts';
 
 const origin = 'https://chat.school.lan';
 const relayAt = (at) => relayUrlOf({ origin: at, pass: 'a'.repeat(32) });
@@ -14,4 +15,15 @@ test('only the page’s own origin is exempt from the SSRF guard', () => {
 test('a page starts groups on no club server but its own', () => {
   const clubRelays = [relayAt('https://other.example'), relayAt(origin)];
   expect(ownClubRelays({ groups: () => [{}, { clubRelays }] }, origin)).toEqual([relayAt(origin)]);
+});
+
+test('a page dials its club server neither for another group nor for a new one', () => {
+  const groups = ['aa', 'bb'].map((ref) => ({ ref, origin: ref.repeat(16) }));
+  const store = { groups: () => groups, folderOf: String };
+  const hash = createHash('sha256')
+    .update('lockstep served group\0')
+    .update(groups[0].origin, 'hex')
+    .digest('hex');
+  const dials = (data) => isServedGroup(hash, store, { data, inviteLink: null });
+  expect(['aa', 'bb', 'new'].filter(dials)).toEqual(['aa']);
 });
