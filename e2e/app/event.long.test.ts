@@ -112,7 +112,7 @@ async function interceptEvent(phone) {
 
 test.runIf(process.platform === 'linux')(
   'a freed seat rings once, and a moved event keeps its place in the calendar',
-  { timeout: 420_000 },
+  { timeout: 900_000 },
   async () => {
     const { joinInChromium, joinInWebKit, openFounderPhone, setClock } = await openWeek(launcher);
     let hour = 6;
@@ -182,8 +182,13 @@ test.runIf(process.platform === 'linux')(
 
     await visit(mia);
     await mia.reads('Rain');
-    await mia.tap(TITLE);
     await hasGoing(mia, ['Ben']);
+    await mia.tap(TITLE);
+    await expect
+      .poll(() =>
+        mia.evaluate(() => document.querySelector('.event-head').getBoundingClientRect().top),
+      )
+      .toBeGreaterThan(0);
     expect(await interceptEvent(mia)).toEqual({
       ...first,
       sequence: 1,

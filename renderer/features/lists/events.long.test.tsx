@@ -6,7 +6,7 @@ import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { forwardDialogFor } from '../../store/conversation/references.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
-import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   changeTo,
@@ -25,7 +25,7 @@ const SCHEDULE = {
   place: '',
 };
 const { form } = t.events;
-let fake;
+let fake: FakeBridge;
 
 beforeEach(() => void vi.stubEnv('TZ', 'Asia/Tokyo'));
 afterEach(() => {
@@ -68,7 +68,7 @@ test('the form keeps its draft after Escape', async () => {
   await fill(form.start.date, '2099-03-27');
   await fill(form.start.time, '18:00');
   await fill(t.lists.form.seats, '4');
-  act(() => screen.getByRole('dialog').close());
+  act(() => screen.getByRole<HTMLDialogElement>('dialog').close());
   await create('event');
   await press(t.lists.form.send);
   expect(asked('sendList')).toEqual([
@@ -96,13 +96,15 @@ test.each([
 );
 
 test.each([
-  ['another member’s', {}, ben, false, [t.events.addToCalendar]],
-  ['an own', {}, ann, false, [t.events.addToCalendar, t.events.move, t.events.cancel.open]],
-  ['a past', { start: 0 }, ann, true, [t.events.move]],
-  ['a cancelled', { isCancelled: true }, ann, true, [t.events.updateCalendar]],
-])('the actions of %s event', async (_, part, author, isDisabled, actions) => {
+  ['another member’s', {}, ben, [t.events.addToCalendar]],
+  ['an own', {}, ann, [t.events.addToCalendar, t.events.move, t.events.cancel.open]],
+  ['a past', { start: 0 }, ann, [t.events.move]],
+  ['a cancelled', { isCancelled: true }, ann, [t.events.updateCalendar]],
+])('the actions of %s event', async (_, part, author, actions) => {
   show(eventRow(1, part, author));
-  expect((await screen.findByRole('button', { name: /^Going/ })).disabled).toBe(isDisabled);
+  expect((await screen.findByRole('button', { name: /^Going/ })).disabled).toBe(
+    !actions.includes(t.events.addToCalendar),
+  );
   expect(textsOf('.seats-foot > *')).toEqual(actions);
 });
 

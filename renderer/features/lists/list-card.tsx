@@ -185,7 +185,7 @@ function Footer(props: ListCardProps & { readonly children: ReactNode }) {
   // An open poll's count is obviously preliminary, so it needs no such label.
   const mayChangeOutcome = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   // An event's head shows what it is, and that it is cancelled.
-  const showsKind = !isEvent || (!isOpen && list.event?.isCancelled === false);
+  const showsKind = !isEvent || (!isOpen && !list.event.isCancelled);
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({
       type: 'button',
