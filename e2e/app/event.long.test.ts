@@ -116,9 +116,11 @@ test.runIf(process.platform === 'linux')(
   async () => {
     const { joinInChromium, joinInWebKit, openFounderPhone, setClock } = await openWeek(launcher);
     let hour = 6;
-    const visit = (phone) => {
+    const visit = async (phone) => {
       setClock(1, (hour += 1));
-      return phone.open();
+      await phone.open();
+      // WebKitGTK keeps no history, so it reads all its mail at every start.
+      await expect.poll(() => phone.textsOf('article'), { timeout: 90_000 }).not.toEqual([]);
     };
     setClock(1, hour);
     const ada = await openFounderPhone();
