@@ -1,4 +1,5 @@
 /** Words an event's time, place and answers, in this device's zone and language. */
+import type { Text } from '../record/contents.ts';
 import type { List, ListOption, NewList } from '../record/list.ts';
 import type { Schedule, ScheduleChange } from '../record/schedule.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
@@ -69,4 +70,14 @@ export function describeScheduleChange(
   return isCancelled
     ? t.events.notices.cancelled(describeEventTime(schedule, where))
     : t.events.notices.moved(describeSchedule(schedule, where));
+}
+
+/** A message's text where it stands without its card: an event's title is followed by its time and place, or by its cancellation. */
+export function textWithSchedule(
+  { list, text }: Pick<Text, 'list' | 'text'>,
+  where: ReadWhere,
+): string {
+  const event = list?.event;
+  if (event === undefined) return text;
+  return `${text} · ${event.isCancelled ? t.events.cancelled : describeSchedule(event, where)}`;
 }

@@ -329,8 +329,8 @@ export const LIST_REQUESTS = {
   /** Closes a list. Its author or an admin only. */
   closeList: groupRequest({ message }, orError<MessageId>),
   /** These two tell the group in a reply to the event. Its author or an admin only. */
-  moveEvent: groupRequest({ message, schedule }, orError<MessageId>),
-  cancelEvent: groupRequest({ message }, orError<MessageId>),
+  moveEvent: groupRequest({ message, schedule, topic: v.optional(topic) }, orError<MessageId>),
+  cancelEvent: groupRequest({ message, topic: v.optional(topic) }, orError<MessageId>),
 };
 
 /** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */

@@ -26,7 +26,7 @@ test.each([
   [
     'a late move doesn’t undo a cancellation',
     [step('ann', 1), step('ann', 1, { isCancelled: true }), step('ann', 3)],
-    [1, 1],
+    [1, 2],
   ],
 ])('%s', (_, steps, expected) => {
   const { event } = listWithSchedules(LIST, 'ann', steps);

@@ -14,16 +14,17 @@ const LAST_ZONE_MS = -12 * HOUR_MS;
 
 /**
  * Applies the schedules among a list's steps, in order. Only the list's `owner` makes it an event. The owner or an admin moves or cancels
- * it, even if the list is closed. A cancelled event stays cancelled.
+ * it, even if the list is closed. A cancelled event stays cancelled: a later change only repeats that.
  */
 export function listWithSchedules(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
   let { event } = list;
   for (const step of steps) {
-    if (step.kind !== 'schedule' || event?.isCancelled === true) continue;
-    const { asAdmin, author, isCancelled, notice, schedule } = step;
+    if (step.kind !== 'schedule') continue;
+    const { asAdmin, author, notice } = step;
     if (author !== owner && !(asAdmin && event !== undefined)) continue;
-    const changes =
-      event === undefined ? [] : [...event.changes, { author, isCancelled, notice, schedule }];
+    const cancellation = event?.isCancelled === true ? event.changes.at(-1) : undefined;
+    const { isCancelled, schedule } = cancellation ?? step;
+    const changes = [...(event?.changes ?? []), { author, isCancelled, notice, schedule }];
     const sequence = event === undefined ? 0 : event.sequence + 1;
     event = { ...schedule, isCancelled, sequence, changes: changes.slice(-CHANGES_KEPT) };
   }

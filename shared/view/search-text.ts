@@ -79,13 +79,13 @@ const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
  */
 const QUERY_LENGTH_MAX = 300;
 
-/** The searchable text of a message: its text without spoilers, option labels, file name and link preview title. */
+/** The searchable text of a message: its text without spoilers, option labels, event's place, file name and link preview title. */
 export function searchableTextOf(
   content: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
   const { file, linkPreview, list, text } = content;
   const labels = list?.options.map(({ label }) => label) ?? [];
-  const names = [file?.name ?? '', linkPreview?.title ?? ''];
+  const names = [list?.event?.place ?? '', file?.name ?? '', linkPreview?.title ?? ''];
   return [concealSpoilers(text), ...labels, ...names].filter((words) => words !== '').join('\n');
 }
 

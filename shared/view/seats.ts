@@ -70,11 +70,11 @@ export function waitingListOf({ by, seats }: ListOption): readonly PersonKey[] {
 
 /** The people who have moved up to a seat that they still hold, and whom no notice among the steps has told since. */
 export function owedSeatNotices(
-  blank: List,
+  before: List,
   owner: PersonKey,
   steps: readonly (ListEvent | PayloadOfKind<'seat-notice'>)[],
 ): readonly PersonKey[] {
-  let list = blank;
+  let list = before;
   let owed: readonly { readonly who: PersonKey; readonly index: number }[] = [];
   for (const step of steps) {
     if (step.kind === 'seat-notice') {

@@ -189,21 +189,13 @@ export class EntryFormatter {
       case 'appointment':
         return ' changed who is an admin';
       case 'mailbox':
-        return payload.relays.length === 0
-          ? ' switched the mailbox off'
-          : ' chose relays for the mailbox';
       case 'mailbox-key':
-        return payload.keys === null
-          ? ' stays out of the mailbox'
-          : ' published keys for the mailbox';
+      case 'file-servers':
+        return describeMailboxRecord(payload);
       case 'learner':
         return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
       case 'browsers':
         return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
-      case 'file-servers':
-        return payload.servers.length === 0
-          ? ' switched the file servers off'
-          : ' chose file servers';
       case 'blob-pointer':
         return ' left a file on the file servers';
       case 'checkpoint':
@@ -217,5 +209,24 @@ export class EntryFormatter {
       default:
         return assertNever(payload, 'record');
     }
+  }
+}
+
+function describeMailboxRecord(
+  payload: PayloadOfKind<'mailbox' | 'mailbox-key' | 'file-servers'>,
+): string {
+  switch (payload.kind) {
+    case 'mailbox':
+      return payload.relays.length === 0
+        ? ' switched the mailbox off'
+        : ' chose relays for the mailbox';
+    case 'mailbox-key':
+      return payload.keys === null
+        ? ' stays out of the mailbox'
+        : ' published keys for the mailbox';
+    case 'file-servers':
+      return payload.servers.length === 0
+        ? ' switched the file servers off'
+        : ' chose file servers';
   }
 }

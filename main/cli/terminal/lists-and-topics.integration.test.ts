@@ -73,6 +73,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
       /scheduled #\d+ for Sun,? 28 Mar 2027 · Quay/,
     );
     await type(`/cancel-event ${event}`, /closed/);
+    expect(printed.join()).toMatch(/\[Trip\] Ann \(to #\d+\): Cancelled/);
     await type(`/result ${event}`, /Cancelled/);
     expect(printed.slice(0, 3).join('\n')).toMatch(
       /^-- Regatta\n.*28 Mar 2027 · Quay\n +1. Going \(0 of 2 seats\)$/,

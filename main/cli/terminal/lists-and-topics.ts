@@ -106,11 +106,11 @@ export class TerminalListsAndTopics {
     if (entry === null) return usageError(`${name} takes the number of a message`);
     const message = entry.id;
     if (name === '/close') return report(lists.closeList({ message }));
-    if (name === '/cancel-event') return report(lists.cancelEvent({ message }));
+    if (name === '/cancel-event') return report(lists.cancelEvent({ message, topic: this.#topic }));
     if (name === '/move-event') {
       const schedule = parseSchedule(rest);
       return schedule.ok
-        ? report(lists.moveEvent({ message, schedule: schedule.value }))
+        ? report(lists.moveEvent({ message, schedule: schedule.value, topic: this.#topic }))
         : [errorLine(schedule.error)];
     }
     if (name === '/move')

@@ -1,4 +1,5 @@
 /** When a direct chat is replaced before the other person has joined it, resends this device's messages in the new one. */
+import { textWithSchedule } from '../../../shared/i18n/event-text.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { foldPending } from '../../../shared/view/fold-pending.ts';
@@ -56,16 +57,20 @@ export async function ownTextsIn(
 }
 
 function resend(
-  { file, id, list, text }: TextRow,
+  row: TextRow,
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
+  const { file, id, list, text } = row;
   const completeFile = source.files.completeFile(id);
   if (file !== undefined && completeFile !== null)
     return target.files.forward(file, completeFile, text);
-  if (list !== undefined)
-    return runCommand(target.peerHandle, ({ messages }) => messages.sendList({ ...list, text }));
+  if (list !== undefined && list.event?.isCancelled !== true)
+    return runCommand(target.peerHandle, ({ messages }) =>
+      messages.sendList({ ...list, schedule: list.event, text }),
+    );
   // If the user has removed the file from this disk, send only its name and caption.
-  const plain = file === undefined ? text : `${file.name} ${text}`.trim();
+  const plain =
+    file === undefined ? textWithSchedule(row, 'anywhere') : `${file.name} ${text}`.trim();
   return runCommand(target.peerHandle, ({ messages }) => messages.forwardText({ text: plain }));
 }

@@ -259,7 +259,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     devices: new DeviceCommands({ ...services, membership }),
     direct: new DirectCommands({ ...services, membership }),
     info: new InfoCommands({ ...services, info: infoIndex.info }),
-    lists: new ListCommands({ ...services, cascadingDeletion, listIndex }),
+    lists: new ListCommands({ ...services, cascadingDeletion, listIndex, topics }),
     messages: new MessageCommands({
       ...services,
       cascadingDeletion,

@@ -1,9 +1,11 @@
 /** The validation of a pick on a headless peer, and its cost. */
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 import { expect, test, vi } from 'vitest';
+import { SeatNotices } from './seat-notices.ts';
 
 const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));
 
@@ -79,3 +81,33 @@ test('the same holds without a quorum, where pending records count', async () =>
   await peer.close();
   expect(await answersOf((await startPeer(1, { data })).peer)).toEqual(answers);
 }, 60_000);
+
+test('a leader tells of a seat on an open list, but not on a closed one', async () => {
+  const ada = (await startPeer(2)).peer;
+  const ben = (await joinPeer(1, ada)).peer;
+  const task = {
+    text: 'Who books?',
+    style: 'task',
+    isSingle: true,
+    options: [{ label: '', seats: 1 }],
+  };
+  const [closed, open] = [
+    await finalAt(ada, ada.messages.sendList(task)),
+    await finalAt(ada, ada.messages.sendList(task)),
+  ];
+  for (const message of [closed, open])
+    for (const peer of [ada, ben])
+      await finalAt(ada, peer.lists.pick({ message, option: 1, isOn: true }));
+  // The leader checks both lists only after the closing.
+  const check = vi.spyOn(SeatNotices.prototype, 'onStatus').mockReturnValue(undefined);
+  await finalAt(ada, ada.lists.pick({ message: closed, option: 1, isOn: false }));
+  await finalAt(ada, ada.lists.closeList({ message: closed }));
+  check.mockRestore();
+  await finalAt(ada, ada.lists.pick({ message: open, option: 1, isOn: false }));
+  await until(async () => {
+    const payloads = (await ada.history.entries(1, 100)).map(({ body }) => payloadOf(body));
+    expect(payloads.filter(({ kind }) => kind === 'seat-notice')).toMatchObject([
+      { message: open },
+    ]);
+  });
+});

@@ -28,7 +28,6 @@ import {
   encodeScheduleChange,
   isSameSchedule,
   type Schedule,
-  type ScheduleChange,
   scheduleProblem,
 } from '../../../shared/record/schedule.ts';
 import { badCommand } from '../command-errors.ts';
@@ -38,6 +37,7 @@ import type { ServiceParts } from '../services/parts.ts';
 import { changeNoticeOf, datedText } from './event-texts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
+import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export type { ListResult };
 
@@ -47,6 +47,13 @@ export interface ListCommandsDeps extends Pick<
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
+  readonly topics: Pick<TopicCommands, 'enqueueTopicAssignment'>;
+}
+
+interface EventTarget {
+  readonly message: MessageId;
+  /** The topic of the notice. */
+  readonly topic?: TopicRef | undefined;
 }
 
 export const NO_LIST = badCommand('wrong-kind', 'that message is no list');
@@ -109,22 +116,25 @@ export class ListCommands {
 
   /** Gives an event another time or place. The picks stay. */
   async moveEvent({
-    message,
     schedule,
-  }: Pick<ScheduleChange, 'message' | 'schedule'>): Promise<SendOutcome> {
+    ...target
+  }: EventTarget & { readonly schedule: Schedule }): Promise<SendOutcome> {
     const problem = scheduleProblem(schedule);
     return problem === null
-      ? this.#changeEvent(message, schedule)
+      ? this.#changeEvent(target, schedule)
       : badCommand('invalid-argument', problem);
   }
 
   /** Cancels an event for good, and closes its list. */
-  cancelEvent({ message }: Closing): Promise<SendOutcome> {
-    return this.#changeEvent(message, null);
+  cancelEvent(target: EventTarget): Promise<SendOutcome> {
+    return this.#changeEvent(target, null);
   }
 
   /** Only the event's author and admins may change it. Resolves with the id of the notice. */
-  async #changeEvent(message: MessageId, movedTo: Schedule | null): Promise<SendOutcome> {
+  async #changeEvent(
+    { message, topic }: EventTarget,
+    movedTo: Schedule | null,
+  ): Promise<SendOutcome> {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
     const result = await listIndex.resultSoFar(message);
     const event = result?.list.event;
@@ -161,6 +171,8 @@ export class ListCommands {
     const content = encodeText(
       changeNoticeOf(change, result.list, { members, selfPerson: group.selfPerson }),
     );
+    // If the topic is closed, the notice has none.
+    this.#deps.topics.enqueueTopicAssignment(topic);
     return new Promise((settle) =>
       outbox.enqueue({ type: TEXT_WITH_REFERENCES, content }, { followUps, settle }),
     );

@@ -16,13 +16,14 @@ import {
   SEAT_NOTICE,
 } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import {
   changesIn,
   contentAfterChanges,
   isListEvent,
   type MessageChange,
 } from '../../../shared/view/changes.ts';
-import { isCurrentList, listWithSchedules } from '../../../shared/view/events.ts';
+import { isCurrentList } from '../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
 import { formerMemberIn } from '../../../shared/view/row.ts';
 import { type MemberLeftEvent, owedSeatNotices } from '../../../shared/view/seats.ts';
@@ -53,6 +54,9 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([
  * or the roster reports it as hidden.
  */
 const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
+
+/** A seat that was freed longer ago is no news. A stalled group may take weeks to make a withdrawal final. */
+const SEAT_NEWS_MS = 60 * DAY_MS;
 
 export class ListIndex implements MessageListener {
   readonly wantsPlainTexts = false;
@@ -116,7 +120,7 @@ export class ListIndex implements MessageListener {
     return changesIn(pending).get(messageId) ?? [];
   }
 
-  /** The people who have moved up on a list by its committed steps, and whom no seat notice names yet, not even a pending one. */
+  /** The people who have lately moved up on a current list by its committed steps, and whom no seat notice names yet, not even a pending one. */
   async untoldOn(messageId: MessageId): Promise<readonly PersonKey[]> {
     const { history, status } = this.#deps;
     const list = await this.#find(messageId);
@@ -126,21 +130,23 @@ export class ListIndex implements MessageListener {
       (body) => recordTypeOf(body) === SEAT_NOTICE && isAbout(body, messageId),
     );
     const entries = (await this.#entriesUpTo(list, commit)).toSorted((a, b) => a.seq - b.seq);
-    const noticeIn = (payload: Payload) => (payload.kind === 'seat-notice' ? [payload] : []);
-    const steps = entries.flatMap((entry) => [
-      ...noticeIn(payloadOf(entry.body)),
-      ...this.#changesIn([entry], list).filter(isListEvent),
-    ]);
-    const blank = this.#resultAfter(list, [], commit);
-    if (blank === null) return [];
-    const scheduled = listWithSchedules(
-      blank.list,
-      blank.author,
-      steps.filter((step) => step.kind === 'schedule'),
+    const result = this.#resultAfter(list, this.#changesIn(entries, list), commit);
+    if (result === null || !isCurrentList(result.list, wallNow())) return [];
+    const firstRecent = entries.findIndex(({ sentAt }) => sentAt > wallNow() - SEAT_NEWS_MS);
+    const before = this.#resultAfter(
+      list,
+      this.#changesIn(entries.slice(0, firstRecent), list),
+      commit,
     );
-    if (!isCurrentList(scheduled, wallNow())) return [];
-    return owedSeatNotices(blank.list, blank.author, [
-      ...steps,
+    if (firstRecent < 0 || before === null) return [];
+    const noticeIn = (payload: Payload) => (payload.kind === 'seat-notice' ? [payload] : []);
+    return owedSeatNotices(before.list, before.author, [
+      ...entries
+        .slice(firstRecent)
+        .flatMap((entry) => [
+          ...noticeIn(payloadOf(entry.body)),
+          ...this.#changesIn([entry], list).filter(isListEvent),
+        ]),
       ...pending.flatMap(({ payload }) => noticeIn(payload)),
     ]);
   }

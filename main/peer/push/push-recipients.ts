@@ -104,14 +104,14 @@ export class PushRecipients {
       isOnlineElsewhere: siblings.some(
         (sibling) => sibling === group.self || this.#isOnline(sibling),
       ),
-      knows: ({ author, id }) =>
-        id !== null &&
-        (group.personOf(author) === person ||
-          records.isCovered(
-            id,
-            knownTo,
-            ackRanges.find((range) => range.author === author),
-          )),
+      knows: (alert) => {
+        const { author, id } = alert;
+        // The leader writes a seat notice unasked, so it is news to its own user too.
+        const isSeatNotice = alert.kind === 'text' && alert.personal?.kind === 'seat-notice';
+        const isOwn = !isSeatNotice && group.personOf(author) === person;
+        const ackRange = ackRanges.find((range) => range.author === author);
+        return id !== null && (isOwn || records.isCovered(id, knownTo, ackRange));
+      },
     };
   }
 

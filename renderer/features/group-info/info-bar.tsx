@@ -1,6 +1,7 @@
 /** The bar above the conversation: the group's description, and one pinned message at a time. */
 import { Info, List, Pin } from 'lucide-react';
 import { useState } from 'react';
+import { textWithSchedule } from '../../../shared/i18n/event-text.ts';
 import type { PinView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -72,7 +73,11 @@ function PinnedLine({
         </span>{' '}
         <PreviewLine
           className="truncate"
-          text={row?.content.kind === 'text' ? messageSummaryOf(row.content) : missing}
+          text={
+            row?.content.kind === 'text'
+              ? textWithSchedule(row.content, 'here') || messageSummaryOf(row.content)
+              : missing
+          }
         />
       </button>
       <IconButton Icon={List} label={t.pins.title} onClick={() => run('pins')} />

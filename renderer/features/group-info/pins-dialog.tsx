@@ -1,5 +1,6 @@
 /** All pinned messages in full, each with who pinned it. */
 import { useRef, useState } from 'react';
+import { textWithSchedule } from '../../../shared/i18n/event-text.ts';
 import type { PinView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
@@ -68,7 +69,7 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
       {content === null && row !== undefined && <p>{t.message.notHere}</p>}
       {content && content.text !== '' && (
         <MessageText
-          text={content.text}
+          text={textWithSchedule(content, 'here')}
           mentions={content.mentions}
           unfolded={isUnfolded}
           onToggle={() => setUnfolded(!isUnfolded)}

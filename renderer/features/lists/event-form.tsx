@@ -1,6 +1,7 @@
 /** The dialogs that create, move and cancel an event. Loaded on demand. */
 import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type CalendarEvent, isSameSchedule } from '../../../shared/record/schedule.ts';
 import { err } from '../../../shared/util/result.ts';
@@ -63,14 +64,11 @@ export function NewEventForm(props: { readonly question?: string; readonly onClo
   );
 }
 
-interface ChangeProps {
+export function ChangeEventDialog(props: {
+  readonly kind: 'move-event' | 'cancel-event';
   readonly messageId: MessageId;
   readonly onClose: () => void;
-}
-
-export function ChangeEventDialog(
-  props: ChangeProps & { readonly kind: 'move-event' | 'cancel-event' },
-) {
+}) {
   const { kind, messageId, onClose } = props;
   const { cancel } = t.events;
   const { cancelEvent } = useActions();
@@ -81,14 +79,18 @@ export function ChangeEventDialog(
   );
   const event = message?.content.list?.event;
   if (event === undefined) return null;
-  if (kind === 'move-event') return <MoveForm {...props} event={event} />;
+  const target = {
+    message: messageId,
+    ...(message?.topic !== undefined && { topic: message.topic }),
+  };
+  if (kind === 'move-event') return <MoveForm target={target} event={event} onClose={onClose} />;
   return (
     <ConfirmDialog
       title={cancel.title}
       label={cancel.confirm}
       cancelLabel={cancel.keep}
       isDestructive
-      onConfirm={() => cancelEvent({ message: messageId })}
+      onConfirm={() => cancelEvent(target)}
       onClose={onClose}
     >
       <p>{cancel.words}</p>
@@ -96,12 +98,17 @@ export function ChangeEventDialog(
   );
 }
 
-function MoveForm({ event, messageId, onClose }: ChangeProps & { readonly event: CalendarEvent }) {
+function MoveForm(props: {
+  readonly target: GroupArgs<'cancelEvent'>;
+  readonly event: CalendarEvent;
+  readonly onClose: () => void;
+}) {
+  const { event, onClose, target } = props;
   const { form } = t.events;
   const { moveEvent } = useActions();
   // A draft from before another member's change would undo that change.
   const draft = useListDraft<ScheduleDraft>(
-    `${messageId}/${event.sequence}`,
+    `${target.message}/${event.sequence}`,
     (saved) => saved ?? draftOf(event),
   );
 
@@ -109,7 +116,7 @@ function MoveForm({ event, messageId, onClose }: ChangeProps & { readonly event:
     const schedule = scheduleIn(element, draft.typed, event);
     if (!schedule.ok) return schedule;
     if (isSameSchedule(schedule.value, event)) return err({ message: form.unchanged });
-    return moveEvent({ message: messageId, schedule: schedule.value });
+    return moveEvent({ ...target, schedule: schedule.value });
   }
 
   return (

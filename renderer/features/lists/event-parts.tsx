@@ -89,7 +89,10 @@ export function ReplyText({
     ({ author, notice }) => notice === reply.id && author === reply.author,
   );
   if (change === undefined || reply.content.isEdited === true) return <MessageText {...written} />;
+  // A place is no markup.
   return (
-    <MessageText {...written} text={describeScheduleChange(change, 'here')} mentions={undefined} />
+    <div className="text">
+      <p>{describeScheduleChange(change, 'here')}</p>
+    </div>
   );
 }

@@ -1,4 +1,5 @@
 /** Composes invite previews from the log: the description, the pins, and the founder's intro. */
+import { textWithSchedule } from '../../../../shared/i18n/event-text.ts';
 import type { Seq } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
@@ -58,7 +59,10 @@ async function pinsOf(
     const content = message && index.currentContentOf(message);
     if (message === undefined || !content) continue;
     const author = members.find(({ key }) => key === message.author)?.name ?? '';
-    found.push({ author, text: content.text || (content.file?.name ?? '') });
+    found.push({
+      author,
+      text: textWithSchedule(content, 'anywhere') || (content.file?.name ?? ''),
+    });
   }
   return found;
 }
@@ -104,7 +108,9 @@ function introOf(
   const { colour = 0, name = '' } = members.find(({ key }) => key === group.self) ?? {};
   const shown = messages.flatMap((message) => {
     const content = index.currentContentOf(message);
-    return content === null ? [] : { ...content, sentAt: message.sentAt };
+    return content === null
+      ? []
+      : { ...content, text: textWithSchedule(content, 'anywhere'), sentAt: message.sentAt };
   });
   const isPlain = shown.every(({ file, list }) => file === undefined && list === undefined);
   return {

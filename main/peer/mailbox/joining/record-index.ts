@@ -176,11 +176,15 @@ export class RecordIndex {
     const changes = this.#allChangesOf(message, hasValidSignature);
     const content = this.#contentOf(message, changes);
     if (content === null) return [];
+    const schedules = changes.filter(
+      (change) => change.kind === 'schedule' && (change.asAdmin || change.author === owner),
+    );
     const needed = [
       changes.findLast(({ author, kind }) => kind === 'edit' && author === owner),
       changes.findLast((change) => change.kind === 'move' && mayMove(change, owner)),
-      ...changes.filter(
-        (change) => change.kind === 'schedule' && (change.asAdmin || change.author === owner),
+      // The new member would reject a former admin's schedule, which a later one may have replaced.
+      ...schedules.filter(
+        (change) => change === schedules.at(-1) || this.#deps.history.isPermitted(change.record),
       ),
       ...(content.list === undefined ? [] : changesNeededFor(content.list, owner, changes)),
     ];
