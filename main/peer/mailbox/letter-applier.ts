@@ -25,7 +25,7 @@ import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { CheckpointTrust } from './checkpoint-trust.ts';
+import { CheckpointTrust } from './checkpoints/checkpoint-trust.ts';
 import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
 import { acrossFork, otherForkOf } from './fork-letters.ts';
 import type { ReceivedLetter } from './fragments.ts';

@@ -19,7 +19,7 @@ import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailPushSender, MailPushSenderOwner } from './mail-push-sender.ts';
 import type { ServerCommands } from './server-commands.ts';
-import { VoterCheckpoints } from './voter-checkpoints.ts';
+import { VoterCheckpoints } from './checkpoints/voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_TIMEOUT_MS = 2_000;

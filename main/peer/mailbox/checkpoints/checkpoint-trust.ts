@@ -1,11 +1,11 @@
 /** Decides whose checkpoints may extend this peer's log, in letters and in histories: the host's part of rule M3. */
-import type { VerifiedCheckpoint } from '../../../shared/mailbox/entry-buffer.ts';
-import type { Letter } from '../../../shared/mailbox/letter.ts';
-import type { MemberDevice, PeerKey } from '../../../shared/model.ts';
-import { shortKeyOf } from '../../../shared/short-key.ts';
-import type { ServiceParts } from '../services/parts.ts';
-import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
-import type { MailStore } from './mail-store.ts';
+import type { VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
+import type { Letter } from '../../../../shared/mailbox/letter.ts';
+import type { MemberDevice, PeerKey } from '../../../../shared/model.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
+import type { ServiceParts } from '../../services/parts.ts';
+import { EXCLUSION_NOTICE_TIME } from '../exclusion-notices.ts';
+import type { MailStore } from '../mail-store.ts';
 
 interface CheckpointTrustDeps extends Pick<ServiceParts, 'directories' | 'group' | 'runner'> {
   readonly mailStore: MailStore;

@@ -2,12 +2,12 @@
  * Makes the leader write a CHECKPOINT record for each voter set that adds a voter, because a peer that gets the log by mail trusts only the
  * checkpoints of voters that it knows.
  */
-import type { PeerKey } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
-import { encodeCheckpointRecord } from '../../../shared/record/mailbox.ts';
-import { CHECKPOINT } from '../../../shared/record/record-types.ts';
-import type { GroupParts } from '../group/parts.ts';
+import type { PeerKey } from '../../../../shared/model.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { encodeCheckpointRecord } from '../../../../shared/record/mailbox.ts';
+import { CHECKPOINT } from '../../../../shared/record/record-types.ts';
+import type { GroupParts } from '../../group/parts.ts';
 
 export class VoterCheckpoints {
   readonly #deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>;

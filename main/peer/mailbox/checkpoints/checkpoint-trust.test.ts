@@ -1,10 +1,10 @@
 /** For whom the host vouches. The replica is a fake whose only voter, an admin, has left. */
 import { expect, test } from 'vitest';
-import { shortKeyOf } from '../../../shared/short-key.ts';
-import { createIdentity } from '../keys/identity.ts';
-import { SILENT, temporaryFolder } from '../testing/peers.ts';
+import { shortKeyOf } from '../../../../shared/short-key.ts';
+import { createIdentity } from '../../keys/identity.ts';
+import { SILENT, temporaryFolder } from '../../testing/peers.ts';
 import { CheckpointTrust } from './checkpoint-trust.ts';
-import { MailStore } from './mail-store.ts';
+import { MailStore } from '../mail-store.ts';
 
 const [voter, admin, member, server] = Array.from({ length: 4 }, () => createIdentity().publicKey);
 
