@@ -1,7 +1,8 @@
 /**
  * `npx node bench/browser.ts`: the browser peer in Chromium, with a phone's size, 160 ms round trip and the page's processor
- * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, scrolling, and the
- * storage of a message. Chromium cannot throttle a worker, so the peer runs at full speed.
+ * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, scrolling
+ * beside static copies of the rows, and the storage of a message.
+ * Chromium cannot throttle a worker, so the peer runs at full speed.
  *
  * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only join, open or scroll.
  */
@@ -18,7 +19,7 @@ import { t } from '../shared/i18n/texts.ts';
 import { english } from '../web/peer/i18n/en.ts';
 import { type DistantHost, openDistantHost } from './distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
-import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
+import { FLING_PIXELS, lateShareOf, scrollUp, withStaticRows } from './scrolling.ts';
 import { readBenchOptions } from './options.ts';
 
 const LOAD_MAX_MS = 600_000;
@@ -110,13 +111,24 @@ async function rest({ app }: Phone): Promise<void> {
 
 async function scroll(phone: Phone): Promise<Figures> {
   await rest(phone);
-  const figures: Record<string, number> = {};
-  for (const pixels of [DRAG_PIXELS, FLING_PIXELS]) {
-    const gaps = await throttled(phone, () => scrollUp(phone.app, pixels));
-    figures[`${pixels} px a step: late frames, %`] = lateShareOf(gaps);
-    figures[`${pixels} px a step: ms between frames`] = gaps.reduce((a, b) => a + b) / gaps.length;
-  }
-  return figures;
+  const list = {
+    ...(await frameTimes(phone, DRAG_PIXELS)),
+    ...(await frameTimes(phone, FLING_PIXELS)),
+  };
+  const floor = await withStaticRows(phone.app, async () => {
+    await rest(phone);
+    return frameTimes(phone, DRAG_PIXELS, 'static ');
+  });
+  return { ...list, ...floor };
+}
+
+async function frameTimes(phone: Phone, pixels: number, prefix = ''): Promise<Figures> {
+  const gaps = await throttled(phone, () => scrollUp(phone.app, pixels));
+  const name = `${prefix}${pixels} px a step`;
+  return {
+    [`${name}: late frames, %`]: lateShareOf(gaps),
+    [`${name}: ms between frames`]: gaps.reduce((a, b) => a + b) / gaps.length,
+  };
 }
 
 async function reopen(phone: Phone): Promise<Figures> {
