@@ -308,6 +308,8 @@ async function showQuiet(unread: number): Promise<void> {
         },
         unread: { count: missed, first: missed === 0 ? null : rowCount - missed + 1 },
       }));
+      ipcMain.removeHandler('markPartlyRead');
+      ipcMain.handle('markPartlyRead', () => missed);
       ipcMain.removeHandler('loadRows');
       ipcMain.handle('loadRows', (_event, { from, limit }: { from: number; limit: number }) =>
         rows(from, limit),

@@ -70,12 +70,8 @@ async function untilStill(): Promise<readonly number[]> {
 test('search jumps to an old message, and back to the previous position', async () => {
   const { keyboard } = app.page;
   await untilRead();
-  // The jump to the end follows rows that are still being measured, and undoes a script's scrolling meanwhile.
-  const hasLeftEnd = async (): Promise<boolean> => {
-    await app.conversation.evaluate((list) => list.scrollBy(0, -300));
-    return app.page.getByRole('button', { name: t.conversation.toLatest }).isVisible();
-  };
-  await expect.poll(hasLeftEnd).toBe(true);
+  await app.conversation.evaluate((list) => list.scrollBy(0, -300));
+  await app.page.getByRole('button', { name: t.conversation.toLatest }).waitFor();
   const before = await untilStill();
 
   await keyboard.press('Control+f');

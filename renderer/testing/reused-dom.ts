@@ -11,6 +11,7 @@ const ROW_PX = 44;
 
 const { innerWidth, innerHeight } = window;
 pretendLayout();
+pretendListLayout();
 pretendPainting();
 pretendEditing();
 
@@ -25,12 +26,31 @@ afterAll(() => {
   Object.assign(window, { innerWidth, innerHeight });
 });
 
-/** Stubs element sizes, which the virtual list needs. */
+/** Stubs element sizes, which the virtual lists need. */
 function pretendLayout(): void {
   const sizes = { clientHeight: SCREEN_PX, clientWidth: 800, offsetHeight: ROW_PX };
   for (const [name, value] of Object.entries(sizes)) {
     Object.defineProperty(HTMLElement.prototype, name, { configurable: true, get: () => value });
   }
+}
+
+/** Stubs the message list's layout: rows of one height below the upper spacer. */
+function pretendListLayout(): void {
+  const heightOf = (element?: Element | null): number =>
+    element instanceof HTMLElement ? Number.parseFloat(element.style.height) || 0 : 0;
+  HTMLDivElement.prototype.getBoundingClientRect = function (this: HTMLElement): DOMRect {
+    const { children, className, parentElement: rows } = this;
+    if (className === 'list-rows') return new DOMRect(0, 0, 0, children.length * ROW_PX);
+    if (className !== 'list-slot' || rows === null) return new DOMRect();
+    const top = heightOf(rows.previousElementSibling) + [...rows.children].indexOf(this) * ROW_PX;
+    return new DOMRect(0, top, 0, ROW_PX);
+  };
+  Object.defineProperty(HTMLDivElement.prototype, 'scrollHeight', {
+    configurable: true,
+    get(this: HTMLElement): number {
+      return this.className === 'list' ? Math.max(SCREEN_PX, heightOf(this.firstElementChild)) : 0;
+    },
+  });
 }
 
 /** Stubs the CSS Custom Highlight API. */

@@ -12,7 +12,7 @@ import {
   TriangleAlert,
   Vote,
 } from 'lucide-react';
-import { memo, useState } from 'react';
+import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
@@ -65,7 +65,7 @@ export interface ConversationRowProps extends RowWithNeighbours {
   readonly isLast: boolean;
 }
 
-export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
+export function ConversationRow(props: ConversationRowProps) {
   const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
   const { showsProtocol, protocolEventsAfter } = props;
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
@@ -127,7 +127,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
   );
-});
+}
 
 /** Whether a row is one that every direct chat has: its founding, the automatic switching on of its mailbox, or the other person's join. */
 function isImpliedIn(

@@ -11,10 +11,7 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
-/**
- * Maximum number of system rows beside which the empty state is shown; more would fill the screen. The virtual list overscans as many rows,
- * so all of them stay rendered although the empty state pushes them down.
- */
+/** Maximum number of system rows beside which the empty state is shown; more would fill the screen. */
 const SYSTEM_ROWS_MAX = 12;
 
 export function EmptyConversation({ conversation }: { readonly conversation: ConversationState }) {

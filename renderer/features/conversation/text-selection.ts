@@ -42,8 +42,8 @@ function slotOf(node: Node): HTMLElement | null {
   return element?.closest<HTMLElement>('[data-row-index]') ?? null;
 }
 
-function rowIndexOf(slot: HTMLElement): RowIndex {
-  return Number(slot.dataset['rowIndex']);
+export function rowIndexOf(slot: Element): RowIndex {
+  return Number(slot.getAttribute('data-row-index'));
 }
 
 /** Whether the selection covers any text of this row. It may end before the row's first word, or start after the last word. */

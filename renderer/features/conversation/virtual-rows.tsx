@@ -1,15 +1,14 @@
-/** Renders the rows of the virtual list (message-list.tsx) in and near the viewport, each at its offset. */
-import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
-import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
+/** Renders the message list's row window (row-window.ts) in normal flow, between the spacers that list-layout.ts sizes. */
+import { memo, useCallback, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
-import { SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
-import type { Band } from '../../store/conversation/virtual-range.ts';
+import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import {
   latestTimestampsAbove,
   newestMessageIndex,
+  type RowRange,
   totalRowCount,
   rowWithNeighbours,
 } from '../../store/conversation/rows.ts';
@@ -22,49 +21,43 @@ import {
   type ConversationRowProps,
 } from './conversation-row.tsx';
 import { useShowsProtocolRows } from './use-shows-protocol-rows.ts';
-import { useRowOffset } from './use-row-offset.ts';
+import { endsOfSelection } from './text-selection.ts';
+import type { List } from './use-list.ts';
 import { useToday } from '../../hooks/use-today.ts';
-
-export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
 /** Number of rows at the end of the conversation that animate on arrival. */
 const ANIMATED_ROWS = 3;
 
 export function VirtualRows(props: {
-  readonly list: {
-    readonly items: readonly VirtualItem[];
-    readonly band: Band;
-    readonly virtualizer: RowVirtualizer;
-    readonly leaveEnd: () => void;
-  };
+  readonly list: List;
   readonly conversation: ConversationState;
   readonly selfPerson: PersonKey;
 }) {
   const { conversation, list } = props;
-  const { items, band, virtualizer } = list;
   const dividerIndex = useChat((state) => state.attention.dividerIndex);
   const showsProtocol = useShowsProtocolRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
   const { fade, highlighted } = useJumpHighlight();
-  const measure = useMeasure(virtualizer);
-  const height = virtualizer.getTotalSize();
-  const shift = useRowOffset(items, height);
-  const from = band.from + (items[0]?.index ?? 0);
-  const to = band.from + (items.at(-1)?.index ?? -1);
-  const newest = latestTimestampsAbove(conversation, { from, to, until: daysAfter(today, 1) });
-  const tiles = tilesIn(conversation, {
-    from,
-    to,
-    // A divider above a row ends the preceding album.
-    isApart: (row, rowIndex) =>
-      rowIndex === dividerIndex ||
-      (showsProtocol && row.kind === 'message' && row.protocolEventsBefore !== null),
+  const rows = mountedRanges(list, totalRowCount(conversation)).flatMap((range) => {
+    const tiles = tilesIn(conversation, {
+      ...range,
+      // A divider above a row ends the preceding album.
+      isApart: (row, rowIndex) =>
+        rowIndex === dividerIndex ||
+        (showsProtocol && row.kind === 'message' && row.protocolEventsBefore !== null),
+    });
+    return latestTimestampsAbove(conversation, { ...range, until: daysAfter(today, 1) }).map(
+      (newestAbove, at) => ({
+        rowIndex: range.from + at,
+        newestAbove,
+        tile: tiles[at] ?? SINGLE_TILE,
+      }),
+    );
   });
   const lastMessage = newestMessageIndex(conversation);
   const ids = new Set<string>();
-  const slots = items.map(({ index, start }) => {
-    const rowIndex = band.from + index;
+  const slots = rows.map(({ newestAbove, rowIndex, tile }) => {
     const context = rowWithNeighbours(conversation, rowIndex);
     const id = context.row.kind === 'placeholder' ? null : context.row.id;
     // Key a repeated id by its row index. A malicious leader may reuse an id, and React never removes the first of two elements with one
@@ -75,15 +68,12 @@ export function VirtualRows(props: {
       <Slot
         // A message keeps its element while it turns from pending to final.
         key={id === null || isRepeated ? rowIndex : id}
-        index={index}
         rowIndex={rowIndex}
         isNearEnd={rowIndex > totalRowCount(conversation) - ANIMATED_ROWS}
-        top={start - shift}
-        measure={measure}
         onHighlightEnd={rowIndex === highlighted ? fade : null}
         {...context}
-        newestAbove={newest[rowIndex - from] ?? 0}
-        tile={tiles[rowIndex - from] ?? SINGLE_TILE}
+        newestAbove={newestAbove}
+        {...tile}
         today={today}
         selfPerson={props.selfPerson}
         hasUnreadDivider={rowIndex === dividerIndex}
@@ -95,46 +85,48 @@ export function VirtualRows(props: {
     );
   });
   return (
-    <div className="list-sizer" style={{ height }}>
-      <div style={{ transform: `translateY(${shift}px)` }}>{slots}</div>
+    <div className="list-sizer">
+      <div className="list-spacer" />
+      <div className="list-rows">{slots}</div>
+      <div className="list-spacer" />
     </div>
   );
 }
 
-interface SlotProps extends ConversationRowProps {
-  /** The row's index in the band. */
-  readonly index: number;
+/** The row window, and beside it the rows outside it in which the text selection ends. */
+function mountedRanges({ range, scroller }: List, total: number): readonly RowRange[] {
+  const ends = [...new Set(endsOfSelection(scroller.current))]
+    .filter((rowIndex) => rowIndex < range.from || (rowIndex > range.to && rowIndex <= total))
+    .map((rowIndex) => ({ from: rowIndex, to: rowIndex }));
+  return [range, ...ends].toSorted((a, b) => a.from - b.from);
+}
+
+interface SlotProps extends Omit<ConversationRowProps, 'tile'>, AlbumTile {
   readonly rowIndex: RowIndex;
   readonly isNearEnd: boolean;
-  /** Offset from the top of the slots' container, px. */
-  readonly top: number;
-  readonly measure: (slot: HTMLDivElement | null) => void;
   /** Ends the highlight of a jump's target row; null for every other row. */
   readonly onHighlightEnd: (() => void) | null;
 }
 
-/** Memoised: scrolling re-renders the list constantly, but leaves the props of most slots unchanged. */
+/** Memoised: a batch of rows re-renders the list, but leaves the props of the other slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
-  const { onHighlightEnd, index, isNearEnd, measure, rowIndex, top, ...shown } = props;
+  const { onHighlightEnd, isNearEnd, rowIndex, ...rest } = props;
+  const { captioned, column, columns, isOpen, part, ...shown } = rest;
   const { row } = shown;
   return (
     <div
-      // Don't measure a placeholder: only a row's first measurement preserves the scroll position.
-      ref={row.kind === 'placeholder' ? undefined : measure}
       className="list-slot"
-      data-index={index}
       data-row-index={rowIndex}
       data-sought={onHighlightEnd === null ? undefined : true}
       data-near-end={isNearEnd ? true : undefined}
       onAnimationEnd={({ animationName }) => {
         if (animationName === 'sought') onHighlightEnd?.();
       }}
-      style={{ transform: `translateY(${top}px)` }}
     >
       <ErrorBoundary
         fallback={<RowErrorFallback seq={row.kind === 'placeholder' ? null : row.seq} />}
       >
-        <ConversationRow {...shown} />
+        <ConversationRow {...shown} tile={{ captioned, column, columns, isOpen, part }} />
       </ErrorBoundary>
     </div>
   );
@@ -167,29 +159,4 @@ function useUnfolded(leaveEnd: () => void) {
     [leaveEnd],
   );
   return { toggle, unfolded };
-}
-
-/** Maximum number of measurement passes per frame, because React throws after fifty nested updates. */
-const PASSES_MAX = 16;
-
-/**
- * Measures rows as they mount. When hundreds arrive at once, each pass may bring more rows into the viewport, so passes
- * beyond {@link PASSES_MAX} are deferred to the next frame.
- */
-function useMeasure(virtualizer: RowVirtualizer): (row: HTMLDivElement | null) => void {
-  const passes = useRef(0);
-  useLayoutEffect(() => {
-    passes.current += 1;
-    if (passes.current > 1) return;
-    requestAnimationFrame(() => {
-      passes.current = 0;
-    });
-  });
-  return useCallback(
-    (row) => {
-      if (row === null || passes.current < PASSES_MAX) virtualizer.measureElement(row);
-      else requestAnimationFrame(() => row.isConnected && virtualizer.measureElement(row));
-    },
-    [virtualizer],
-  );
 }

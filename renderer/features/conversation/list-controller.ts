@@ -1,0 +1,282 @@
+/**
+ * Decides where the message list scrolls to, and when its row window (row-window.ts) changes. The browser scrolls the mounted rows
+ * by itself: an IntersectionObserver asks for a batch when a spacer comes near, and a scroll event only compares numbers, unless the
+ * viewport has left the window.
+ */
+import { flushSync } from 'react-dom';
+import { shallow } from 'zustand/shallow';
+import type { RowIndex } from '../../../shared/view/row.ts';
+import {
+  MARGINS,
+  nextWindow,
+  rowInSpacer,
+  showsSpacer,
+  windowAt,
+} from '../../store/conversation/row-window.ts';
+import type { RowRange } from '../../store/conversation/rows.ts';
+import { ListLayout } from './list-layout.ts';
+
+/** Distance from the end that still counts as being at the end, px. */
+const END_THRESHOLD = 48;
+
+/** Margin above the first missed message, px. It shows that there are earlier rows. */
+const MARGIN_ABOVE = 32;
+
+/** The list is at rest this long after it last moved. */
+const REST_MS = 150;
+
+/** Maximum number of consecutive renders to fill the viewport, because React throws after fifty nested updates. */
+const PASSES_MAX = 16;
+
+export type ScrollTarget =
+  | { readonly kind: 'start' | 'end' | 'missed' }
+  /** `offsetTop` is the row's distance from the top of the viewport, px; null centres it. */
+  | { readonly kind: 'row'; readonly rowIndex: RowIndex; readonly offsetTop: number | null };
+
+/** What React has rendered. */
+interface ListContent {
+  readonly range: RowRange;
+  readonly total: number;
+  /** The first missed message, until the user has read to the end. */
+  readonly missed: RowIndex | null;
+}
+
+export interface ScrollState {
+  readonly atEnd: boolean;
+  readonly isMoving: boolean;
+  /** The last row whose end is in or above the viewport; null while the list moves or is at its end. */
+  readonly lastSeen: RowIndex | null;
+}
+
+interface ListOwner {
+  readonly setRange: (range: RowRange) => void;
+  readonly setState: (state: ScrollState) => void;
+  readonly isTyping: () => boolean;
+}
+
+export class ListController {
+  readonly #layout: ListLayout;
+  readonly #owner: ListOwner;
+  readonly #spacerObserver: IntersectionObserver;
+  readonly #sizeObserver: ResizeObserver;
+  readonly #listeners = new AbortController();
+  #content: ListContent;
+  /**
+   * Where the list is going. A row or the first missed message stays the target until the user acts, because the rows around it may
+   * yet load or resize.
+   */
+  #target: ScrollTarget | null;
+  #hasLanded = false;
+  #atEnd = true;
+  #isMoving = false;
+  /** The margins stay empty at first, so that they don't delay the first paint. */
+  #fillsMargins = false;
+  #reported: ScrollState | null = null;
+  #passes = 0;
+  #zoom = devicePixelRatio;
+  #restTimer = setTimeout(() => this.#rest(), REST_MS);
+
+  constructor(scroller: HTMLElement, content: ListContent, owner: ListOwner) {
+    this.#layout = new ListLayout(scroller);
+    this.#owner = owner;
+    this.#content = content;
+    this.#target = { kind: content.missed === null ? 'end' : 'missed' };
+    this.#spacerObserver = new IntersectionObserver(() => this.#fillMargins(), {
+      root: scroller,
+      rootMargin: `${100 * MARGINS.scrolling}% 0px`,
+    });
+    this.#sizeObserver = new ResizeObserver(() => {
+      if (this.#layout.isResized()) this.update();
+    });
+    for (const element of [scroller, this.#layout.rows]) this.#sizeObserver.observe(element);
+    const options = { passive: true, signal: this.#listeners.signal };
+    scroller.addEventListener('scroll', () => this.#onScroll(), options);
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      scroller.addEventListener(type, () => this.releaseTarget(), options);
+  }
+
+  close(): void {
+    this.#spacerObserver.disconnect();
+    this.#sizeObserver.disconnect();
+    this.#listeners.abort();
+    clearTimeout(this.#restTimer);
+  }
+
+  /** Restores the scroll position and fills the viewport. Call it after each change of the rows, before the paint. */
+  update(content = this.#content): void {
+    const layout = this.#layout;
+    const { missed, total } = this.#content;
+    this.#content = content;
+    if (content.total === 0 || layout.isHidden()) return;
+    this.#trackScroll();
+    const { distanceToEnd } = layout;
+    layout.update(content.range, content.total, this.#isMoving);
+    // A batch above must not pull back a user who has just begun to scroll up.
+    const hasEndChanged =
+      content.total !== total ||
+      (content.missed !== missed && content.missed !== null) ||
+      layout.distanceToEnd - distanceToEnd >= 1;
+    if (this.#target?.kind === 'missed' && content.missed === null) this.#target = null;
+    if (this.#atEnd && hasEndChanged) this.#target ??= this.#targetAtEnd();
+    const range = this.#scrollToTarget() ?? this.#windowFor(MARGINS.none);
+    if (range === content.range) this.#land();
+    else if (this.#passes++ < PASSES_MAX) this.#owner.setRange(range);
+    if (this.#fillsMargins) this.#observeSpacers();
+  }
+
+  jump(target: ScrollTarget): void {
+    this.#target = target;
+    this.#hasLanded = false;
+    this.#markMoving();
+    this.update();
+  }
+
+  /** Goes to the end, unless the list is following it already. */
+  followEnd(): void {
+    if (!this.#atEnd || this.#target?.kind === 'row') this.jump({ kind: 'end' });
+  }
+
+  /** Keeps the list in place through the next change of height. */
+  leaveEnd(): void {
+    this.#target = null;
+    this.#atEnd = false;
+  }
+
+  releaseTarget(): void {
+    if (this.#hasLanded) this.#target = null;
+  }
+
+  showsEnd(): boolean {
+    const { distanceToEnd, range, total } = this.#layout;
+    return range.to === total && distanceToEnd <= END_THRESHOLD;
+  }
+
+  anchorRow(): RowIndex | undefined {
+    return this.#layout.anchor()?.rowIndex;
+  }
+
+  /** The target that leads back to the current position. */
+  position(): ScrollTarget {
+    const anchor = this.#layout.anchor();
+    if (this.#atEnd || anchor === undefined) return { kind: 'end' };
+    return { kind: 'row', rowIndex: anchor.rowIndex, offsetTop: anchor.top - this.#layout.top };
+  }
+
+  /** The list follows its end, but not past a missed message. Missed messages don't move it while the user types. */
+  #targetAtEnd(): ScrollTarget | null {
+    const { missed, range } = this.#content;
+    const isPast =
+      missed === null ||
+      missed < range.from ||
+      (this.#layout.boxOf(missed)?.top ?? Infinity) < this.#layout.top;
+    if (isPast) return { kind: 'end' };
+    return this.#owner.isTyping() ? null : { kind: 'missed' };
+  }
+
+  /** Returns the window to render first, if the target is not mounted. */
+  #scrollToTarget(): RowRange | null {
+    if (this.#target === null) return null;
+    const layout = this.#layout;
+    const { offsetTop, rowIndex } = placeOf(this.#target, this.#content);
+    const box = layout.boxOf(rowIndex);
+    if (box === undefined) return windowAt(rowIndex, layout.total, layout.height);
+    layout.scrollTo(box.top - (offsetTop ?? (layout.height - box.bottom + box.top) / 2));
+    return null;
+  }
+
+  #land(): void {
+    this.#passes = 0;
+    this.#hasLanded = true;
+    if (this.#target?.kind === 'start' || this.#target?.kind === 'end') this.#target = null;
+    this.#atEnd = this.showsEnd();
+    this.#report();
+  }
+
+  #windowFor(margin: number): RowRange {
+    const layout = this.#layout;
+    const rowIndex = this.#target === null ? rowInSpacer(layout) : null;
+    if (rowIndex === null) return nextWindow(layout, margin);
+    if (rowIndex === 1) this.#target = { kind: 'start' };
+    else if (rowIndex === layout.total) this.#target = { kind: 'end' };
+    else layout.place(rowIndex);
+    return windowAt(rowIndex, layout.total, layout.height);
+  }
+
+  /** A new observation always reports after the next paint, so the margins fill by one batch per frame. */
+  #observeSpacers(): void {
+    this.#spacerObserver.disconnect();
+    for (const spacer of this.#layout.spacers) this.#spacerObserver.observe(spacer);
+  }
+
+  #fillMargins(): void {
+    if (this.#layout.isHidden()) return;
+    this.#passes = 0;
+    this.#trackScroll();
+    const margin = this.#isMoving ? MARGINS.scrolling : MARGINS.idle;
+    const range = this.#scrollToTarget() ?? this.#windowFor(margin);
+    if (range !== this.#content.range) flushSync(() => this.#owner.setRange(range));
+  }
+
+  #onScroll(): void {
+    this.#trackScroll();
+    // The observer would report this only after a blank frame.
+    if (showsSpacer(this.#layout)) this.#fillMargins();
+  }
+
+  /** Catches up with scrolling that this class has not caused. */
+  #trackScroll(): void {
+    const layout = this.#layout;
+    const { scroller } = layout;
+    // Safari reports positions beyond both ends while it bounces.
+    const scrollTop = Math.max(0, Math.min(scroller.scrollTop, layout.scrollTopMax));
+    const distance = scrollTop - layout.scrollTop;
+    const isZoomed = this.#zoom !== devicePixelRatio;
+    this.#zoom = devicePixelRatio;
+    if (Math.abs(distance) < 1) return;
+    layout.scrollTop = scrollTop;
+    // Zooming and a taller viewport change `scrollTop` too.
+    if (isZoomed || (this.#atEnd && scroller.clientHeight > layout.height)) return;
+    this.releaseTarget();
+    this.#atEnd = this.showsEnd();
+    this.#markMoving();
+  }
+
+  #markMoving(): void {
+    if (!this.#fillsMargins) this.#observeSpacers();
+    this.#fillsMargins = true;
+    this.#isMoving = true;
+    clearTimeout(this.#restTimer);
+    this.#restTimer = setTimeout(() => this.#rest(), REST_MS);
+    this.#report();
+  }
+
+  #rest(): void {
+    this.#fillsMargins = true;
+    this.#isMoving = false;
+    this.update();
+    this.#report();
+  }
+
+  #report(): void {
+    const { boxes, height, top } = this.#layout;
+    const [atEnd, isMoving] = [this.#atEnd, this.#isMoving];
+    const last = atEnd || isMoving ? null : boxes.findLast(({ bottom }) => bottom <= top + height);
+    const state = { atEnd, isMoving, lastSeen: last?.rowIndex ?? null };
+    if (!shallow(state, this.#reported)) this.#owner.setState(state);
+    this.#reported = state;
+  }
+}
+
+/** A target as a row and its offset. An infinite offset scrolls as far as possible. */
+function placeOf(target: ScrollTarget, { missed, total }: ListContent) {
+  switch (target.kind) {
+    case 'start':
+      return { rowIndex: 1, offsetTop: Infinity };
+    case 'end':
+      return { rowIndex: total, offsetTop: -Infinity };
+    case 'missed':
+      return { rowIndex: Math.min(missed ?? total, total), offsetTop: MARGIN_ABOVE };
+    case 'row':
+      return { rowIndex: Math.min(target.rowIndex, total), offsetTop: target.offsetTop };
+  }
+}
