@@ -27,6 +27,7 @@ export const OTHER_NAMES = Object.keys(OTHERS) as readonly Other[];
 
 const IN_FLIGHT = 1_000;
 const SEQUENTIAL_MESSAGES = 1_000;
+const IDLE_MESSAGES = 20;
 /** Timeout of one round; a longer one has lost a reply. */
 const ROUND_TIMEOUT_MS = 10 * 60_000;
 
@@ -45,8 +46,11 @@ export async function compareWith(
   for (let run = 1; run <= runs; run++) {
     for (const { start, title, turns } of columns) {
       say(`series ${run} of ${runs}: ${title}`);
+      const idle = await firstIdleFailover(start);
       const trio = await start();
-      const measured = measure(trio, messages).then((figures) => turns.push(figures));
+      const measured = measure(trio, messages).then((figures) =>
+        turns.push(new Map([...figures, ['the same without the load', [idle]]])),
+      );
       try {
         await waitAtMost(measured, ROUND_TIMEOUT_MS);
       } finally {
@@ -103,6 +107,17 @@ async function measure(trio: ReplicaTrio, messages: number): Promise<Figures> {
     ['the same at a follower, the first thousand after the start', first],
     ['leader killed → next final message, ms', [await failover(trio)]],
   ]);
+}
+
+/** A first failover runs cold code, so only another first one shows what the load adds. */
+async function firstIdleFailover(start: Contender['start']): Promise<number> {
+  const trio = await start();
+  try {
+    await timeEach(IDLE_MESSAGES, (n) => trio.atFollower(textOf(n)));
+    return await failover(trio);
+  } finally {
+    await trio.close();
+  }
 }
 
 async function oneAtATime(send: Send): Promise<readonly number[]> {
