@@ -5,7 +5,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { ShareDialog } from '../composer/share-dialog.tsx';
-import { Gallery } from '../attachments/gallery.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
@@ -28,6 +27,10 @@ import { CommandPalette } from '../palette/command-palette.tsx';
 
 const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
+}));
+
+const Gallery = lazy(async () => ({
+  default: (await import('../attachments/gallery.tsx')).Gallery,
 }));
 
 const NewEventForm = lazy(async () => ({
