@@ -109,6 +109,18 @@ function trackRetirement(club: Club, device: Device): void {
   if (device.owner.recoveryFile?.madeOn === device) device.owner.recoveryFile = null;
 }
 
+/** A retirement by another device goes first, because the key may be stolen. It voids the changes that are not final by then. */
+function trackRetirementByOther(club: Club, device: Device): void {
+  trackRetirement(club, device);
+  for (const { author, id, payload } of device.screen?.conversation.pending ?? []) {
+    if (author !== device.owner.key) continue;
+    club.mayBeVoid.add(id);
+    if (payload.kind === 'pick')
+      club.picks.set(`${device.owner.name} ${payload.option}`, 'unknown');
+    if (payload.kind === 'schedule') club.eventStart = null;
+  }
+}
+
 function accepted<Value>(answer: Result<Value, { readonly message: string }>): Value {
   if (answer.ok) return answer.value;
   throw new Error(`refused: ${answer.error.message}`);
@@ -278,7 +290,7 @@ async function link({ app, club }: Visit, added: Device): Promise<void> {
 async function retire({ app, club }: Visit, old: Device): Promise<void> {
   const listed = (await devicesAt(app)).list.find(({ name }) => name === old.name);
   const { id } = must(listed, `My devices lists ${old.name}`);
-  trackRetirement(club, old);
+  trackRetirementByOther(club, old);
   accepted(await app.ask('retireDevices', { ids: [id] }));
 }
 
@@ -326,7 +338,7 @@ async function recover({ app, club, device }: Visit): Promise<void> {
   const file = new TextEncoder().encode(text);
   accepted(await app.ask('restoreFromFile', { file, words: words.join(' '), retiresOthers: true }));
   for (const other of club.devices.values())
-    if (other.owner === device.owner && other !== device) trackRetirement(club, other);
+    if (other.owner === device.owner && other !== device) trackRetirementByOther(club, other);
 }
 
 /** The person's other devices are opened once more, and leave too. */

@@ -95,14 +95,15 @@ function* checkPeople(club: Club, name: string, screen: ChatState): Violations {
     if (admins.includes(owner.name) !== owner.isAdmin)
       yield `admins: ${name} shows ${owner.name} as ${owner.isAdmin ? 'no' : 'an'} admin`;
     for (const [index, names] of seats.entries())
-      if (names.includes(owner.name) !== (club.picks.get(`${owner.name} ${index + 1}`) ?? false))
+      if ((club.picks.get(`${owner.name} ${index + 1}`) ?? false) === !names.includes(owner.name))
         yield `seats: ${name} lacks a pick of ${owner.name}`;
   }
 }
 
 function* checkEvent(club: Club, name: string, screen: ChatState): Violations {
   const list = textsOf(screen).find(({ id }) => id === club.list)?.finalList;
-  if (list?.event?.start !== club.eventStart) yield `events: ${name} shows the wrong time`;
+  if (club.eventStart !== null && list?.event?.start !== club.eventStart)
+    yield `events: ${name} shows the wrong time`;
   const notices = rowsOf(screen).flatMap(({ content }) =>
     content.kind === 'seat-notice' ? content : [],
   );
@@ -127,7 +128,8 @@ function* checkPictures(club: Club, { loaded, name }: Device, { status }: ChatSt
     if (of !== null && of.standing !== 'member') continue;
     const shown = of?.key ? memberPictureOf(status, of.key) : status?.picture;
     // A removal may overtake a picture.
-    if (shown?.message !== message && by.standing === 'removed') continue;
+    if (shown?.message !== message && (by.standing === 'removed' || club.mayBeVoid.has(message)))
+      continue;
     if (shown?.message !== message || !shown.isDownloaded || !loaded.has(message))
       yield `pictures: ${name} lacks the picture of ${of?.name ?? 'the club'}`;
   }

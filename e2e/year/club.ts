@@ -87,11 +87,13 @@ export class Club {
   inviter: Device | null = null;
   list: MessageId | null = null;
   /** Whether a person has last taken or given up a seat, by `name option`. */
-  readonly picks = new Map<string, boolean>();
+  readonly picks = new Map<string, boolean | 'unknown'>();
   /** The seq up to which a person was seen in a waiting line, by `name option`. */
   readonly waitingSince = new Map<string, number>();
-  /** The list is an event, which was last moved to this time. */
-  eventStart = 0;
+  /** The list is an event, which was last moved to this time; null if that move may be void. */
+  eventStart: number | null = null;
+  /** The records that were pending on a device when it was retired. */
+  readonly mayBeVoid = new Set<MessageId>();
   vacancy: Vacancy | null = null;
   /** The devices whose users may be asked once to follow a fork. */
   readonly mayAskToFollow = new Set<Device>();
