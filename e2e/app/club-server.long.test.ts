@@ -132,7 +132,13 @@ async function journey() {
   expect(JSON.parse(club.run('status', '--json')).disk.fileBytes).toBeGreaterThan(0);
   await server.kill();
   const disk = club.disk();
-  const texts = ['Training at six', 'Surprise party', 'The cake', 'Count me in', 'Just between us'];
+  const texts = [
+    'Training at six',
+    'Surprise party',
+    'The cake',
+    'I bring candles',
+    'Just between us',
+  ];
   expect(texts.filter((text) => disk.includes(text))).toEqual(['Training at six']);
   server = await club.start();
   await cleo.page.goto(ORIGIN);
@@ -208,8 +214,8 @@ async function startFurtherGroup({ ada, cleo }) {
   await ada.app.saveScreenshots('club-start-group');
   await ada.press(t.invite.create);
   await join(cleo, await scanInvitation(ada), 'Cleo');
-  await cleo.say('Count me in');
-  await reads(ada.app, 'Count me in');
+  await cleo.say('I bring candles');
+  await reads(ada.app, 'I bring candles');
 }
 
 async function linkPhone(dan, phone) {

@@ -48,6 +48,7 @@ async function askedOffer() {
     reach,
     prefix,
     grant,
+    listedNameOf: ({ name }) => name,
     onChanged: () => {},
   });
   await offer.start();
