@@ -16,7 +16,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['record/'],
     ['group-info/', 'view/'],
     ['archive/', 'i18n/'],
-    ['diagnostics/', 'push/'],
+    ['diagnostics/', 'push/', 'event-records.ts'],
     ['mailbox/'],
     ['ipc/', 'sim/'],
     ['direct-partner.ts'],

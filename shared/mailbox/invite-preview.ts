@@ -7,12 +7,14 @@
  *     join push: count 1 · count × (expiry 8 · authorization) · name · endpoint · topic · body
  *     intro: name · colour 1 · count 1 · count × (sent at 8 · text), the newest first · is whole 1
  */
+import { textWithSchedule } from '../i18n/event-text.ts';
 import { truncateWithEllipsis } from '../markup/truncate.ts';
 import { TIME_MAX } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { JoinPush } from '../push/join-push.ts';
+import type { Text } from '../record/contents.ts';
 import type { Intro, InvitePreview, InvitePreviewPin } from '../status/mailbox.ts';
 
 /** Room for the longest description, the join pushes and several long pins. */
@@ -155,4 +157,9 @@ function readText(r: ByteReader): string {
   const text = decodeUtf8(r.bytes(r.u16()));
   if (text === null) r.fail('a text is not UTF-8');
   return text ?? '';
+}
+
+/** A preview has only text, so an event's time and place go into it. */
+export function previewTextOf(content: Pick<Text, 'list' | 'text'>): string {
+  return textWithSchedule(content, 'anywhere');
 }

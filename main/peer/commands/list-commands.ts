@@ -1,4 +1,5 @@
 /** Commands on existing lists (polls, tasks, queues, events). */
+import { changeNoticeOf, datedText } from '../../../shared/event-records.ts';
 import { mentionsIn } from '../../../shared/mentions.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { encodeEdit, encodeText } from '../../../shared/record/contents.ts';
@@ -34,7 +35,6 @@ import { badCommand } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { changeNoticeOf, datedText } from './event-texts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
@@ -159,8 +159,8 @@ export class ListCommands {
         type: isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING,
         content: encodeClosing({ message }),
       });
-    else if (isOwn && title.ok)
-      forOlderApps.push({ type: EDIT, content: encodeEdit({ message, ...title.value }) });
+    else if (isOwn && title !== null)
+      forOlderApps.push({ type: EDIT, content: encodeEdit({ message, ...title }) });
     const followUps: SendCompletion['followUps'] = (notice) => [
       {
         type: isOwn ? SCHEDULE : ADMIN_SCHEDULE,

@@ -4,6 +4,7 @@
  * since every peer ignores one from another person. The JSON and terminal interfaces check, in order to report an error.
  */
 import { runtime } from '#platform/runtime';
+import { datedText } from '../../../shared/event-records.ts';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import {
   type Attachment,
@@ -59,7 +60,6 @@ import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
 import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { datedText } from './event-texts.ts';
 import { CLOSED_REJECTION } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
@@ -96,6 +96,10 @@ interface FileCaption extends NewText {
   readonly reducedPicture?: Uint8Array | undefined;
 }
 
+const LONG_TITLE_REJECTION = badCommand(
+  'text-too-long',
+  'the text is too long to go with a time and a place',
+);
 const DELETED_REJECTION = badCommand('message-deleted', 'that message is deleted');
 
 type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
@@ -137,7 +141,8 @@ export class MessageCommands {
     if (!checked.ok) return checked;
     if (problem !== null) return badCommand('invalid-argument', problem);
     const dated = datedText(checked.value, schedule);
-    return dated.ok ? withinSizeLimit(LIST, encodeList(dated.value, list), 'these options') : dated;
+    if (dated === null) return LONG_TITLE_REJECTION;
+    return withinSizeLimit(LIST, encodeList(dated, list), 'these options');
   }
 
   /** A message's topic is a separate record that precedes it. */
@@ -203,10 +208,10 @@ export class MessageCommands {
     if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
     const dated = datedText(checked.value, listState?.list.event);
-    if (!dated.ok) return dated;
+    if (dated === null) return LONG_TITLE_REJECTION;
     // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated.value }));
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...dated }));
     this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }

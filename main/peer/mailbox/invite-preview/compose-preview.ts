@@ -1,5 +1,5 @@
 /** Composes invite previews from the log: the description, the pins, and the founder's intro. */
-import { textWithSchedule } from '../../../../shared/i18n/event-text.ts';
+import { previewTextOf } from '../../../../shared/mailbox/invite-preview.ts';
 import type { Seq } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
@@ -61,7 +61,7 @@ async function pinsOf(
     const author = members.find(({ key }) => key === message.author)?.name ?? '';
     found.push({
       author,
-      text: textWithSchedule(content, 'anywhere') || (content.file?.name ?? ''),
+      text: previewTextOf(content) || (content.file?.name ?? ''),
     });
   }
   return found;
@@ -110,7 +110,7 @@ function introOf(
     const content = index.currentContentOf(message);
     return content === null
       ? []
-      : { ...content, text: textWithSchedule(content, 'anywhere'), sentAt: message.sentAt };
+      : { ...content, text: previewTextOf(content), sentAt: message.sentAt };
   });
   const isPlain = shown.every(({ file, list }) => file === undefined && list === undefined);
   return {
