@@ -67,6 +67,8 @@ export interface TakeoverObservations {
   readonly sharedTo: Seq;
   /** The seq of this peer's last final message. Any later entries record only elections and voter sets. */
   readonly lastMessageSeq: Seq;
+  /** The mailbox has read its mail after a long absence, but has yet to decide on `mayLackExpiredMail`. */
+  readonly hasJustReturned: boolean;
   readonly status: Pick<
     PeerStatus,
     'commit' | 'established' | 'id' | 'leader' | 'mailbox' | 'peers' | 'voterSets'
@@ -85,7 +87,8 @@ export function reactionToTakeover(
   if (meetsQuorum || lastMessageSeq > sharedTo) return 'ask';
   if (isEntitled) return 'follow';
   // The records that entitle the fork's author may be among the mail that is being reposted.
-  return status.mailbox?.mayLackExpiredMail === true && status.commit < sharedTo ? 'wait' : 'ask';
+  const mayLackMail = observed.hasJustReturned || status.mailbox?.mayLackExpiredMail === true;
+  return mayLackMail && status.commit < sharedTo ? 'wait' : 'ask';
 }
 
 /**
