@@ -9,12 +9,12 @@ import { twoRelays } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
 
 /** Events that the session below does not provoke, or not every time. */
-const RARE_EVENTS = ['progress', 'gone-on', 'warning'];
+const RARE_EVENTS = ['progress', 'gone-on', 'warning', 'admin-invite', 'needs-admin'];
 
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
-  final: ['retired', 'reduces'],
+  final: ['retired', 'reduces', 'movedUp'],
   history: ['cut'],
 };
 
@@ -73,6 +73,7 @@ async function writeRecords(peer: PeerProcess): Promise<string> {
     { cmd: 'pick', message: list, option: 1 },
     { cmd: 'add-option', message: list, label: 'Bus' },
     { cmd: 'close-list', message: list },
+    { cmd: 'list', text: 'Regatta', start: '2027-03-27' },
     { cmd: 'name-self', name: 'Ada' },
     { cmd: 'name-group', name: 'Lake' },
     { cmd: 'description', text: 'In July' },
