@@ -1,7 +1,7 @@
 /**
  * Decides where the message list scrolls to, and when its row window (row-window.ts) changes. The browser scrolls the mounted rows
  * by itself: an IntersectionObserver asks for a batch when a spacer comes near, and a scroll event only compares numbers, unless the
- * viewport has left the window.
+ * viewport is about to leave the window.
  */
 import { flushSync } from 'react-dom';
 import { shallow } from 'zustand/shallow';
@@ -48,6 +48,8 @@ export interface ScrollState {
   readonly lastSeen: RowIndex | null;
 }
 
+export const FIRST_SCROLL_STATE: ScrollState = { atEnd: true, isMoving: false, lastSeen: null };
+
 interface ListOwner {
   readonly setRange: (range: RowRange) => void;
   readonly setState: (state: ScrollState) => void;
@@ -71,7 +73,7 @@ export class ListController {
   #isMoving = false;
   /** The margins stay empty at first, so that they don't delay the first paint. */
   #fillsMargins = false;
-  #reported: ScrollState | null = null;
+  #reported = FIRST_SCROLL_STATE;
   #passes = 0;
   #zoom = devicePixelRatio;
   #restTimer = setTimeout(() => this.#rest(), REST_MS);
@@ -109,11 +111,12 @@ export class ListController {
     this.#content = content;
     if (content.total === 0 || layout.isHidden()) return;
     this.#trackScroll();
-    const { distanceToEnd } = layout;
+    const { distanceToEnd, height } = layout;
     layout.update(content.range, content.total, this.#isMoving);
     // A batch above must not pull back a user who has just begun to scroll up.
     const hasEndChanged =
       content.total !== total ||
+      layout.height !== height ||
       (content.missed !== missed && content.missed !== null) ||
       layout.distanceToEnd - distanceToEnd >= 1;
     if (this.#target?.kind === 'missed' && content.missed === null) this.#target = null;
@@ -219,8 +222,8 @@ export class ListController {
 
   #onScroll(): void {
     this.#trackScroll();
-    // The observer would report this only after a blank frame.
-    if (showsSpacer(this.#layout)) this.#fillMargins();
+    // The observer would report this only after a blank frame, and not at all if low rows keep a spacer within its margin.
+    if (showsSpacer(this.#layout, MARGINS.least)) this.#fillMargins();
   }
 
   /** Catches up with scrolling that this class has not caused. */

@@ -7,7 +7,12 @@ import type { ConversationState } from '../../store/conversation/conversation.ts
 import { windowAfter, windowAt } from '../../store/conversation/row-window.ts';
 import { type RowRange, totalRowCount } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ListController, type ScrollState, type ScrollTarget } from './list-controller.ts';
+import {
+  FIRST_SCROLL_STATE,
+  ListController,
+  type ScrollState,
+  type ScrollTarget,
+} from './list-controller.ts';
 
 /** Number of rows to prefetch on each side of the row window. */
 const LOAD_AHEAD = 60;
@@ -28,7 +33,7 @@ export function useList(conversation: ConversationState, missed: RowIndex | null
   const scroller = useRef<HTMLDivElement>(null);
   const controller = useRef<ListController>(null);
   const isTyping = useRecentKeystroke();
-  const [state, setState] = useState<ScrollState>({ atEnd: true, isMoving: false, lastSeen: null });
+  const [state, setState] = useState(FIRST_SCROLL_STATE);
   const [range, setRange] = useRowWindow(conversation, missed ?? total, controller);
 
   useLayoutEffect(() => {

@@ -85,3 +85,8 @@ test('the window stays with a pending row when the history arrives above it', ()
   const after = withRowsUpdate(before, changeTo(textRow(5_000)));
   expect(windowAfter({ from: 1, to: 1 }, 1, before, after)).toEqual({ from: 5_001, to: 5_001 });
 });
+
+test('a scroll to the end of a short spacer skips none of its rows', () => {
+  expect(rowInSpacer(geometry({ from: 980, to: 998 }, 44 * TOTAL - HEIGHT))).toBeNull();
+  expect(rowInSpacer(geometry({ from: 3, to: 20 }, 0))).toBeNull();
+});

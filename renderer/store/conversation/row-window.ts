@@ -15,11 +15,13 @@ const SPACERS_MAX = 2_000_000;
 /** A spacer has the full estimate for this many rows, however long the history is. */
 const UNSCALED_ROWS = 100;
 
+/** A new window starts this far above its target, so that it has a whole line of an album. */
+const ROWS_ABOVE = 3;
 /** Rows that are mounted at once. */
 const BATCH = 8;
 
 /** How far the window reaches beyond each edge of the viewport, in viewport heights. */
-export const MARGINS = { none: 0, scrolling: 1.5, idle: 3 } as const;
+export const MARGINS = { none: 0, least: 0.25, scrolling: 1.5, idle: 3 } as const;
 
 /** Limits a margin whose rows are low or hidden. */
 const MARGIN_ROWS_MAX = 60;
@@ -58,7 +60,7 @@ export function toleratesSpacer(height: number, estimate: number, isMoving: bool
 
 /** About one viewport of rows, starting just above this one. */
 export function windowAt(rowIndex: RowIndex, total: number, height: number): RowRange {
-  const from = Math.max(1, rowIndex - 1);
+  const from = Math.max(1, rowIndex - ROWS_ABOVE);
   return fitted({ from, to: from + rowsIn(height) }, total);
 }
 
@@ -96,24 +98,28 @@ function growthOf(reaches: readonly number[], height: number, margin: number): n
   return Math.min(0, BATCH - Math.max(distant, outside - MARGIN_ROWS_MAX));
 }
 
-/** Whether a part of the viewport lies in a spacer. */
-export function showsSpacer({ boxes, height, range, top, total }: ListGeometry): boolean {
+/** Whether a part of the viewport, widened by `margin`, lies in a spacer. */
+export function showsSpacer(
+  { boxes, height, range, top, total }: ListGeometry,
+  margin = 0,
+): boolean {
   return (
-    (range.from > 1 && top < (boxes[0]?.top ?? 0)) ||
-    (range.to < total && top + height > (boxes.at(-1)?.bottom ?? 0))
+    (range.from > 1 && top - margin * height < (boxes[0]?.top ?? 0)) ||
+    (range.to < total && top + (1 + margin) * height > (boxes.at(-1)?.bottom ?? 0))
   );
 }
 
 /** The row for a viewport that is deep in a spacer or at its far end, as after a drag of the scrollbar. Otherwise null. */
 export function rowInSpacer({ boxes, height, range, top, total }: ListGeometry): RowIndex | null {
   const start = boxes[0]?.top ?? 0;
-  if (range.from > 1 && (top <= 0 || start - top > 2 * height))
+  if (range.from > 1 && start - top > (top <= 0 ? 1 : 2) * height)
     return 1 + Math.floor(((range.from - 1) * Math.max(0, top)) / start);
   const rows = total - range.to;
   if (rows === 0) return null;
   const depth = top - (boxes.at(-1)?.bottom ?? 0);
   const spacer = spacerHeight(rows, total);
-  if (depth + height >= spacer) return total;
+  // While a mounted row is in view this is an ordinary scroll, which must not skip rows that are taller than their estimate.
+  if (depth > 0 && depth + height >= spacer) return total;
   return depth > height ? range.to + Math.ceil((rows * depth) / spacer) : null;
 }
 
