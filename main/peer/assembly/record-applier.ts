@@ -78,7 +78,7 @@ export class RecordApplier {
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
     if (hasStatusChanged || committed.length > 0) this.#deps.succession.onStatus();
-    this.#deps.seatNotices.onStatus();
+    this.#deps.seatNotices.afterTurn(ready);
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);
   }

@@ -99,7 +99,7 @@ test('a leader tells of a seat on an open list, but not on a closed one', async 
     for (const peer of [ada, ben])
       await finalAt(ada, peer.lists.pick({ message, option: 1, isOn: true }));
   // The leader checks both lists only after the closing.
-  const check = vi.spyOn(SeatNotices.prototype, 'onStatus').mockReturnValue(undefined);
+  const check = vi.spyOn(SeatNotices.prototype, 'afterTurn').mockReturnValue(undefined);
   await finalAt(ada, ada.lists.pick({ message: closed, option: 1, isOn: false }));
   await finalAt(ada, ada.lists.closeList({ message: closed }));
   check.mockRestore();

@@ -133,12 +133,13 @@ export class ListIndex implements MessageListener {
     const result = this.#resultAfter(list, this.#changesIn(entries, list), commit);
     if (result === null || !isCurrentList(result.list, wallNow())) return [];
     const firstRecent = entries.findIndex(({ sentAt }) => sentAt > wallNow() - SEAT_NEWS_MS);
+    if (firstRecent < 0) return [];
     const before = this.#resultAfter(
       list,
       this.#changesIn(entries.slice(0, firstRecent), list),
       commit,
     );
-    if (firstRecent < 0 || before === null) return [];
+    if (before === null) return [];
     const noticeIn = (payload: Payload) => (payload.kind === 'seat-notice' ? [payload] : []);
     return owedSeatNotices(before.list, before.author, [
       ...entries

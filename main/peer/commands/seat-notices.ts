@@ -3,6 +3,7 @@
  * are owed follows from the log: if the leader stops first, it writes them at its next start, or its successor does.
  */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeSeatNotice } from '../../../shared/record/list.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -21,7 +22,7 @@ const PAUSE_MS = 1_000;
 
 export interface SeatNoticesDeps extends Pick<
   ServiceParts,
-  'group' | 'guard' | 'lifecycle' | 'outbox' | 'status'
+  'group' | 'guard' | 'lifecycle' | 'outbox'
 > {
   readonly listIndex: ListIndex;
 }
@@ -34,6 +35,7 @@ export class SeatNotices implements MessageListener {
   /** The lists on which a seat may have been freed. */
   readonly #unchecked = new Set<MessageId>();
   #isChecking = false;
+  #isEstablishedLeader = false;
 
   constructor(deps: SeatNoticesDeps) {
     this.#deps = deps;
@@ -51,8 +53,12 @@ export class SeatNotices implements MessageListener {
         this.#unchecked.add(list);
   }
 
-  /** Call once the status reflects the turn. */
-  onStatus(): void {
+  afterTurn({ status }: Ready): void {
+    if (status !== null) this.#isEstablishedLeader = status.role === 'leader' && status.established;
+    this.#checkIfDue();
+  }
+
+  #checkIfDue(): void {
     if (this.#unchecked.size === 0 || this.#isChecking || !this.#leads) return;
     this.#isChecking = true;
     this.#deps.guard(async () => {
@@ -61,14 +67,13 @@ export class SeatNotices implements MessageListener {
       for (const list of lists) await this.#check(list);
       this.#deps.lifecycle.timeouts.after(PAUSE_MS, () => {
         this.#isChecking = false;
-        this.onStatus();
+        this.#checkIfDue();
       });
     });
   }
 
   get #leads(): boolean {
-    const { established, role } = this.#deps.status.current();
-    return role === 'leader' && established && !this.#deps.lifecycle.rejectsCommands;
+    return this.#isEstablishedLeader && !this.#deps.lifecycle.rejectsCommands;
   }
 
   async #check(message: MessageId): Promise<void> {
