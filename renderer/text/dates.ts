@@ -27,7 +27,12 @@ export function formatInUtc(at: number, options: Intl.DateTimeFormatOptions): st
 
 /** Shifts a timestamp so that its time in UTC is the local time. */
 function shiftToLocal(at: number): number {
-  return at - new Date(at).getTimezoneOffset() * 60_000;
+  return at + zoneMsAt(at);
+}
+
+/** This device's offset from UTC. */
+export function zoneMsAt(at: number): number {
+  return -new Date(at).getTimezoneOffset() * 60_000;
 }
 
 function formatLocalTime(at: number, options: Intl.DateTimeFormatOptions): string {

@@ -1,6 +1,6 @@
 /** Pure predicates on a peer's status: whether it can reach other members through the mailbox. */
 import { isCurrentMember } from '../model.ts';
-import type { MailboxStatus } from '../status/mailbox.ts';
+import type { MailboxStatus, RelayStatus } from '../status/mailbox.ts';
 import type { PeerStatus } from '../status/peer.ts';
 
 /** The group uses the mailbox, and this peer takes part. */
@@ -30,8 +30,14 @@ export function canPostMail(status: PeerStatus): boolean {
 }
 
 /** The relays that this peer uses, without those that have been replaced. */
+export function chosenRelaysOf(
+  status: Pick<PeerStatus, 'mailbox'> | null | undefined,
+): readonly RelayStatus[] {
+  return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+}
+
 export function relayUrlsOf(
   status: Pick<PeerStatus, 'mailbox'> | null | undefined,
 ): readonly string[] {
-  return (status?.mailbox?.relays ?? []).flatMap(({ isReplaced, url }) => (isReplaced ? [] : url));
+  return chosenRelaysOf(status).map(({ url }) => url);
 }

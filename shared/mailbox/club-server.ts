@@ -1,6 +1,6 @@
 /**
  * The addresses of a *club server*: a peer that runs with `--serve`, and hosts the page, a relay, a file server and the forwarder on one
- * origin. Storing there takes its *pass*, a bearer secret. The pass is part of the relay's URL, so it reaches whoever learns a group's
+ * origin. Storing there takes its *pass*, a bearer secret. The pass is part of the relay's URL, so it reaches every device that learns a group's
  * relays, from an invite link or from the log, and apps of every version present it.
  */
 import { parseSite } from '../invites/site.ts';

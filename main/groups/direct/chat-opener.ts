@@ -2,6 +2,7 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
+import { chosenRelaysOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
@@ -14,7 +15,6 @@ import { joinTargetOf } from '../opener/join-target.ts';
 import { foundParams } from '../opener/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { chosenRelaysOf } from '../mailbox/mailbox-setup.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';

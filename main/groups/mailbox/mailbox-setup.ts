@@ -1,6 +1,6 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { chosenRelaysOf, relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import { FILE_SERVERS_MAX } from '../../../shared/record/file-servers.ts';
 import { areClubRelays, clubServersIn } from '../../../shared/mailbox/club-server.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
@@ -230,11 +230,6 @@ function isRelayAtFault(
 ): boolean {
   if (state === 'refusing') return detail !== 'rate-limit' && detail !== 'clock';
   return state === 'unreachable' || state === 'dropping';
-}
-
-/** The group's relays, excluding those that have been replaced and are now only read from. */
-export function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
-  return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }
 
 /** Admins may choose relays. A direct chat has no admin, so both of its people may. */

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { EVENT_TIME_MAX, type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { zoneMsAt } from './list-summary.ts';
+import { zoneMsAt } from '../../text/dates.ts';
 
 /** The values of a date input and a time input. Each may be empty. */
 interface MomentDraft {

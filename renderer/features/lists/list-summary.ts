@@ -5,6 +5,7 @@ import { answerOf, describeEventTime } from '../../../shared/i18n/event-text.ts'
 import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
+import { zoneMsAt } from '../../text/dates.ts';
 
 export interface PickSummary {
   /** Empty if there is nothing to report. */
@@ -46,11 +47,6 @@ export function byStart(a: List, b: List): number {
     return event.isAllDay ? event.start - zoneMsAt(event.start) : event.start;
   };
   return startOf(a) - startOf(b);
-}
-
-/** This device's offset from UTC. */
-export function zoneMsAt(time: number): number {
-  return -new Date(time).getTimezoneOffset() * 60_000;
 }
 
 function describePlace(
