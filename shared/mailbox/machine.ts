@@ -155,6 +155,11 @@ export class MailMachine {
     return Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
   }
 
+  /** Ends the wait for expired mail, if this letter was written since the return. */
+  onRefilled({ sentAt }: LetterSummary): void {
+    if (sentAt > this.#state.returnedAt) this.#state.returnedAt = 0;
+  }
+
   /** The relays to read and to check, replaced ones included. */
   get relays(): readonly string[] {
     return relaysInUse(this.#state, this.#group);
@@ -270,7 +275,7 @@ export class MailMachine {
     progress.push =
       push === undefined ? null : { canPush: push.canPush, held: push.held.slice(0, DEVICES_MAX) };
     // A newer letter ends this device's wait for expired mail, unless it requests a refill too: its sender may have the same gap.
-    if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
+    if (!wantsRefill) this.onRefilled(letter);
     if (wantsRefill) progress.refillAt = now.wall;
     const missedUpTo = wantsRefill
       ? state.clock

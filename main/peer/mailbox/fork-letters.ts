@@ -39,6 +39,11 @@ export function otherForkOf({ fork, groupId }: Letter, own: GroupIdentity): Othe
   return { prevails: supersedes(other, own), isRival: !hasHadId(other, own.id), sharedTo };
 }
 
+/** Whether a letter has the last entry that both forks share. It completes a refill, although that entry can't become final here. */
+export function reachesForkPoint({ segment }: Letter, { sharedTo }: OtherFork): boolean {
+  return segment?.entries.some(({ seq }) => seq === sharedTo) === true;
+}
+
 /** The letter with all its records as pending ones, and without any seq above the fork point. */
 export function acrossFork(
   mail: ReceivedLetter,

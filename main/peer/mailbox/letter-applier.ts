@@ -27,7 +27,7 @@ import { chainHash } from '../record/verification.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { CheckpointTrust } from './checkpoints/checkpoint-trust.ts';
 import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
-import { acrossFork, otherForkOf } from './fork-letters.ts';
+import { acrossFork, otherForkOf, reachesForkPoint } from './fork-letters.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
@@ -121,6 +121,7 @@ export class LetterApplier {
     const other = group.knownGroup && otherForkOf(letter, group.knownGroup);
     if (other === null) return;
     if (other.prevails || (other.isRival === true && !group.hasTypedIds)) {
+      if (reachesForkPoint(letter, other)) mailStore.machine.onRefilled(letter);
       mailStore.saveForkEvidence(fork, postedAt);
       forkAnnouncements.receive(fork, sender.key);
     } else if (receipt.wantsRefill && sentAt > mailStore.data.postedAt) {
