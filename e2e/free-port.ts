@@ -1,24 +1,43 @@
 /**
  * Allocates test ports below the ephemeral range (from 32768 on Linux, 49152 elsewhere). The OS could give an ephemeral
- * port to another process between the probe and the start of the program under test.
+ * port to another socket before the program under test starts, or while it restarts.
  */
-import { createServer } from 'node:net';
+import { createServer, type Server } from 'node:net';
 
 const LOWEST = 20_000;
-const COUNT = 12_000;
+const BLOCKS = 240;
+/** A process owns a block of ports while it listens on the first, so parallel tests never get the same one. */
+const BLOCK_SIZE = 50;
 
-/** Parallel test processes start at different offsets, and none returns a port twice. */
-let next = Math.floor(Math.random() * COUNT);
+const owned: number[] = [];
 
 export async function freePort(): Promise<number> {
-  const port = LOWEST + (next % COUNT);
-  next += 1;
-  const server = createServer();
-  const isFree = await new Promise<boolean>((resolve) => {
-    server.once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => resolve(true));
+  for (;;) {
+    const port = owned.shift();
+    if (port === undefined) {
+      await tryToOwnBlock();
+      continue;
+    }
+    const probe = await listenOn(port);
+    if (probe === null) continue;
+    await new Promise((resolve) => probe.close(resolve));
+    return port;
+  }
+}
+
+async function tryToOwnBlock(): Promise<void> {
+  const first = LOWEST + BLOCK_SIZE * Math.floor(Math.random() * BLOCKS);
+  const lock = await listenOn(first);
+  if (lock === null) return;
+  lock.unref();
+  for (let port = first + 1; port < first + BLOCK_SIZE; port += 1) owned.push(port);
+}
+
+/** Null if the port is in use. */
+function listenOn(port: number): Promise<Server | null> {
+  const server = createServer((socket) => socket.destroy());
+  return new Promise((resolve) => {
+    server.once('error', () => resolve(null));
+    server.listen(port, '127.0.0.1', () => resolve(server));
   });
-  if (!isFree) return freePort();
-  await new Promise((resolve) => server.close(resolve));
-  return port;
 }

@@ -5,6 +5,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePort } from '../free-port.ts';
 import { type FinalEvent, PeerProcess, PEER_TIMEOUT_MS, type StatusEvent } from './peer-process.ts';
 import { type TestNetwork, loopback } from './test-network.ts';
 
@@ -95,6 +96,9 @@ export class Cluster {
     options: StartOptions = {},
   ): Promise<PeerProcess> {
     mkdirSync(this.dataOf(id), { recursive: true });
+    // A restart needs the same port, which the OS could meanwhile give away if it had picked it.
+    if (!this.#ports.has(id) && this.#wiring.portOf(id) === 0)
+      this.#ports.set(id, await freePort());
     const peer = this.spawnPeer(id, args, options);
     this.peers.set(id, peer);
     const ready = await peer.until('ready', () => {

@@ -7,7 +7,7 @@
 export interface TestNetwork {
   /** Address that a peer listens on. */
   readonly hostOf: (id: number) => string;
-  /** Port that a peer is asked to listen on at its first start; 0 lets it pick one. */
+  /** Port that a peer is asked to listen on at its first start; 0 for any free one. */
   readonly portOf: (id: number) => number;
   /** Command prefix for a peer. */
   readonly wrapOf: (id: number) => readonly string[];
