@@ -5,6 +5,7 @@
  */
 import type { PeerKey, Seq } from './model.ts';
 import { statusQuorumOf } from './quorum-view.ts';
+import { mayHaveMissedMail } from './status/mailbox.ts';
 import type { PeerStatus } from './status/peer.ts';
 
 /**
@@ -67,8 +68,6 @@ export interface TakeoverObservations {
   readonly sharedTo: Seq;
   /** The seq of this peer's last final message. Any later entries record only elections and voter sets. */
   readonly lastMessageSeq: Seq;
-  /** The mailbox has read its mail after a long absence, but has yet to decide on `mayLackExpiredMail`. */
-  readonly hasJustReturned: boolean;
   readonly status: Pick<
     PeerStatus,
     'commit' | 'established' | 'id' | 'leader' | 'mailbox' | 'peers' | 'voterSets'
@@ -87,8 +86,7 @@ export function reactionToTakeover(
   if (meetsQuorum || lastMessageSeq > sharedTo) return 'ask';
   if (isEntitled) return 'follow';
   // The records that entitle the fork's author may be among the mail that is being reposted.
-  const mayLackMail = observed.hasJustReturned || status.mailbox?.mayLackExpiredMail === true;
-  return mayLackMail && status.commit < sharedTo ? 'wait' : 'ask';
+  return mayHaveMissedMail(status.mailbox) && status.commit < sharedTo ? 'wait' : 'ask';
 }
 
 /**

@@ -208,6 +208,14 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'write', on: 'Dan.phone' },
     SETTLE,
   ],
+  'numbers-expired': [
+    ...founding('Ada.phone', 'Dan.phone'),
+    { kind: 'write', on: 'Dan.phone' },
+    { kind: 'visit', on: 'Ada.phone' },
+    { kind: 'pass', days: 50 },
+    { kind: 'visit', on: 'Dan.phone' },
+    SETTLE,
+  ],
   usurper: [
     ...PHONES,
     { kind: 'go-on', on: 'Dan.phone' },

@@ -146,6 +146,11 @@ export class MailMachine {
     return this.#lastContactAt;
   }
 
+  /** See `MailboxStatus.hasJustReturned`. The next plan with a synced relay decides. */
+  hasJustReturned(wall: number): boolean {
+    return this.#lastContactAt > 0 && wall - this.#lastContactAt > RETENTION_MS;
+  }
+
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
   mayLackExpiredMail(absent: readonly MailDeviceInfo[], wall: number): boolean {
     return absent.length > 0 && this.#awaitsExpiredMail(wall);

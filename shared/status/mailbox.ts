@@ -104,6 +104,8 @@ export interface MailboxStatus {
   readonly isFetching?: true;
   /** This device was away for longer than the relays keep mail, and nothing shows yet that it has caught up. */
   readonly mayLackExpiredMail?: true;
+  /** This device is back after such an absence, and has yet to decide on `mayLackExpiredMail`. */
+  readonly hasJustReturned?: true;
   /** A member's phone has no push forwarder, so only a computer can send the push notifications for that phone's messages. */
   readonly phonesNeedComputer?: true;
   /** The mailbox has no room for another device. While `joining`: refusal mail says so. */
@@ -174,3 +176,8 @@ export function isOnServer(mail: FileServerState | null | undefined): boolean {
  * quorum also waits at most this long for its mail before it assigns any seq (rule M7 in shared/protocol/README.md).
  */
 export const MAIL_FETCH_TIMEOUT_MS = 3_000;
+
+/** Whether the others' silence proves nothing, because their letters may have expired unread. */
+export function mayHaveMissedMail(mailbox: MailboxStatus | undefined): boolean {
+  return mailbox?.mayLackExpiredMail === true || mailbox?.hasJustReturned === true;
+}

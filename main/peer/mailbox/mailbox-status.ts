@@ -41,6 +41,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   const mayLackExpiredMail =
     running?.joiner?.hasMissedWelcome === true ||
     mailStore.machine.mayLackExpiredMail(topology.absent, wallNow());
+  const hasJustReturned = isOn && mayAnswer && mailStore.machine.hasJustReturned(wallNow());
   return {
     state: !isParticipating ? 'opted-out' : isOn ? 'on' : 'joining',
     relays,
@@ -51,6 +52,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     ...(isParticipating && unwelcomed > 0 && { unwelcomed }),
     ...(choice !== null && { fileServers: choice.servers }),
     ...(mayLackExpiredMail && { mayLackExpiredMail }),
+    ...(hasJustReturned && { hasJustReturned }),
     ...(isFetching && mayAnswer && { isFetching: true }),
     ...(phonesNeedComputer(sources) && { phonesNeedComputer: true }),
     ...(withoutQuorumSince !== null && { withoutQuorumSince }),

@@ -2,10 +2,9 @@
  * The running mailbox of one group. It decides when the parts (mail-parts.ts) act: every change leads to one refresh, which applies the
  * mail that has arrived before anything is posted. It is loaded, with its cryptography, only once a group uses the mailbox.
  */
-import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
+import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import type { MailJoiner } from './joining/mail-joiner.ts';
 import {
@@ -45,10 +44,6 @@ export class RunningMailbox {
       joiner: () => this.#joiner,
     });
     this.#joiner = joinerOf(deps, context, this.#parts.keys);
-    deps.forkAnnouncements.hasJustReturned = () =>
-      !this.#abort.signal.aborted &&
-      this.hasReadMail &&
-      wallNow() - context.mailStore.machine.lastContactAt > RETENTION_MS;
     const { fork } = context.mailStore.data;
     if (fork !== '') deps.forkAnnouncements.receive(bytesOfHex(fork));
     this.#subscribe();

@@ -45,8 +45,6 @@ interface Claim extends ForkAnnouncement {
 }
 
 export class ForkAnnouncements {
-  /** Set by the running mailbox: see `TakeoverObservations`. */
-  hasJustReturned = (): boolean => false;
   readonly #deps: ForkAnnouncementsDeps;
   readonly #disconnectedAt = new Map<PeerKey, number>();
   /** Null while there is a quorum. */
@@ -182,13 +180,7 @@ export class ForkAnnouncements {
     if (!this.#prevails(claim)) return 'forget';
     if (hasForkFailed) return 'ask';
     const { lastMessageSeq } = history;
-    return reactionToTakeover({
-      ...claim,
-      isEntitled,
-      lastMessageSeq,
-      hasJustReturned: this.hasJustReturned(),
-      status: status.current(),
-    });
+    return reactionToTakeover({ ...claim, isEntitled, lastMessageSeq, status: status.current() });
   }
 
   /** Of two rival forks an admin's prevails over another member's. */

@@ -8,6 +8,7 @@ import { encodeHandover } from '../../../shared/record/handover.ts';
 import { encodeAppointment } from '../../../shared/record/membership.ts';
 import { APPOINTMENT, HANDOVER, hasTrait } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { mayHaveMissedMail } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus, SuccessionStatus } from '../../../shared/status/peer.ts';
 import {
   mayGetVote,
@@ -62,7 +63,7 @@ export class Succession implements StatusExtension {
       .filter(({ admin, voter }) => voter || admin === true)
       .map(({ key }) => [key, Math.max(ownKeysAt, mailbox.activeAt(key))] as const);
     const succession: SuccessionStatus = {
-      isInformed: this.#isCaughtUp(status) && status.mailbox?.mayLackExpiredMail !== true,
+      isInformed: this.#isCaughtUp(status) && !mayHaveMissedMail(status.mailbox),
       activeAt: Object.fromEntries(activeAt),
       ...(this.#waitingSince < Infinity && {
         waitingSince: Math.max(this.#waitingSince, this.#lastFinalAt),
