@@ -2,42 +2,25 @@
  * Allocates test ports below the ephemeral range (from 32768 on Linux, 49152 elsewhere). The OS could give an ephemeral
  * port to another socket before the program under test starts, or while it restarts.
  */
-import { createServer, type Server } from 'node:net';
+import { createServer } from 'node:net';
 
-const LOWEST = 20_000;
-const BLOCKS = 240;
-/** A process owns a block of ports while it listens on the first, so parallel tests never get the same one. */
-const BLOCK_SIZE = 50;
+/** Each of Vitest's workers has a range of its own, so that it can't take the port of another test's stopped peer. */
+const RANGES = 12;
+const COUNT = 1_000;
+const LOWEST = 20_000 + COUNT * (Number(process.env['VITEST_POOL_ID'] ?? 0) % RANGES);
 
-const owned: number[] = [];
+/** Separate test runs start at different offsets. */
+let next = Math.floor(Math.random() * COUNT);
 
 export async function freePort(): Promise<number> {
-  for (;;) {
-    const port = owned.shift();
-    if (port === undefined) {
-      await tryToOwnBlock();
-      continue;
-    }
-    const probe = await listenOn(port);
-    if (probe === null) continue;
-    await new Promise((resolve) => probe.close(resolve));
-    return port;
-  }
-}
-
-async function tryToOwnBlock(): Promise<void> {
-  const first = LOWEST + BLOCK_SIZE * Math.floor(Math.random() * BLOCKS);
-  const lock = await listenOn(first);
-  if (lock === null) return;
-  lock.unref();
-  for (let port = first + 1; port < first + BLOCK_SIZE; port += 1) owned.push(port);
-}
-
-/** Null if the port is in use. */
-function listenOn(port: number): Promise<Server | null> {
-  const server = createServer((socket) => socket.destroy());
-  return new Promise((resolve) => {
-    server.once('error', () => resolve(null));
-    server.listen(port, '127.0.0.1', () => resolve(server));
+  const port = LOWEST + (next % COUNT);
+  next += 1;
+  const server = createServer();
+  const isFree = await new Promise<boolean>((resolve) => {
+    server.once('error', () => resolve(false));
+    server.listen(port, '127.0.0.1', () => resolve(true));
   });
+  if (!isFree) return freePort();
+  await new Promise((resolve) => server.close(resolve));
+  return port;
 }
