@@ -1,5 +1,5 @@
 /** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
-import { useEffect, useState } from 'react';
+import { useEffect, useInsertionEffect, useState } from 'react';
 import { assertNever } from '../shared/util/assert.ts';
 import { language as activeLanguage } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
@@ -51,11 +51,12 @@ function reload(): void {
 function Layout() {
   const { language, theme } = useChat((state) => state.app.settings);
   const title = useChat(titleOf);
-  useEffect(() => {
+  // Both attributes restyle the whole page, so they are set before anything is measured.
+  useInsertionEffect(() => {
     document.documentElement.dataset['theme'] = theme;
   }, [theme]);
   // A change of language re-renders the whole window.
-  useEffect(() => {
+  useInsertionEffect(() => {
     document.documentElement.lang = activeLanguage;
   }, [language]);
   useEffect(() => {

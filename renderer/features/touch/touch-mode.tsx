@@ -2,7 +2,7 @@
  * Switches touch mode on in a browser whose primary pointer is a finger. The desktop app never enters it, whatever its
  * width or screen. Style sheets see the mode as `:root[data-touch]`.
  */
-import { type ReactNode, useEffect, useLayoutEffect } from 'react';
+import { type ReactNode, useEffect, useInsertionEffect } from 'react';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import { isFormField } from '../../hooks/input-method.ts';
@@ -19,7 +19,8 @@ const LOW_HEIGHT = 240;
 export function TouchMode({ children }: { readonly children: ReactNode }) {
   const isCoarse = useMediaQuery('(pointer: coarse)');
   const isTouch = useCapabilities().host === 'browser' && isCoarse;
-  useLayoutEffect(() => {
+  // Runs before the children measure themselves, which would otherwise lay the page out twice.
+  useInsertionEffect(() => {
     document.documentElement.toggleAttribute('data-touch', isTouch);
   }, [isTouch]);
   useEffect(() => {
