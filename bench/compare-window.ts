@@ -86,11 +86,21 @@ async function scroll(side: Side, when: string): Promise<Figures> {
   return withApp(side, async (app) => {
     const before = processorMsOfAll(app.pid);
     const gaps = await scrollUp(app, FLING_PIXELS);
+    const usedMs = processorMsOfAll(app.pid) - before;
+    const passed = lastOf(messages) - (await app.conversation.evaluate(firstSeqInView));
     return {
       [`${when}: late frames, %`]: lateShareOf(gaps),
-      [`${when}: processor ms for each frame`]: (processorMsOfAll(app.pid) - before) / gaps.length,
+      [`${when}: processor ms for each frame`]: usedMs / gaps.length,
+      [`${when}: for each entry passed`]: usedMs / passed,
     };
   });
+}
+
+/** Runs in the renderer. */
+function firstSeqInView(list: HTMLElement): number {
+  const { top } = list.getBoundingClientRect();
+  const rows = [...list.querySelectorAll<HTMLElement>('[data-seq]')];
+  return Number(rows.find((row) => row.getBoundingClientRect().bottom > top)?.dataset['seq']);
 }
 
 try {

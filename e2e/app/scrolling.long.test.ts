@@ -72,6 +72,15 @@ async function growAbove(): Promise<number> {
   return list.scrollTop - scrollTop;
 }
 
+/** Makes the list wide and low, and then restores it, as turning the phone twice would. */
+async function turn(): Promise<void> {
+  const list = document.querySelector('.list') as HTMLElement;
+  for (const style of ['width: 800px; height: 150px', '']) {
+    list.style.cssText = style;
+    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+  }
+}
+
 function moveThumb(fraction: number): void {
   const list = document.querySelector('.list') as HTMLElement;
   list.scrollTop = fraction * list.scrollHeight;
@@ -81,6 +90,18 @@ function press(key: string): void {
   document
     .querySelector('.list')
     ?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+}
+
+async function reopenChat(): Promise<void> {
+  const { selected } = await window.lockstep.getApp({});
+  await window.lockstep.selectGroup({ group: null });
+  while (document.querySelector('.list') !== null) await new Promise(requestAnimationFrame);
+  await window.lockstep.selectGroup({ group: selected });
+}
+
+function leave(): void {
+  document.hasFocus = () => false;
+  dispatchEvent(new Event('blur'));
 }
 
 /** Leaves the page and returns so much later by its clock. Messages from before then count as missed. */
@@ -122,6 +143,9 @@ describe.each([
     await ada.messages.sendText({ text: 'See #333' });
     await expect.poll(texts).toContain('See #333');
 
+    await run(turn);
+    await expect.poll(texts).toContain('See #333');
+
     await run(() => document.querySelector<HTMLElement>('.number-link')?.click());
     await expect.poll(seqs).toContain(333);
     for (const step of [-240, 240]) {
@@ -148,5 +172,13 @@ describe.each([
     await say('missed');
     await expect.poll(() => run(() => document.body.textContent)).toContain('missed 25');
     await expect.poll(async () => (await texts()).slice(0, 2)).toContain('missed 1');
+
+    await run(press, 'End');
+    await expect.poll(texts).toContain('missed 25');
+    await run(leave);
+    await say('unread');
+    await expect.poll(() => run(() => document.body.textContent)).toContain('unread 25');
+    await run(reopenChat);
+    await expect.poll(async () => (await texts()).slice(0, 2)).toContain('unread 1');
   });
 });
