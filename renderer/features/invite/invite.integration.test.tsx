@@ -148,7 +148,7 @@ test('dismissing the notice mutes the invitation', async () => {
 test('an inviter is offered to add a phone until she has one, and comes back to the invitation', async () => {
   const fake = await inviteElsewhere({ link: onSite });
   const own = (...kinds) => {
-    const list = kinds.map((kind) => ({ id: kind, kind, name: kind, isSelf: true }));
+    const list = kinds.map((kind) => ({ id: kind, kind, name: kind, isSelf: true, groups: [] }));
     const initiator =
       kinds.length > 1 ? null : { kind: 'waiting', medium: 'site', link: onSite, until: 0 };
     const devices = {
@@ -158,6 +158,7 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
       withheld: [],
       initiator,
       responder: null,
+      retiringFrom: null,
     };
     act(() => fake.emit('app-changed', appView({ devices })));
   };
