@@ -48,4 +48,6 @@ test('a phone scans the code, writes, reloads, raises a hand, and outlasts a res
   await joinWifi(again, WIFI);
   await expect.poll(() => again.messages('final')).toContain('Are you back?');
   await gone.waitFor({ state: 'hidden' });
+  await again.page.getByRole('button', { name: 'Ben', exact: true }).last().click();
+  await again.page.getByRole('button', { name: t.direct.write('Ben') }).waitFor();
 });

@@ -36,6 +36,7 @@ export class UserServices implements GroupListener, DraftListener {
   readonly recovery: LazyHandlers<typeof RECOVERY_REQUESTS>;
   readonly #logger: UserServicesDeps['logger'];
   readonly #manager: UserServicesDeps['manager'];
+  readonly #pages: UserServicesDeps['pages'];
   readonly #direct: LazyDirectService;
   readonly #recovery: LazyService<RecoveryService>;
   readonly #afterFirstScreen = lazy(() => sleep(SERVICE_LOAD_DELAY_MS));
@@ -51,6 +52,7 @@ export class UserServices implements GroupListener, DraftListener {
     });
     this.#logger = logger;
     this.#manager = manager;
+    this.#pages = pages;
     this.#direct = new LazyDirectService({
       ...deps,
       devices,
@@ -66,13 +68,16 @@ export class UserServices implements GroupListener, DraftListener {
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
   }
 
-  view(): Pick<AppView, 'devices' | 'direct' | 'recovery'> {
+  view(): Pick<AppView, 'devices' | 'direct' | 'recovery' | 'servedGroups'> {
     const direct = this.#direct.view();
     const recovery = this.#recovery.loaded?.view;
+    const refs = this.#manager.list().map(({ ref }) => ref);
+    const servedGroups = refs.filter((ref) => this.#pages?.isServing(ref) === true);
     return {
       devices: this.devices.view(),
       ...(direct && { direct }),
       ...(recovery && { recovery }),
+      ...(servedGroups.length > 0 && { servedGroups }),
     };
   }
 

@@ -228,6 +228,8 @@ export interface AppView {
   readonly devices?: DevicesView;
   /** Absent if there is no direct chat, no unanswered invitation and no blocked person. */
   readonly direct?: DirectView;
+  /** The groups whose page this computer serves to phones. Absent if there is none. */
+  readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */
   readonly shownInvitation?: string;
   /** Absent until a group is open. */

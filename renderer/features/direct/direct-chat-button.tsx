@@ -26,10 +26,12 @@ export function DirectChatButton(props: {
       ({ group, person }) => group === app.selected && person === who,
     ),
   );
-  // The renderer cannot tell whether this computer serves a browser member's page. Assume so; the `openDirectChat` request checks it.
-  const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
+  const servesPage = useChat(({ app }) =>
+    (app.servedGroups ?? []).some((ref) => ref === app.selected),
+  );
+  const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage });
   if (status.direct !== undefined || obstacle === 'gone' || obstacle === 'server') return null;
-  // This browser cannot start a direct chat. A chat that the other person has started is in the group list.
+  // This device cannot start a direct chat. A chat that the other person has started is in the group list.
   if (obstacle !== null && obstacle !== 'too-old' && !isBlocked)
     return <p className="write-to-unavailable">{t.direct.unavailable[obstacle]}</p>;
   const isTooOld = obstacle === 'too-old' && !isBlocked;

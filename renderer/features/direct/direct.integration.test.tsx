@@ -2,7 +2,7 @@
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { OWN_FEATURES } from '../../../shared/features.ts';
+import { LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -59,6 +59,16 @@ test('the button on a card writes to that member, or says that their app is too 
     await screen.findByRole('button', { name: t.direct.write(chiara.name), description }),
   );
   expect(asked('openDirectChat')).toMatchObject([{ who: keyOf(2) }]);
+});
+
+test.each([true, false])('a served page can be written to only by its host: %s', async (isHost) => {
+  const page = { ...ben, learner: true, features: OWN_FEATURES | (1 << LIMITATION.noRelays) };
+  show(
+    { members: [ann, page] },
+    appView({ servedGroups: [isHost ? appView().selected : 'other'] }),
+  );
+  await userEvent.click(await button(ben.name));
+  await screen.findByText(isHost ? t.direct.write(ben.name) : t.direct.unavailable['no-relays']);
 });
 
 const CHAT = {
