@@ -21,7 +21,7 @@ const ROWS_ABOVE = 3;
 const BATCH = 8;
 
 /** How far the window reaches beyond each edge of the viewport, in viewport heights. */
-export const MARGINS = { none: 0, least: 0.25, scrolling: 1.5, idle: 3 } as const;
+export const MARGINS = { none: 0, least: 0.25, scrolling: 1, idle: 3 } as const;
 
 /** Limits a margin whose rows are low or hidden. */
 const MARGIN_ROWS_MAX = 60;
@@ -75,26 +75,28 @@ function rowsIn(height: number): number {
 }
 
 /**
- * Adds a batch on each side where the window is short of `margin`, and drops the rows beyond the idle margin. Returns the same range
- * if nothing is to be added and little to be dropped.
+ * Adds a batch on each side where the window is short of `margin`, and drops the rows beyond the idle margin. A batch costs more with
+ * each mounted row, so a scroll keeps only its own margin behind. Returns the same range if nothing is to be added and little to be dropped.
  */
 export function nextWindow(geometry: ListGeometry, margin: number): RowRange {
   const { boxes, height, range, top, total } = geometry;
   const above = boxes.map((box) => top - box.top);
   const below = boxes.map((box) => box.bottom - top - height).toReversed();
-  const from = Math.max(1, range.from - growthOf(above, height, margin));
-  const to = Math.min(total, range.to + growthOf(below, height, margin));
+  const isTravelling = margin === MARGINS.scrolling && showsSpacer(geometry, margin);
+  const [least, most] = [margin * height, (isTravelling ? margin : MARGINS.idle) * height];
+  const from = Math.max(1, range.from - growthOf(above, least, most));
+  const to = Math.min(total, range.to + growthOf(below, least, most));
   const grows = from < range.from || to > range.to;
   return grows || boxes.length - (to - from + 1) > 2 * BATCH ? { from, to } : range;
 }
 
 /** Rows to add on one side; negative to drop. `reaches` is how far each row extends beyond the viewport there, outermost first. */
-function growthOf(reaches: readonly number[], height: number, margin: number): number {
+function growthOf(reaches: readonly number[], least: number, most: number): number {
   const [outermost = 0] = reaches;
   if (outermost < 0) return Math.max(BATCH, rowsIn(-outermost));
   const outside = reaches.filter((reach) => reach >= 0).length;
-  if (outermost < margin * height && outside < MARGIN_ROWS_MAX) return BATCH;
-  const distant = reaches.filter((reach) => reach >= MARGINS.idle * height).length;
+  if (outermost < least && outside < MARGIN_ROWS_MAX) return BATCH;
+  const distant = reaches.filter((reach) => reach >= most).length;
   return Math.min(0, BATCH - Math.max(distant, outside - MARGIN_ROWS_MAX));
 }
 
