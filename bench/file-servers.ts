@@ -80,8 +80,9 @@ async function bareSeconds(body: Buffer<ArrayBuffer>): Promise<number> {
   const { url } = servers[0];
   const x = await hashOfPart(body);
   const tags = Object.entries({ t: 'upload', x, expiration: String(2 ** 32) });
+  const nowS = Math.floor(Date.now() / 1_000);
   const event = JSON.stringify(
-    signEvent({ kind: 24_242, created_at: 1, tags, content: 'bare' }, randomSigner()),
+    signEvent({ kind: 24_242, created_at: nowS, tags, content: 'bare' }, randomSigner()),
   );
   const Authorization = `Nostr ${btoa(event.padEnd(Math.ceil(event.length / 3) * 3))}`;
   const begun = performance.now();
