@@ -12,6 +12,7 @@ import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { envelopeCapacity, Sealer } from '../sealing/envelope.ts';
+import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../sealing/mail-identity.ts';
@@ -230,13 +231,14 @@ test('a flood of requests with one invite does not displace a request with anoth
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(ben));
 });
 
-test('a removed member opens nothing that is posted afterwards, and its letters are ignored', async () => {
+test('a removed member opens nothing after its notice, and its letters are ignored', async () => {
   const { author, invite, peer, posted, write } = await adaAndEve();
   const ben = mailIdentityOf(createIdentity());
   const benKey = (await invite()).request(ben.identity, ben.box);
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(benKey));
   await peer.mailbox.flush();
   await finalAt(peer, peer.membership.removeMember({ who: author.key }));
+  await until(() => expect(posted.at(-1)?.sentAt).toBe(EXCLUSION_NOTICE_TIME));
   const [opened, late] = [posted.length, say(author, 'still here')];
   write({ messages: [late] });
   const message = await finalAt(peer, peer.messages.sendText({ text: 'without Eve' }));
