@@ -231,15 +231,16 @@ test('a flood of requests with one invite does not displace a request with anoth
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(ben));
 });
 
-test('a removed member opens nothing after its notice, and its letters are ignored', async () => {
+test('a removed member opens nothing more but its notice, and its letters are ignored', async () => {
   const { author, invite, peer, posted, write } = await adaAndEve();
   const ben = mailIdentityOf(createIdentity());
   const benKey = (await invite()).request(ben.identity, ben.box);
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(benKey));
   await peer.mailbox.flush();
   await finalAt(peer, peer.membership.removeMember({ who: author.key }));
+  const opened = posted.filter(({ sentAt }) => sentAt !== EXCLUSION_NOTICE_TIME).length;
   await until(() => expect(posted.at(-1)?.sentAt).toBe(EXCLUSION_NOTICE_TIME));
-  const [opened, late] = [posted.length, say(author, 'still here')];
+  const late = say(author, 'still here');
   write({ messages: [late] });
   const message = await finalAt(peer, peer.messages.sendText({ text: 'without Eve' }));
   await until(async () => {
@@ -250,7 +251,7 @@ test('a removed member opens nothing after its notice, and its letters are ignor
       deliveredTo: [],
     });
   });
-  expect([posted.length, await peer.history.find(late.id)]).toEqual([opened, null]);
+  expect([posted.length, await peer.history.find(late.id)]).toEqual([opened + 1, null]);
 });
 
 test('a join request brings only genuine texts of the peer that it admits', async () => {
