@@ -1,7 +1,8 @@
-/** The part of make-fixtures.ts that runs under Vitest: the folders of apps, a recovery file, an archive, and browsers' storage. */
+/** The part of make-fixtures.ts that runs under Vitest: the folders of apps, a recovery file, a backup, an archive, and browsers' storage. */
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { writeBackupFile } from '../../main/backup/write-backup.ts';
 import { linkedApp, TestApp } from '../../main/groups/devices/testing/apps.ts';
 import {
   answer,
@@ -10,7 +11,9 @@ import {
   untilChatting,
   writeTo,
 } from '../../main/groups/direct/testing/chats.ts';
+import { createRecoveryWords } from '../../main/groups/recovery/recovery-file.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
+import { sendFile } from '../../main/peer/mailbox/scenarios/testing/blobs.ts';
 import { temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { archiveLines } from '../../shared/archive/archive.ts';
@@ -61,6 +64,31 @@ test('the apps of Ada, her tablet and Ben, and her recovery file', async () => {
     cpSync(app.root, join(folder, name), { recursive: true });
   }
   pack(folder, new URL(`testdata/${release}-apps.tar.gz`, import.meta.url));
+});
+
+test('the backup file of Ada’s app, and the app of Ben, who has written since', async () => {
+  const folder = temporaryFolder();
+  const [ada, ben] = [await TestApp.open('Ada'), await TestApp.open('Ben')];
+  await meet('Choir', ben, ada);
+  await ben.say('Choir', 'We sing on Friday.');
+  await ada.startGroup('Diary');
+  await ada.say('Diary', 'Learn the alto part.');
+  const diary = must(ada.group('Diary').peerHandle, 'a peer').newestInstance;
+  const message = await sendFile(diary, Buffer.from('North along the shore.\n'));
+  ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark' });
+  ada.session.drafts.saveDraft({ group: ada.group('Choir').ref, text: 'Shall I bring' });
+  await until(() => expect(ada.texts('Choir')).toEqual(['We sing on Friday.']));
+  await ada.untilSettled('Choir', 'Diary');
+  await ada.quit();
+
+  const words = createRecoveryWords().join(' ');
+  valueOf(await writeBackupFile({ root: ada.root, file: join(folder, 'backup'), words }));
+  writeFileSync(join(folder, 'words.txt'), words);
+  writeFileSync(join(folder, 'message.txt'), message);
+  await ben.say('Choir', 'At seven.');
+  await ben.quit();
+  cpSync(ben.root, join(folder, 'ben'), { recursive: true });
+  pack(folder, new URL(`testdata/${release}-backup.tar.gz`, import.meta.url));
 });
 
 test('the archive of a WhatsApp chat', async () => {

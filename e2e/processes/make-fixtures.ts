@@ -1,6 +1,6 @@
 /**
  * Freezes the checked-out commit as a release: `node e2e/processes/make-fixtures.ts RELEASE`, once (testdata/README.md). This
- * file packs the headless peer and the data folders that it writes; make-app-fixtures.ts and make-phone-fixtures.ts do the rest.
+ * file packs the headless peer and the data folders that it writes; the files named make-*-fixtures.ts do the rest.
  * A further argument runs only those of their tests whose name contains it.
  */
 import { execFileSync } from 'node:child_process';
@@ -139,7 +139,7 @@ const vitest = await startVitest('test', [], {
   watch: false,
   testTimeout: 180_000,
   expect: { poll: WINDOW_POLL },
-  include: ['e2e/processes/make-app-fixtures.ts', 'e2e/processes/make-phone-fixtures.ts'],
+  include: ['e2e/processes/make-*-fixtures.ts'],
   testNamePattern: only ?? '',
 });
 await vitest.close();

@@ -1,4 +1,4 @@
-/** The part of make-fixtures.ts that freezes learners who use only the mailbox. It runs under Vitest. */
+/** The part of make-fixtures.ts that freezes the learners of mailbox groups. It runs under Vitest. */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -16,6 +16,8 @@ import {
 } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { finalAt, linkOf, temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
+import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import { SEAT_NOTICE } from '../../shared/record/record-types.ts';
 import { must } from '../../shared/util/assert.ts';
 import { MAIL_ONLY } from './fixtures/frozen-mailbox.ts';
 
@@ -58,6 +60,53 @@ test('the blobs of a history and a file, and a newcomer who has loaded neither',
   for (const [hash, part] of blobs) writeFileSync(join(folder, 'server', hash), part);
   writeFileSync(join(folder, 'message.txt'), message);
   freeze('blobs', [ben], folder);
+});
+
+test('the records of a moved event, a seat notice, a replacement and a handover', async () => {
+  const world = await World.create();
+  const ada = await world.person(APP_FOUNDER_ID, 'Ada').startAndRead();
+  const enter = async (guest: Person) => {
+    const peer = await guest.startAndRead({ inviteLink: await linkOf(ada), ...PHONE });
+    await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+    await finalAt(peer, peer.messages.sendText({ text: 'Hello' }));
+    return peer;
+  };
+  const successor = world.person(3, 'Ben');
+  const ben = await enter(successor);
+  const [lost, cleo] = [await enter(world.person(2, 'Cleo')), await enter(world.person(1, 'Cleo'))];
+  const replacement = { who: lost.status().key, replacedBy: cleo.status().key };
+  await quit(lost);
+  await finalAt(ben, ada.membership.removeMember(replacement));
+
+  const schedule = { isAllDay: true, start: Date.UTC(2127, 2, 27), end: null, place: 'Pier' };
+  const options = [{ label: 'Going', seats: 1 }];
+  const sent = ben.messages.sendList({
+    text: 'Regatta',
+    style: 'list',
+    isSingle: true,
+    options,
+    schedule,
+  });
+  await finalAt(cleo, sent);
+  const message = valueOf(await sent);
+  for (const peer of [ben, cleo])
+    await finalAt(ada, peer.lists.pick({ message, option: 1, isOn: true }));
+  await finalAt(ada, ben.lists.pick({ message, option: 1, isOn: false }));
+  const entries = () => ben.history.entries(1, 1_000);
+  await until(async () =>
+    expect((await entries()).map(({ body }) => body[0])).toContain(SEAT_NOTICE),
+  );
+  await finalAt(ben, ada.lists.moveEvent({ message, schedule: { ...schedule, place: 'Island' } }));
+
+  await finalAt(ben, ada.membership.setAdmin({ who: ben.status().key, isAdmin: true }));
+  await quit(cleo);
+  await ada.stop('depart');
+  await until(() => expect(successor.events).toContainEqual({ kind: 'takeover-due' }));
+  const hashes = (await entries()).map(({ hash }) => Buffer.from(hash).toString('hex'));
+  await quit(ben);
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'told.json'), JSON.stringify({ hashes, message, replacement }));
+  freeze('records', [successor], folder);
 });
 
 // In this release a peer without an address that forks signs no checkpoints, so its followers get no numbers by mail.
