@@ -1,7 +1,9 @@
 /**
  * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order, continuing
- * after a failed tier. Finally prints each failure, each flaky test, each tier's duration, and the total `N passed, N failed`.
+ * after a failed tier. Finally prints the slowest files, each flaky test, each failure, each tier's duration, and the total
+ * `N passed, N failed`.
  */
+import { describeSlowest } from './lib/file-times.mjs';
 import { targets } from './lib/freshness.mjs';
 import { readOptions } from './lib/options.mjs';
 import { describeFailure } from './lib/report.mjs';
@@ -26,6 +28,8 @@ runScript(async () => {
   const failures = [];
   /** @type {string[]} */
   const flaky = [];
+  /** @type {import('./lib/file-times.mjs').FileTime[]} */
+  const times = [];
   const total = { passed: 0, skipped: 0 };
   for (const name of tiersOf[suite]) {
     console.log(`\n━━ ${name} ━━`);
@@ -33,6 +37,7 @@ runScript(async () => {
     const outcome = await tiers[name](suite, []);
     total.passed += outcome.passed;
     total.skipped += outcome.skipped;
+    times.push(...outcome.times);
     failures.push(...outcome.failures.map((failure) => `${name}: ${describeFailure(failure)}`));
     flaky.push(...outcome.flaky.map((failure) => `${name}: ${describeFailure(failure)}`));
     const result = outcome.code === 0 ? 'ok' : outcome.code === 124 ? 'TOOK TOO LONG' : 'FAILED';
@@ -42,6 +47,7 @@ runScript(async () => {
     );
     console.log(`━━ ${name}: ${result} ━━`);
   }
+  console.log(`\n${describeSlowest(times)}`);
   if (flaky.length > 0)
     console.log(`\nFlaky (failed, then passed alone):\n\n${flaky.join('\n\n')}`);
   if (failures.length > 0) console.log(`\nFailed:\n\n${failures.join('\n\n')}`);

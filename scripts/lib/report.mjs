@@ -7,7 +7,8 @@
  * @property {string} message
  */
 /** @typedef {{ passed: number, skipped: number, failures: readonly Failure[] }} Report */
-/** @typedef {Report & { flaky: readonly Failure[], code: number }} Outcome `flaky` failed once, and then passed. */
+/** @typedef {import('./file-times.mjs').FileTime} FileTime */
+/** @typedef {Report & { flaky: readonly Failure[], times: readonly FileTime[], code: number }} Outcome `flaky` failed once, and then passed. */
 
 const shownLines = 12;
 

@@ -59,6 +59,7 @@ function sumOf(a, b) {
     skipped: a.skipped + b.skipped,
     failures: [...a.failures, ...b.failures],
     flaky: [...a.flaky, ...b.flaky],
+    times: [...a.times, ...b.times],
     code: a.code === 0 ? b.code : a.code,
   };
 }
@@ -69,7 +70,7 @@ function sumOf(a, b) {
  */
 function outcomeOfPrograms(passed, failed, code) {
   const failures = failed.map((name) => ({ file: null, name, message: '' }));
-  return { passed, skipped: 0, failures, flaky: [], code };
+  return { passed, skipped: 0, failures, flaky: [], times: [], code };
 }
 
 /** @param {'sim' | 'fuzz'} name @param {readonly string[]} args @returns {Promise<Outcome>} */
@@ -92,33 +93,42 @@ async function runVitest(suite, args) {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-tests-'));
   try {
     const report = join(folder, 'report.json');
+    const times = join(folder, 'times.json');
     const vitest = join(nodeModules, 'vitest', 'vitest.mjs');
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+    const reporters = [
+      '--reporter=default',
+      '--reporter=json',
+      `--outputFile.json=${report}`,
+      `--reporter=${join(root, 'scripts', 'lib', 'file-times.mjs')}`,
+    ];
     const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...args], {
       // Hundreds of peers and workers load the same files, so share a compile cache.
       env: {
         ...pathWithProjectTools(),
         NODE_COMPILE_CACHE: join(folder, 'compiled'),
         LOCKSTEP_SUITE: suite,
+        LOCKSTEP_FILE_TIMES: times,
       },
       limitMs: 40 * minuteMs,
     });
-    return await readOutcome(report, code);
+    return await readOutcome(report, times, code);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
 }
 
-/** @param {string} file @param {number} code @returns {Promise<Outcome>} */
-async function readOutcome(file, code) {
+/** @param {string} file @param {string} timesFile @param {number} code @returns {Promise<Outcome>} */
+async function readOutcome(file, timesFile, code) {
   let text;
+  let times;
   try {
     text = await readFile(file, 'utf8');
+    times = JSON.parse(await readFile(timesFile, 'utf8'));
   } catch {
     const why = 'Vitest ended before it wrote its report; the output above says why.';
     return outcomeOfPrograms(0, [why], code === 0 ? 1 : code);
   }
-  const outcome = { ...readReport(text), flaky: [], code };
+  const outcome = { ...readReport(text), flaky: [], times, code };
   if (code === 0 || outcome.failures.length > 0) return outcome;
   return sumOf(
     outcome,
