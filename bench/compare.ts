@@ -3,13 +3,16 @@
  * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
  * table shows the medians, and the median of the per-pair ratios.
  *
+ * `--with` also takes the name of a frozen release.
  * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, amend, load, catch-up or failover.
  */
-import './set-up.ts';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
+import { released, RELEASES } from '../e2e/processes/releases.ts';
 import { loopbackBytes } from '../e2e/usage.ts';
+import { buildIfStale } from '../scripts/build.mjs';
+import { setUp } from '../scripts/set-up.mjs';
 import { failOnce } from './failover.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { countFinals, drain, latencyAlone, throughput } from './measure.ts';
@@ -20,11 +23,15 @@ const { messages, pairs, selected, ...values } = readBenchOptions({
   texts: ['with'],
   parts: ['start', 'join', 'latency', 'amend', 'load', 'catch-up', 'failover'],
 });
-const other = resolve(values.with ?? '');
+const release = RELEASES.find((name) => name === values.with);
+const other = release === undefined ? resolve(values.with ?? '') : released(release).program;
 if (!existsSync(other) || values.with === undefined) {
-  console.error('--with takes the dist/main/cli.js of another build.');
+  console.error('--with takes the dist/main/cli.js of another build, or a release.');
   process.exit(2);
 }
+
+// Headless peers load the prebuilt SQLite, so they need no optimised build of it.
+await setUp({ meanwhile: buildIfStale });
 
 /** Members of each group, the leader first. Joining peers have lower ids, so that they trigger no election. */
 const MEMBERS = [103, 102, 101] as const;
@@ -165,11 +172,11 @@ async function start({ build, cluster }: Side): Promise<Figures> {
 }
 
 /** The first failover of a fresh group, whose election code has not been compiled yet. */
-async function firstFailover({ build }: Side): Promise<Figures> {
+async function firstFailover({ build }: Side, kind: 'killed' | 'paused'): Promise<Figures> {
   const { cluster } = await openSide(build);
   try {
     return {
-      'leader killed → next final message, ms': await failOnce(cluster, { kind: 'killed' }),
+      [`leader ${kind} → next final message, ms`]: await failOnce(cluster, { kind }),
     };
   } finally {
     await cluster.close();
@@ -184,7 +191,10 @@ try {
     await inTurns(sides, pairs, start);
   }
   if (selected('join')) await inTurns(sides, pairs, join);
-  if (selected('failover')) await inTurns(sides, pairs, firstFailover);
+  if (selected('failover')) {
+    for (const kind of ['killed', 'paused'] as const)
+      await inTurns(sides, pairs, (side) => firstFailover(side, kind));
+  }
   if (selected('amend')) await inTurns(sides, pairs, amend);
   if (selected('latency')) {
     for (const { cluster } of sides) await latencyAlone(cluster.peer(101), WARM_UP);

@@ -3,26 +3,32 @@
  * interface. Prints a table and writes the same as JSON to bench/results.json.
  * Options: --runs N (throughput runs, the median counts), --messages N, --failovers N, --megabytes N (of a file), --only NAME.
  * With --beside etcd,nats it compares Lockstep with these programs instead, and writes that table to bench/beside.md.
+ * With --room NAME it measures larger groups on a shared, slow network instead (room/series.ts).
  */
-import './set-up.ts';
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
 import { loopback, type TestNetwork } from '../e2e/processes/test-network.ts';
 import { oneOf } from '../scripts/lib/options.mjs';
+import { buildIfStale } from '../scripts/build.mjs';
+import { setUp } from '../scripts/set-up.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
 import { compareWithStream, latencyDuringDownload } from './files.ts';
 import { drain, latencyAlone, latencyAt, percentilesOf, throughput } from './measure.ts';
 import { readBenchOptions } from './options.ts';
+import { measureRooms, ROOM_OPTIONS } from './room/series.ts';
 
 const { failovers, megabytes, messages, runs, selected, ...values } = readBenchOptions({
   counts: { runs: 3, messages: 100_000, failovers: 30, megabytes: 1_000 },
-  texts: ['beside'],
+  texts: ['beside', ...ROOM_OPTIONS],
   parts: ['load', 'latency', 'failover', 'catch-up', 'files'],
 });
 const beside = values.beside?.split(',').map((name) => oneOf('beside', name, OTHER_NAMES));
+
+// Headless peers load the prebuilt SQLite, so they need no optimised build of it.
+await setUp({ meanwhile: buildIfStale });
 
 /**
  * Warm-up messages before steady-state latency is measured. Until then the JIT compilers of four processes compete for
@@ -180,6 +186,10 @@ async function measureLimitedBandwidth(): Promise<void> {
   }
 }
 
+if (ROOM_OPTIONS.some((name) => values[name] !== undefined)) {
+  await measureRooms(values);
+  process.exit();
+}
 if (beside !== undefined) {
   const table = await compareWith(beside, { messages, runs });
   writeFileSync(new URL('beside.md', import.meta.url), table);

@@ -1,4 +1,4 @@
-/** Imported by every benchmark: the build is current, and SQLite is optimised, as it is in a release. */
+/** Prepares a benchmark: the build is current, and SQLite is optimised, as it is in a release. */
 import { buildIfStale } from '../scripts/build.mjs';
 import { setUp } from '../scripts/set-up.mjs';
 

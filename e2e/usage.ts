@@ -33,6 +33,11 @@ export function loopbackBytes(): number {
   return Number(/^\s*lo:\s*(\d+)/m.exec(read(process.pid, 'net/dev'))?.[1]);
 }
 
+/** The same in packets. */
+export function loopbackPackets(): number {
+  return Number(/^\s*lo:\s*\d+\s+(\d+)/m.exec(read(process.pid, 'net/dev'))?.[1]);
+}
+
 /** Resident memory, MB. */
 export function residentMbOf(pid: number): number {
   return Number(/^VmRSS:\s+(\d+) kB/m.exec(read(pid, 'status'))?.[1]) / 1024;

@@ -34,7 +34,7 @@ export interface Ports {
 
 const START_MS = 60_000;
 
-/** Three server processes of another system, with a folder for their data. */
+/** The server processes of another system, with a folder for their data. */
 export class Servers {
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-beside-'));
   readonly #children: ChildProcess[] = [];
@@ -54,7 +54,7 @@ export class Servers {
   }
 
   start(program: string, args: readonly string[]): void {
-    const child = spawn(program, args, { stdio: 'ignore' });
+    const child = spawn(program, args, { cwd: this.folder, stdio: 'ignore' });
     this.#children.push(child);
     this.#exits.push(new Promise((resolve) => child.once('close', resolve)));
   }

@@ -6,18 +6,39 @@ import { type Send, Servers, type ReplicaTrio } from './contender.ts';
 
 const urlOf = (port: number): string => `http://127.0.0.1:${port}`;
 
-export async function startEtcd(program: string): Promise<ReplicaTrio> {
-  const ports = await Servers.ports();
-  const servers = new Servers();
-  const cluster = ports.map(({ peer }, at) => `e${at}=${urlOf(peer)}`).join();
-  for (const [at, { client, peer }] of ports.entries()) {
+export const STATUS_PATH = '/v3/maintenance/status';
+
+export interface EtcdStatus {
+  readonly header: { readonly member_id: string; readonly revision: string };
+  readonly leader?: string;
+  readonly raftTerm: string;
+}
+
+/** `peer` is the port for the other members. */
+export function spawnEtcd(
+  servers: Servers,
+  program: string,
+  members: readonly { readonly clientUrl: string; readonly peer: number }[],
+): void {
+  const cluster = members.map(({ peer }, at) => `e${at}=${urlOf(peer)}`).join();
+  for (const [at, { clientUrl, peer }] of members.entries()) {
     servers.start(program, [
       ...['--name', `e${at}`, '--data-dir', join(servers.folder, `e${at}`)],
-      ...['--listen-client-urls', urlOf(client), '--advertise-client-urls', urlOf(client)],
+      ...['--listen-client-urls', clientUrl, '--advertise-client-urls', clientUrl],
       ...['--listen-peer-urls', urlOf(peer), '--initial-advertise-peer-urls', urlOf(peer)],
       ...['--initial-cluster', cluster],
     ]);
   }
+}
+
+export async function startEtcd(program: string): Promise<ReplicaTrio> {
+  const ports = await Servers.ports();
+  const servers = new Servers();
+  spawnEtcd(
+    servers,
+    program,
+    ports.map(({ client, peer }) => ({ clientUrl: urlOf(client), peer })),
+  );
   const leader = await servers.until(async () => {
     const leads = await Promise.all(ports.map(({ client }) => isLeader(client)));
     if (!leads.includes(true)) throw new Error('etcd has no leader');
@@ -42,16 +63,16 @@ export async function startEtcd(program: string): Promise<ReplicaTrio> {
 }
 
 async function isLeader(port: number): Promise<boolean> {
-  const answer = await fetch(`${urlOf(port)}/v3/maintenance/status`, {
+  const answer = await fetch(`${urlOf(port)}${STATUS_PATH}`, {
     method: 'POST',
     body: '{}',
     signal: AbortSignal.timeout(2_000),
   });
-  const status = (await answer.json()) as { header: { member_id: string }; leader?: string };
+  const status = (await answer.json()) as EtcdStatus;
   return status.leader === status.header.member_id;
 }
 
-function putter(session: ClientHttp2Session, prefix: string): Send {
+export function putter(session: ClientHttp2Session, prefix: string): Send {
   let count = 0;
   return (text) =>
     new Promise((resolve, reject) => {
@@ -75,10 +96,14 @@ function putter(session: ClientHttp2Session, prefix: string): Send {
     });
 }
 
-/** A gRPC frame with the protobuf fields 1 and 2. Key and value are shorter than 128 bytes, so a length is one byte. */
+function varint(n: number): readonly number[] {
+  return n < 128 ? [n] : [128 + (n % 128), ...varint(Math.floor(n / 128))];
+}
+
+/** A gRPC frame with the protobuf fields 1 and 2. Key and value are ASCII. */
 function putRequest(key: string, value: string): Buffer {
   const field = (tag: number, text: string): Buffer =>
-    Buffer.concat([Buffer.of(tag, text.length), Buffer.from(text)]);
+    Buffer.concat([Buffer.of(tag, ...varint(text.length)), Buffer.from(text)]);
   const frame = Buffer.concat([Buffer.alloc(5), field(0x0a, key), field(0x12, value)]);
   frame.writeUInt32BE(frame.length - 5, 1);
   return frame;

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { waitAtMost } from '../../main/util/wait-at-most.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
+import { markdownTable } from './markdown-table.ts';
 import { percentilesOf, textOf, timeEach } from '../measure.ts';
 import type { Contender, Send, ReplicaTrio } from './contender.ts';
 import { startEtcd } from './etcd.ts';
@@ -60,24 +61,21 @@ export async function compareWith(
     }
   }
   const rows = [...(columns[0]?.turns[0]?.keys() ?? [])];
-  return [
+  return markdownTable(
     ['', ...columns.map(({ title }) => title)],
-    ['---', ...columns.map(() => '---')],
-    ...rows.map((row) => [row, ...columns.map(({ turns }) => cellOf(turns, row))]),
-  ]
-    .map((cells) => `| ${cells.join(' | ')} |\n`)
-    .join('');
+    rows.map((row) => [row, ...columns.map(({ turns }) => cellOf(turns, row))]),
+  );
 }
 
 /** Exits if the program is not installed. */
-function findInstalled(name: Other): Contender {
+export function findInstalled(name: Other): Contender & { readonly path: string } {
   const { debian, guarantees, program, start } = OTHERS[name];
   // Debian keeps servers in /usr/sbin, which only root has in its PATH.
   for (const path of [program, `/usr/sbin/${program}`]) {
     const asked = spawnSync(path, ['--version'], { encoding: 'utf8' });
     if (asked.status !== 0) continue;
     const version = /\d+\.\d+/.exec(asked.stdout)?.[0] ?? '';
-    return { title: `${program} ${version} (${guarantees})`, start: () => start(path) };
+    return { path, title: `${program} ${version} (${guarantees})`, start: () => start(path) };
   }
   say(`${program} is not installed. Debian has it in the package ${debian}.`);
   return process.exit(1);
