@@ -274,6 +274,8 @@ export interface ReplicaStatus {
   readonly stale?: true;
   /** Set if a connected voter with a higher id than the leader's will take over once its leadership delay ends. */
   readonly takeover?: Takeover;
+  /** Set while round trips to most connected peers take long enough for users to notice. */
+  readonly isNetworkSlow?: true;
 }
 
 /** An upcoming leader change that only waits for the leadership delay. */
