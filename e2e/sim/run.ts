@@ -15,6 +15,7 @@ import {
   describeOptions,
   drawOptions,
   withByzantinePeer,
+  withCapacity,
   withLearners,
   withMail,
 } from '../../shared/sim/options.ts';
@@ -25,6 +26,7 @@ import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { regressionSeeds } from './regression-seeds.ts';
 import { writeRecording } from './recording-page.ts';
+import { ROOM_FLAGS, ROOM_USAGE, runRooms } from './room.ts';
 import { runUntilKilled } from './mutants.ts';
 
 /** Schedules of a quick run: a few seconds. */
@@ -42,13 +44,15 @@ const USAGE = `npm run sim -- [options]
   --liars          one machine in each schedule has a hostile program
   --mail           with a mailbox that loses, repeats and forges, in groups that may rarely meet
   --learners       with learners that freeze and are erased
+  --slow           on a network with little capacity, until everything is healed
   --log=short|full prints the operations, or every event, of the first schedule
   --open           shows the first schedule in the playground, frame by frame
   --replay=FILE    runs a case stored by --store
   --store=FILE     stores the minimised case of the first failure
   --keep-going     goes on after a failure
   --variants       hunts cores that were broken on purpose; each must be caught
-`;
+
+${ROOM_USAGE}`;
 
 const core: CoreUnderTest = { ...realCore, mayStop: mayRefuseFatally };
 
@@ -62,7 +66,7 @@ interface Case {
 const { values: flags } = readOptions({
   options: {
     seed: { type: 'string' },
-    runs: { type: 'string', default: String(DEFAULT_RUNS) },
+    runs: { type: 'string' },
     quick: { type: 'boolean', default: false },
     minutes: { type: 'string' },
     steps: { type: 'string', default: '1000' },
@@ -70,6 +74,9 @@ const { values: flags } = readOptions({
     liars: { type: 'boolean', default: false },
     mail: { type: 'boolean', default: false },
     learners: { type: 'boolean', default: false },
+    slow: { type: 'boolean', default: false },
+    room: { type: 'boolean', default: false },
+    ...ROOM_FLAGS,
     log: { type: 'string' },
     open: { type: 'boolean', default: false },
     replay: { type: 'string' },
@@ -81,7 +88,8 @@ const { values: flags } = readOptions({
 });
 
 const seedAskedFor = flags.seed === undefined ? null : wholeNumber('seed', flags.seed, { min: 0 });
-const runs = flags.quick ? QUICK_RUNS : wholeNumber('runs', flags.runs);
+const defaultRuns = flags.room ? 1 : DEFAULT_RUNS;
+const runs = flags.quick ? QUICK_RUNS : wholeNumber('runs', flags.runs ?? String(defaultRuns));
 const minutes = flags.minutes === undefined ? null : positiveNumber('minutes', flags.minutes);
 const steps = wholeNumber('steps', flags.steps);
 const peers = flags.peers === undefined ? null : wholeNumber('peers', flags.peers);
@@ -95,8 +103,9 @@ function main(): number {
     console.log(USAGE);
     return 0;
   }
-  if (flags.liars && (flags.mail || flags.learners)) {
-    console.error('--liars can not be combined with --mail or --learners.');
+  if (flags.room) return runRooms(flags, firstSeed(), runs, printing());
+  if (flags.liars && (flags.mail || flags.learners || flags.slow)) {
+    console.error('--liars can not be combined with --mail, --learners or --slow.');
     return 2;
   }
   if (flags.replay !== undefined) return replay(flags.replay);
@@ -111,7 +120,8 @@ function firstSeed(): number {
 function optionsOf(seed: number): SimOptions {
   const drawn = drawOptions(seed, steps);
   const ids = Array.from({ length: peers ?? 0 }, (_, i) => i + 1);
-  const options = peers === null ? drawn : { ...drawn, ids };
+  const sized = peers === null ? drawn : { ...drawn, ids };
+  const options = flags.slow ? withCapacity(sized) : sized;
   if (flags.liars) return withByzantinePeer(options);
   const mailed = flags.mail ? withMail(options) : options;
   return flags.learners ? withLearners(mailed) : mailed;
@@ -119,7 +129,7 @@ function optionsOf(seed: number): SimOptions {
 
 function replayCommand(seed: number): string {
   const size = peers === null ? '' : ` --peers=${peers}`;
-  const modes = (['liars', 'mail', 'learners'] as const).filter((mode) => flags[mode]);
+  const modes = (['liars', 'mail', 'learners', 'slow'] as const).filter((mode) => flags[mode]);
   return `npm run sim -- --seed=${seed} --steps=${steps}${size}${modes.map((mode) => ` --${mode}`).join('')}`;
 }
 

@@ -170,6 +170,8 @@ export type RefusalReason =
 /** An item delivered to a host over a connection. */
 export type NetworkItem =
   | ProtocolFrame
+  /** Bytes that complete no frame. */
+  | { readonly kind: 'partial' }
   | { readonly kind: 'connected'; readonly peer: ConnectedPeer }
   | {
       readonly kind: 'disconnected';

@@ -107,7 +107,7 @@ export abstract class SimCluster {
     this.options = options;
     this.config = options.config;
     this.hooks = hooks;
-    const hashBytes = options.wire || options.liar !== null ? 32 : 8;
+    const hashBytes = options.wire || options.capacity || options.liar !== null ? 32 : 8;
     this.chainHash = cheapChainHash(hashBytes);
     this.groupHash = cheapGroupHash(hashBytes, options.seed);
     this.checkers = new Checkers(this.hosts, this);
@@ -594,6 +594,7 @@ export abstract class SimCluster {
       } else if (!isReplaced) {
         if (!hasReportedBytes) this.stepReplica(to, { kind: 'activity', from: from.id });
         hasReportedBytes = true;
+        if (item.kind === 'partial') continue;
         this.hear(to, messagesIn(item));
         if (to.replica === null) return;
         this.stepReplica(to, { kind: 'frame', from: from.id, frame: item });

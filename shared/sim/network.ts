@@ -7,6 +7,7 @@ import type { ProtocolFrame } from '../protocol/frames.ts';
 import type { ConnectedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';
 import { decodeProtocolFrame, encodeProtocolFrame } from '../protocol/wire/codec.ts';
+import { TrafficShaper } from './capacity.ts';
 import type { EventQueue } from './event-queue.ts';
 import {
   type Actor,
@@ -83,6 +84,8 @@ export class SimNetwork {
   readonly #pairsOf = new Map<Host, HostPair[]>();
   /** Frames are delayed, dropped or duplicated according to the options, until all faults are healed. */
   misbehaves = true;
+  /** Null on a network without a capacity. */
+  readonly shaper: TrafficShaper | null = null;
 
   constructor(
     queue: EventQueue<Actor>,
@@ -94,6 +97,15 @@ export class SimNetwork {
     this.#queue = queue;
     this.#options = options;
     this.#hooks = hooks;
+    if (options.capacity === undefined) return;
+    this.shaper = new TrafficShaper(queue, options.capacity, options.seed, {
+      now: hooks.now,
+      deliver: (direction, items, afterMs) => {
+        const delayMs = this.#delay(direction.from);
+        for (const item of items) this.#push(direction, item, afterMs + delayMs);
+      },
+      onIdleTimeout: ({ pair }) => this.breakConnection(pair),
+    });
   }
 
   /** Adds a host, paired with every other host except those with the same identity. */
@@ -132,10 +144,15 @@ export class SimNetwork {
       return;
     }
     const item = wire ? overTheWire(message) : message;
-    this.#push(direction, item, this.#delay(from));
+    this.#transmit(direction, item);
     if (this.misbehaves && duplicate > 0 && from.random.chance(duplicate)) {
-      this.#push(direction, item, this.#delay(from));
+      this.#transmit(direction, item);
     }
+  }
+
+  #transmit(direction: NetworkDirection, frame: ProtocolFrame): void {
+    if (this.shaper) this.shaper.send(direction, frame);
+    else this.#push(direction, frame, this.#delay(direction.from));
   }
 
   /** Drops everything in flight from this host, except the notifications that connections closed. */
@@ -266,6 +283,7 @@ export class SimNetwork {
   /** Unblocks every direction. With `reset` it also breaks all connections, so that they are redialled. */
   heal(reset: boolean): void {
     this.misbehaves = false;
+    if (this.shaper) this.shaper.isLimited = false;
     for (const pair of this.#pairs) {
       pair.refusedUntil = 0;
       this.unblock(pair.ab);
@@ -322,6 +340,7 @@ export class SimNetwork {
   }
 
   #clear(direction: NetworkDirection): void {
+    this.shaper?.close(direction);
     this.#truncate(direction, 0);
     this.#queue.cancel(direction.actor);
   }
@@ -338,6 +357,8 @@ export class SimNetwork {
   /** Ends one direction of a connection that is down. */
   #end(direction: NetworkDirection, ending: Ending): void {
     const { inFlight, to } = direction;
+    const unsent = this.shaper?.close(direction) ?? [];
+    if (ending.reason !== null) for (const item of unsent) this.#push(direction, item, 0);
     const lossy = ending.lossy && this.#behaviour.losesFrames;
     const survivors = lossy ? 0 : direction.from.random.below(inFlight.length + 1);
     // A peer that receives a refusal reason has received everything before it.
@@ -428,13 +449,14 @@ export class SimNetwork {
     for (const direction of both) if (direction.inFlight.length > 0) this.#clear(direction);
     for (const [i, direction] of both.entries()) {
       const peer = this.#hooks.hello(direction.from);
-      this.#push(direction, { kind: 'connected', peer }, afterMs[i] as number);
+      if (this.shaper) this.shaper.send(direction, { kind: 'connected', peer });
+      else this.#push(direction, { kind: 'connected', peer }, afterMs[i] as number);
     }
   }
 }
 
 function isFrame(item: NetworkItem): item is ProtocolFrame {
-  return item.kind !== 'connected' && item.kind !== 'disconnected';
+  return item.kind !== 'connected' && item.kind !== 'disconnected' && item.kind !== 'partial';
 }
 
 /** True if only an unreported close is queued, which a new connection makes unnecessary. */

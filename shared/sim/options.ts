@@ -84,6 +84,27 @@ export interface LearnerOptions {
   readonly erases: number;
 }
 
+/** Limits of one host. */
+interface HostCapacity {
+  /** Rates of its link, Mbit/s. */
+  readonly upMbits?: number;
+  readonly downMbits?: number;
+  /** Processing time for each frame and each byte that it sends or receives, milliseconds. */
+  readonly frameMs?: number;
+  readonly byteMs?: number;
+}
+
+/** The network's capacities; see capacity.ts. A missing rate is unlimited. */
+export interface CapacityOptions {
+  /** The rate that all hosts share, Mbit/s. */
+  readonly mediumMbits?: number;
+  /** Length of a saturated link's queue, milliseconds. */
+  readonly queueMs?: number;
+  /** The limits of every host, and the exceptions. */
+  readonly each?: HostCapacity;
+  readonly byId?: Readonly<Record<PeerId, HostCapacity>>;
+}
+
 export interface SimOptions {
   readonly seed: number;
   /** Ids of the peers that exist at the start, ascending. */
@@ -141,6 +162,7 @@ export interface SimOptions {
   readonly amnesia: boolean;
   /** Null if all peers are honest. */
   readonly liar: ByzantineOptions | null;
+  readonly capacity?: CapacityOptions;
   readonly mail?: MailOptions;
   readonly learners?: LearnerOptions;
   readonly weights: FaultWeights;
@@ -256,6 +278,19 @@ export function withMail(options: SimOptions): SimOptions {
   const disabledFaults = { join: 0, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 };
   const weights = { ...options.weights, ...disabledFaults };
   return { ...options, mail, weights, leaveDead: false, deadLink: false };
+}
+
+/** The same run on a slow network, until all faults are healed. */
+export function withCapacity(options: SimOptions): SimOptions {
+  const random = new Random(options.seed ^ 0xab1c_5ed5);
+  const mbits = random.pick([0.1, 0.3, 1]);
+  const capacity: CapacityOptions = {
+    ...(random.chance(0.5) ? { mediumMbits: mbits } : { each: { upMbits: mbits } }),
+    queueMs: random.pick([50, 400]),
+    byId: { [random.pick(options.ids)]: random.pick([{}, { downMbits: 0.05 }, { frameMs: 5 }]) },
+  };
+  // The smallest `batchBytes` must hold two entries, as the default does.
+  return { ...options, capacity, bodyBytes: random.pick([options.bodyBytes, 800]) };
 }
 
 /** The same run with learners. */
