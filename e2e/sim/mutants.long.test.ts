@@ -32,8 +32,8 @@ describe('every mutant', () => {
 
 test('every rule of the specification is broken by some mutant', () => {
   const specification = readFileSync(new URL('README.md', protocol), 'utf8');
-  const rules = [...specification.matchAll(/^\| ([SVEML]\d{1,2}) \|/gm)].map(([, tag]) => tag);
-  const broken = mutants.flatMap(({ breaks }) => breaks.match(/\b[SVEML]\d{1,2}\b/g) ?? []);
+  const rules = [...specification.matchAll(/^\| ([SVEMLT]\d{1,2}) \|/gm)].map(([, tag]) => tag);
+  const broken = mutants.flatMap(({ breaks }) => breaks.match(/\b[SVEMLT]\d{1,2}\b/g) ?? []);
   expect(rules.length).toBeGreaterThan(20);
   expect(rules.filter((tag) => !broken.includes(tag ?? ''))).toEqual([]);
 });

@@ -8,16 +8,13 @@ import type { PeerId } from './types.ts';
 
 /** Timing and sizes of one replica. Peers of one group may differ in timing. */
 export interface ProtocolConfig {
-  /**
-   * Heartbeat interval at the full rate, milliseconds. Even a large group uses it to and from the leader, and towards
-   * peers with a higher id than the leader's.
-   */
+  /** Heartbeat interval at the full rate, milliseconds. Even a large group uses it to and from the leader. */
   readonly heartbeatMs: number;
   /** Factor by which heartbeats slow down in an idle group, and between followers of a large group. */
   readonly quietFactor: number;
   /** A group is idle once only heartbeats have been exchanged for this long, milliseconds. */
   readonly quietAfterMs: number;
-  /** Number of voters from which followers send each other heartbeats at the slower rate. */
+  /** Number of peers from which heartbeats between followers and the steps of an election slow down with the size (T4, T5). */
   readonly largeGroup: number;
   /** Suspicion at this phi: 8 is about one false suspicion in 10^8 (Hayashibara et al. 2004). */
   readonly phiThreshold: number;
@@ -90,7 +87,7 @@ export interface ProtocolConfig {
   readonly tailEntriesForLaggards: number;
   /** Limit of that cache in payload bytes. */
   readonly tailBytes: number;
-  /** Pending messages up to this many bytes are submitted in full to a new leader; more are offered by id. */
+  /** After a change of leader, pending messages are sent in full up to this many bytes for all connections together; more are offered by id (T8). */
   readonly offerBytes: number;
 }
 
@@ -129,7 +126,7 @@ export const defaultConfig: ProtocolConfig = {
   tailEntries: 256,
   tailEntriesForLaggards: 2_048,
   tailBytes: 8 * 1024 * 1024,
-  offerBytes: 32 * 1024,
+  offerBytes: 64 * 1024,
 };
 
 /** Lower bound of the heartbeat interval, milliseconds. */
@@ -140,9 +137,14 @@ export function leadWaitMs(config: ProtocolConfig, founderId: PeerId | null): nu
   return config.leadAfterMs ?? (founderId === config.appFounderId ? config.newVoterMs : 0);
 }
 
-/** The longest heartbeat interval that another peer may announce; that peer may run with the default interval. */
-export function maxHeartbeatIntervalMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
-  return Math.max(heartbeatMs, defaultConfig.heartbeatMs) * quietFactor;
+/** The heartbeat interval of an idle group, milliseconds. */
+export function quietIntervalMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
+  return heartbeatMs * quietFactor;
+}
+
+/** The longest heartbeat interval that a peer may announce, milliseconds. */
+export function maxHeartbeatIntervalMs(config: ProtocolConfig): number {
+  return Math.max(quietIntervalMs(config), 8_000);
 }
 
 /** The default timing scaled to another heartbeat interval, as `--heartbeat-ms` asks. */

@@ -128,6 +128,11 @@ export function send(s: ReplicaState, to: PeerId, frame: ProtocolFrame): void {
   if (s.peers.get(to)?.isTransportOpen === true) (s.out as OutputBuffer).sends.push({ to, frame });
 }
 
+/** Sends ahead of all frames in the buffer. */
+export function sendFirst(s: ReplicaState, to: PeerId, frame: ProtocolFrame): void {
+  (s.out as OutputBuffer).sends.unshift({ to, frame });
+}
+
 /** Sends once everything queued so far is on disk. */
 export function sendAfterWrites(s: ReplicaState, to: PeerId, frame: ProtocolFrame): void {
   afterWrites(s, { kind: 'send', to, frame });
@@ -164,11 +169,18 @@ export function sendSubmit(s: ReplicaState, to: PeerId, message: Message): void 
   out.submit = { kind: 'submit', messages: [message] };
   out.submitBytes = bytes;
   send(s, to, out.submit);
+  const peer = s.peers.get(to);
+  if (peer !== undefined) peer.submittedAt = s.now;
+}
+
+/** The bytes of pending messages that one connection carries unasked after a change of leader (T8). */
+export function unaskedBytesMax({ config, peers }: ReplicaState): number {
+  return config.offerBytes / Math.max(2, peers.size);
 }
 
 /**
  * Broadcasts a message's position in this peer's provisional run. Returns false and sends nothing if the burst would
- * exceed the send window.
+ * exceed the send window, or is a long backlog of a run that no peer follows yet.
  */
 export function broadcastPosition(
   s: ReplicaState,
@@ -179,6 +191,7 @@ export function broadcastPosition(
   const out = s.out as OutputBuffer;
   out.tentativeBytes += message.body.length;
   if (out.tentativeBytes > s.config.windowBytes) return false;
+  if (out.tentativeBytes > unaskedBytesMax(s) && !isFollowed(s, run)) return false;
   const { tentative } = out;
   const continuesLastFrame =
     tentative?.run === run && tentative.from + tentative.messages.length === provisionalSeq;
@@ -192,6 +205,10 @@ export function broadcastPosition(
   out.tentative = { kind: 'tentative', run, from: provisionalSeq, messages: [message] };
   broadcast(s, out.tentative);
   return true;
+}
+
+function isFollowed({ peers }: ReplicaState, run: ProvisionalRun): boolean {
+  return [...peers.values()].some(({ offeredRun }) => offeredRun === run);
 }
 
 /** Queues a disk read. The result arrives as an input with the same request number. */

@@ -4,6 +4,7 @@
  */
 import type { TokenBucket } from '../util/token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
+import { DelayEstimate } from './delay-estimate.ts';
 import { FailureDetector } from './election/failure-detector.ts';
 import type { Heartbeat, ProvisionalRun } from './frames.ts';
 import type { ConnectedPeer } from './ready.ts';
@@ -20,6 +21,8 @@ export class PeerState {
   /** A connection is open, so frames can be sent, even if the peer is suspected or has diverged. */
   isTransportOpen = true;
   suspected = false;
+  /** When a redial was last refused. */
+  refusedAt = -Infinity;
   /** When this process first met the peer's current process. */
   metAt: number;
   /** The peer's heartbeats report that it hears this one; assumed on a new connection until one says otherwise. */
@@ -31,7 +34,13 @@ export class PeerState {
   nextHeartbeatAt = 0;
   /** The local provisional run whose messages have been offered to the peer on the current connection. */
   offeredRun: ProvisionalRun | null = null;
-  rttMs: number | null = null;
+  /** The interval that the last heartbeat to the peer has announced, milliseconds. */
+  announcedMs = 0;
+  /** This peer's role has changed since that heartbeat. */
+  lacksOurRole = false;
+  delay: DelayEstimate;
+  /** When messages were last submitted on the current connection; null if none were. */
+  submittedAt: number | null = null;
   /** Leader only: the peer's match index at the previous heartbeat. */
   matchedBefore = 0;
   /** Highest commit index that the peer has reported. */
@@ -49,6 +58,7 @@ export class PeerState {
     this.nonce = peer.nonce;
     this.#config = config;
     this.metAt = now;
+    this.delay = new DelayEstimate(now);
     this.detector = new FailureDetector(config, now);
   }
 
@@ -62,6 +72,7 @@ export class PeerState {
       this.heartbeat = null;
       this.commitIndex = 0;
       this.diverged = false;
+      this.delay = new DelayEstimate(now);
       this.detector = new FailureDetector(this.#config, now);
     }
     this.nonce = peer.nonce;
@@ -69,6 +80,7 @@ export class PeerState {
     this.suspected = false;
     this.hearsUs = true;
     this.offeredRun = null;
+    this.submittedAt = null;
     this.nextHeartbeatAt = now;
     this.detector.restart(now);
   }

@@ -5,6 +5,7 @@
  */
 import type { ReplicaStatus } from '../model.ts';
 import { assert, assertNever } from '../util/assert.ts';
+import { defaultConfig, quietIntervalMs } from './config.ts';
 import {
   nextElectionTimer,
   trackEpochRaise,
@@ -24,8 +25,9 @@ import {
   prepare,
 } from './election/election.ts';
 import { hearsOfEstablished, yields } from './election/flap-damping.ts';
-import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
-import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
+import { isGroupIdle } from './election/heartbeat-rate.ts';
+import { announceBurst, leaderOf, onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
+import { isGroupActivity, trackGroupActivity } from './election/idle.ts';
 import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
 import { onDialFailed } from './election/start-up.ts';
 import { addressesToDial, onAddresses } from './membership/addresses.ts';
@@ -64,6 +66,7 @@ import {
   send,
   takeOutput,
 } from './output.ts';
+import { isLargeGroup, patienceMs, updatePace } from './pace.ts';
 import type { PeerState } from './peers.ts';
 import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
 import { rollBackOwnEntries } from './replication/append.ts';
@@ -86,7 +89,7 @@ import {
   onSubmit,
   onSubmitOwn,
   onTentative,
-  resubmit,
+  checkResubmission,
 } from './replication/submission.ts';
 import {
   ReplicaState,
@@ -144,7 +147,7 @@ export class Replica {
     this.#lastStepAt = now;
     (s as Clock).now = now;
     if (last === null) (s as Clock).startedAt = now;
-    const pause = s.config.heartbeatMs * s.config.floorIntervals;
+    const pause = Math.max(s.config.heartbeatMs * s.config.floorIntervals, patienceMs(s) / 4);
     const isLate = now > this.#wakeAt + s.config.heartbeatMs;
     if (isLate && last !== null && now - last > pause) resetAfterPause(s);
     if (isGroupActivity(input)) trackGroupActivity(s);
@@ -179,6 +182,10 @@ export class Replica {
     return statusOf(this.#state);
   }
 
+  get leader(): PeerId | null {
+    return leaderOf(this.#state);
+  }
+
   /** Why a connection to this authenticated peer is refused; null if it is allowed. */
   refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null {
     return refusalOf(this.#state, peer);
@@ -205,9 +212,25 @@ export class Replica {
     return isNewerThan(this.#state, who, this.#state.config.newVoterMs);
   }
 
-  /** False if the heartbeat of `peer` reports that it does not hear `other`. */
+  /** False if the heartbeat of `peer` reports that it does not hear `other`, or is too old to know that `other` has exited. */
   mayHear(peer: PeerId, other: PeerId): boolean {
-    return this.#state.peers.get(peer)?.heartbeat?.hears.includes(other) !== false;
+    const { config, peers } = this.#state;
+    const reporter = peers.get(peer);
+    if (!reporter?.heartbeat) return true;
+    const noticedAt = (peers.get(other)?.refusedAt ?? -Infinity) + config.heartbeatMs;
+    return reporter.delay.heardUpTo >= noticedAt && reporter.heartbeat.hears.includes(other);
+  }
+
+  /** How late the network may make a frame from this peer, or for null from the slowest voter, milliseconds. The host adds it to its timeouts (T1). */
+  patienceMs(id: PeerId | null): number {
+    const s = this.#state;
+    return id === null ? s.pace.longestPatienceMs : patienceMs(s, s.peers.get(id));
+  }
+
+  /** By how much this peer's silence may exceed that of an idle group on a fast network, milliseconds. */
+  excusedSilenceMs(id: PeerId): number {
+    const intervalMs = this.#state.peers.get(id)?.detector.intervalMs ?? 0;
+    return Math.max(0, intervalMs + this.patienceMs(id) - quietIntervalMs(defaultConfig));
   }
 
   /** The pending message with this id, if any. */
@@ -388,11 +411,12 @@ function onReject(s: ReplicaState, from: number, reject: Reject): void {
 }
 
 function onTick(s: ReplicaState): void {
+  updatePace(s);
   updateSuspicions(s);
   checkAttempt(s);
   checkCatchUp(s);
   if (s.role.kind === 'leading') maybeReconfigure(s, s.role);
-  if (s.now >= s.ordering.resubmitAt) resubmit(s);
+  checkResubmission(s);
 }
 
 /** Hot-path inputs never require the role to be re-evaluated. */
@@ -481,7 +505,7 @@ function isSuperseded(s: ReplicaState, epoch: Epoch): boolean {
 function maybePrepareAbove(s: ReplicaState): void {
   const { role } = s;
   if (role.kind !== 'leading' || role.rejectedSince === null) return;
-  if (s.now - role.rejectedAt > 3 * s.config.heartbeatMs) {
+  if (s.now - role.rejectedAt > Math.max(3 * s.config.heartbeatMs, patienceMs(s))) {
     role.rejectedSince = null;
     return;
   }
@@ -506,6 +530,7 @@ function flush(s: ReplicaState): void {
   } else if (role.kind === 'following') {
     flushAck(s, role);
   }
+  announceBurst(s);
   sendHeartbeats(s);
 }
 
@@ -544,7 +569,8 @@ function wakeAt(s: ReplicaState): number {
   const soon = now + config.heartbeatMs / 4;
   // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
   const idleTickAt = s.tickedAt + config.heartbeatMs * config.quietFactor;
-  let at = canTickSlowly ? Math.max(soon, idleTickAt) : soon;
+  const activeTickAt = isLargeGroup(s) ? s.tickedAt + config.heartbeatMs : soon;
+  let at = Math.max(soon, canTickSlowly ? idleTickAt : activeTickAt);
   for (const peer of peers.values()) {
     if (peer.isTransportOpen) at = Math.min(at, peer.nextHeartbeatAt);
     if (!peer.suspected) at = Math.min(at, Math.max(soon, peer.detector.floorEndsAt(now)));

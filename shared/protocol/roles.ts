@@ -19,6 +19,9 @@ export interface FollowerProgress {
   readonly inflight: { readonly end: Seq; readonly bytes: number }[];
   /** Sum of their bytes. */
   inflightBytes: number;
+  /** When entries were last sent, and when a BEHIND last made the leader send earlier ones; null for never. */
+  sentAt: number | null;
+  rewoundAt: number | null;
   /** The follower needs entries that are no longer in memory and catches up by FETCH; it is sent no entries. */
   lagging: boolean;
 }
@@ -121,7 +124,6 @@ export interface Synchronising {
   request: number;
   /** Time of the last progress. */
   progressAt: number;
-  deadline: number;
 }
 
 export type ElectionAttempt = PreVoting | Preparing | Synchronising;

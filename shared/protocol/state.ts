@@ -13,6 +13,7 @@ import { Log } from './log.ts';
 import type { MembershipState } from './membership/membership.ts';
 import type { VoterIds, LogSummary } from './frames.ts';
 import { type OutputBuffer, type WriteProgress, emptyOutput } from './output.ts';
+import type { Pace } from './pace.ts';
 import type { PeerState } from './peers.ts';
 import { isQuorum } from './quorum.ts';
 import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
@@ -67,6 +68,14 @@ export class ReplicaState {
   readonly tickedAt: number = 0;
   /** idle.ts: time of the last activity other than a heartbeat. */
   readonly busyAt: number = 0;
+  /** pace.ts, as of the last tick. */
+  readonly pace: Pace = {
+    delayMs: 0,
+    sustainedMs: 0,
+    longestPatienceMs: 0,
+    crowding: 0,
+    isSlow: false,
+  };
 
   // promise.ts: the promise as queued for the disk, and the one known to be durable.
   readonly promised: Epoch;
@@ -122,6 +131,7 @@ export class ReplicaState {
     higherPeerCount: 0,
     round: 0,
     waitUntil: 0,
+    awaitedCandidates: new Set(),
     winner: null,
     failures: 0,
     failedUntil: 0,
@@ -139,7 +149,7 @@ export class ReplicaState {
     lookups: new Map(),
     messageReads: new Map(),
     strangerBucket: createStrangerBucket(),
-    resubmitAt: 0,
+    resubmittedAt: null,
   };
   readonly catchUp: ReadonlyPart<CatchUp> = {
     fetching: null,
@@ -312,6 +322,14 @@ export function hearsQuorum(s: ReplicaState): boolean {
 export function logSummary(s: ReplicaState): LogSummary {
   const { epoch, seq } = s.log.last;
   return { last: { epoch, seq }, commitIndex: s.commitIndex, voterSets: activeVoterIds(s) };
+}
+
+/** The next hop towards the leader; null if there is none. */
+export function leaderRoute(s: ReplicaState): PeerId | null {
+  const { role } = s;
+  if (role.kind === 'following') return role.via ?? role.leader;
+  if (role.kind === 'following-provisionally') return role.leader;
+  return null;
 }
 
 /** The leader that can be followed through this peer; null if there is none or its history has diverged. */

@@ -52,6 +52,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
     ...((s.isStale || (isBehindCheckpoint(s) && isQuorumAlone(s))) && { stale: true }),
     ...(takeover !== null && { takeover }),
+    ...(s.pace.isSlow && { isNetworkSlow: true }),
   };
 }
 
@@ -95,7 +96,7 @@ function remoteStatusOf(peer: PeerState, now: number): RemotePeerStatus {
     connected: peer.isConnectedAndOpen,
     suspected: peer.suspected,
     phi: Math.round(Math.min(peer.detector.phi(now), 99) * 100) / 100,
-    rttMs: peer.rttMs,
+    rttMs: peer.delay.rttMs,
     commit: peer.commitIndex,
   };
 }

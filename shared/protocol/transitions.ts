@@ -1,8 +1,8 @@
 /**
  * All role transitions, and the start and end of election attempts. Each function also does the cleanup that the change
  * implies, so that callers need not: it discards the positions of an old provisional run, drops deferred and requested
- * messages (their holders offer them again), resubmits pending messages to the new leader, and triggers immediate
- * heartbeats.
+ * messages (their holders offer them again), resubmits pending messages to the new leader, and announces the new
+ * role.
  */
 import { assert } from '../util/assert.ts';
 import {
@@ -21,7 +21,6 @@ import {
 } from './membership/membership.ts';
 import { type ProvisionalRun, sameRun } from './frames.ts';
 import { afterWrites, broadcast, markStatusDirty } from './output.ts';
-import { sendHeartbeatsSoon } from './peers.ts';
 import { appendAsLeader } from './replication/append.ts';
 import { orderOwnBacklog } from './replication/order-messages.ts';
 import { clearProvisionalPositions } from './replication/ordering-state.ts';
@@ -46,7 +45,7 @@ function changeRole(s: ReplicaState, role: RoleState): void {
   resetRequestTimers(s);
   markStatusDirty(s);
   // Other peers base decisions on which leader this one follows.
-  sendHeartbeatsSoon(s);
+  for (const peer of s.peers.values()) peer.lacksOurRole = true;
 }
 
 /** Begins an election attempt, or its next phase. */
@@ -152,6 +151,8 @@ export function startProgress(s: ReplicaState, role: Leading, peer: PeerId): voi
     commitIndexSent: -1,
     inflight: [],
     inflightBytes: 0,
+    sentAt: null,
+    rewoundAt: null,
     lagging: false,
   });
 }

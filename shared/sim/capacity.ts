@@ -210,7 +210,9 @@ export class TrafficShaper {
 
   #attempt(flow: Flow, bottleneck: Bottleneck): void {
     const now = this.#owner.now();
-    const closesAt = (flow.waitsSince ?? now) + IDLE_TIMEOUT_MS;
+    const { from, to } = flow.direction;
+    const excusedMs = to.replica?.excusedSilenceMs(from.id) ?? 0;
+    const closesAt = (flow.waitsSince ?? now) + IDLE_TIMEOUT_MS + excusedMs;
     if (now >= closesAt) {
       this.traffic.closes++;
       this.#owner.onIdleTimeout(flow.direction);

@@ -84,6 +84,8 @@ export class SimNetwork {
   readonly #pairsOf = new Map<Host, HostPair[]>();
   /** Frames are delayed, dropped or duplicated according to the options, until all faults are healed. */
   misbehaves = true;
+  /** Added to every frame's delay, milliseconds. */
+  extraDelayMs = 0;
   /** Null on a network without a capacity. */
   readonly shaper: TrafficShaper | null = null;
 
@@ -302,7 +304,7 @@ export class SimNetwork {
 
   #delay(host: Host): number {
     const { delayMs, spike } = this.#options;
-    const delay = delayMs[0] + host.random.unit() * delayMs[1];
+    const delay = delayMs[0] + host.random.unit() * delayMs[1] + this.extraDelayMs;
     const late = this.misbehaves && spike > 0 && host.random.chance(spike);
     return late ? delay * 10 : delay;
   }

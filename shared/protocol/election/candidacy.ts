@@ -4,6 +4,7 @@
  */
 import type { Heartbeat } from '../frames.ts';
 import { markStatusDirty } from '../output.ts';
+import { electionStepMs, patienceMs } from '../pace.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';
 
@@ -19,6 +20,8 @@ export interface Candidacy {
   round: number;
   /** This peer does not campaign before this time. */
   waitUntil: number;
+  /** The higher candidates that this peer has let go first since it last had an established leader. */
+  readonly awaitedCandidates: Set<PeerId>;
   /** The candidate that this peer promised: its synchronisation progress, and until when this peer waits for it. */
   winner: { readonly id: PeerId; readonly progress: Seq; readonly until: number } | null;
   /** Consecutive failed attempts. */
@@ -47,7 +50,9 @@ export function scheduleCampaign(s: ReplicaState, above: number): void {
   if (candidacy.campaignAt !== null && above >= candidacy.higherPeerCount) return;
   const { rankWaitMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
-  const dueAt = s.now + above * rankWaitMs + jitter;
+  // Where an ELECTION takes longer to arrive, each such step lets twice as many peers campaign (T5).
+  const slowerMs = (electionStepMs(s, rankWaitMs) - rankWaitMs) * Math.log2(1 + above);
+  const dueAt = s.now + above * rankWaitMs + slowerMs + jitter;
   candidacy.campaignAt = Math.min(candidacy.campaignAt ?? dueAt, dueAt);
   candidacy.higherPeerCount = above;
 }
@@ -55,7 +60,8 @@ export function scheduleCampaign(s: ReplicaState, above: number): void {
 /** Schedules a non-voter's campaign for when the voters have had time to elect a leader, unless one is scheduled already. */
 export function scheduleCampaignLast(s: ReplicaState): void {
   const candidacy = s.candidacy as Candidacy;
-  candidacy.campaignAt ??= Math.max(s.now, candidacy.waitUntil) + s.config.prepareMs;
+  candidacy.campaignAt ??=
+    Math.max(s.now, candidacy.waitUntil) + electionStepMs(s, s.config.prepareMs);
 }
 
 export function campaignNow(s: ReplicaState): void {
@@ -81,6 +87,14 @@ export function postponeCampaign(s: ReplicaState): void {
   wait(s, jittered(s, s.config.preVoteMs));
 }
 
+/** A higher peer campaigns: lets it go first (T5). Only once, because it may be unable to win. */
+export function letGoFirst(s: ReplicaState, candidate: PeerId): void {
+  const { awaitedCandidates, campaignAt } = s.candidacy as Candidacy;
+  if (campaignAt === null || awaitedCandidates.has(candidate)) return;
+  awaitedCandidates.add(candidate);
+  (s.candidacy as Candidacy).campaignAt = campaignAt + electionStepMs(s, s.config.preVoteMs);
+}
+
 /** A higher peer has answered and campaigns itself: gives it time to win. */
 export function waitForHigher(s: ReplicaState): void {
   wait(s, jittered(s, s.config.prepareMs));
@@ -99,9 +113,9 @@ function wait(s: ReplicaState, ms: number): void {
   (s.candidacy as Candidacy).waitUntil = s.now + ms;
 }
 
-/** A duration between `ms` and twice that, so that peers do not retry in lockstep. */
+/** A duration between one election step of `ms` and twice that, so that peers do not retry in lockstep. */
 function jittered(s: ReplicaState, ms: number): number {
-  return ms + s.random.unit() * ms;
+  return electionStepMs(s, ms) * (1 + s.random.unit());
 }
 
 // ---- waiting for the promised candidate --------------------------------------------------------
@@ -126,9 +140,14 @@ export function extendWaitForWinner(
   if (winner === null || winner.id !== from || synchronising === null) return;
   if (winner.until !== 0 && synchronising <= winner.progress) return;
   if (winner.until === 0) markStatusDirty(s);
-  const until = s.now + s.config.syncMs;
+  const until = s.now + syncPatienceMs(s);
   candidacy.winner = { id: from, progress: synchronising, until };
   candidacy.waitUntil = Math.max(candidacy.waitUntil, until);
+}
+
+/** How long a winner may take for one batch before other candidates are heard again. */
+export function syncPatienceMs(s: ReplicaState): number {
+  return Math.max(s.config.syncMs, patienceMs(s));
 }
 
 /** Stops waiting for a winner that is no longer connected. */
@@ -164,11 +183,12 @@ export function resetElectionBackoff(s: ReplicaState): void {
   const candidacy = s.candidacy as Candidacy;
   candidacy.winner = null;
   candidacy.failures = 0;
+  candidacy.awaitedCandidates.clear();
 }
 
 /** The timeout for replies. It doubles with each failure, because the round trip may simply be that slow. */
 export function replyTimeoutMs(s: ReplicaState, ms: number): number {
-  return exponentialBackoffMs(ms, s.candidacy.failures);
+  return Math.max(exponentialBackoffMs(ms, s.candidacy.failures), electionStepMs(s, ms));
 }
 
 /** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
@@ -180,7 +200,7 @@ export function trackEpochRaise(s: ReplicaState): void {
 
 /** How long a leader tolerates rejections before it raises its epoch. */
 export function epochRaiseDelayMs(s: ReplicaState): number {
-  return exponentialBackoffMs(s.config.reprepareMs, recentRaiseCount(s));
+  return Math.max(exponentialBackoffMs(s.config.reprepareMs, recentRaiseCount(s)), patienceMs(s));
 }
 
 function recentRaiseCount({ candidacy, now, config }: ReplicaState): number {

@@ -22,6 +22,7 @@ import type {
   Support,
 } from '../frames.ts';
 import { afterWrites, nextRequest, markStatusDirty, send, sendAfterWrites } from '../output.ts';
+import { isLargeGroup, isOverdue } from '../pace.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { appendFromPeer } from '../replication/append.ts';
 import { stopCatchUp } from '../replication/catch-up.ts';
@@ -66,6 +67,8 @@ import {
   campaignNow,
   isCampaignDue,
   cancelCampaign,
+  letGoFirst,
+  syncPatienceMs,
   trackFailure,
   replyTimeoutMs,
   postponeCampaign,
@@ -74,6 +77,7 @@ import {
   yieldForLonger,
 } from './candidacy.ts';
 import {
+  expectsHigherLeader,
   hearsOfEstablished,
   indirectLeader,
   letsOthersLead,
@@ -131,6 +135,7 @@ function mayCampaignAgainst(s: ReplicaState, leader: PeerId): boolean {
  */
 function mayTakeOver(s: ReplicaState, leader: PeerId, epoch: Epoch): boolean {
   if (s.self.id < leader || letsOthersLead(s)) return false;
+  if (expectsHigherLeader(s, leader)) return false;
   const { role } = s;
   if (role.kind !== 'following' || role.matched === 0 || role.behind) return false;
   const last = s.peers.get(leader)?.heartbeat?.last.seq;
@@ -231,7 +236,8 @@ export function onElection(s: ReplicaState, from: PeerState, election: Election)
   }
   if (from.id < s.self.id && canAnswer(s, election)) {
     send(s, from.id, { kind: 'answer', round });
-    if (s.attempt === null) campaignNow(s);
+    // In a large group many peers answer, so each keeps to its turn (T5).
+    if (s.attempt === null && !isLargeGroup(s)) campaignNow(s);
     return;
   }
   if (from.id > s.self.id && s.attempt?.kind === 'pre-voting') {
@@ -239,6 +245,7 @@ export function onElection(s: ReplicaState, from: PeerState, election: Election)
     endAttempt(s);
     postponeCampaign(s);
   }
+  if (from.id > s.self.id && isLargeGroup(s)) letGoFirst(s, from.id);
   send(s, from.id, { kind: 'support', round, ...logSummary(s) });
 }
 
@@ -257,7 +264,7 @@ function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
 function synchronisingWinner(s: ReplicaState, candidate: PeerId): PeerId | null {
   const { attempt } = s;
   const { winner } = s.candidacy;
-  if (attempt?.kind === 'synchronising' && s.now < attempt.progressAt + s.config.syncMs) {
+  if (attempt?.kind === 'synchronising' && s.now < attempt.progressAt + syncPatienceMs(s)) {
     return s.self.id;
   }
   if (winner === null || winner.id === candidate || s.now >= winner.until) return null;
@@ -498,7 +505,6 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
     target: best.last,
     request: 0,
     progressAt: s.now,
-    deadline: s.now + replyTimeoutMs(s, s.config.syncMs),
   };
   beginAttempt(s, synchronising);
   markStatusDirty(s);
@@ -540,7 +546,6 @@ export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Ent
     return;
   }
   attempt.progressAt = s.now;
-  attempt.deadline = s.now + replyTimeoutMs(s, s.config.syncMs);
   const end = must(batch.entries.at(-1), 'the batch is not empty');
   if (comparePositions(end, attempt.target) < 0) {
     const after = { epoch: end.epoch, seq: end.seq };
@@ -556,7 +561,10 @@ export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Ent
 export function checkAttempt(s: ReplicaState): void {
   const { attempt } = s;
   if (attempt === null) return;
-  const isTimedOut = s.now >= attempt.deadline;
+  const isTimedOut =
+    attempt.kind === 'synchronising'
+      ? isOverdue(s, attempt.bestPeer, attempt.progressAt, replyTimeoutMs(s, s.config.syncMs))
+      : s.now >= attempt.deadline;
   switch (attempt.kind) {
     case 'pre-voting':
       stopAwaitingDisconnected(s, attempt.awaited);

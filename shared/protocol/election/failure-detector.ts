@@ -13,6 +13,8 @@ import { type ProtocolConfig, maxHeartbeatIntervalMs } from '../config.ts';
 const SAMPLES_MAX = 120;
 
 export class FailureDetector {
+  /** How late the network may make a heartbeat, milliseconds (T1). */
+  patienceMs = 0;
   readonly #config: ProtocolConfig;
   #lastLifeAt: number;
   #lastHeartbeatAt: number | null = null;
@@ -28,6 +30,11 @@ export class FailureDetector {
     this.#config = config;
     this.#lastLifeAt = now;
     this.#intervalMs = config.heartbeatMs;
+  }
+
+  /** The interval that the peer has announced, within the limits, milliseconds. */
+  get intervalMs(): number {
+    return this.#intervalMs;
   }
 
   /** Records that bytes arrived from the peer. */
@@ -58,10 +65,11 @@ export class FailureDetector {
     this.#lastHeartbeatAt = null;
   }
 
-  /** Expects heartbeats at the full rate from this time on. */
-  expectSoon(from: number): void {
-    this.restart(from);
-    this.#intervalMs = this.#config.heartbeatMs;
+  /** Expects a peer that has announced the quiet rate to return to the full one. */
+  expectSoon(now: number): void {
+    const { heartbeatMs, quietFactor } = this.#config;
+    this.restart(now);
+    if (this.#intervalMs <= heartbeatMs * quietFactor) this.#intervalMs = heartbeatMs;
   }
 
   /** After a false suspicion, temporarily widens the timeout for this peer, up to a cap. */
@@ -82,7 +90,8 @@ export class FailureDetector {
     // A false suspicion both widens the floor and, through its long silence, raises the expected interval. Use the greater
     // of the two, not their sum.
     const widened = this.#intervalMs * floorIntervals + this.#padding(now);
-    return this.#lastLifeAt + Math.max(this.#expectedInterval * floorIntervals, widened);
+    const delayed = this.#intervalMs + this.patienceMs;
+    return this.#lastLifeAt + Math.max(this.#expectedInterval * floorIntervals, widened, delayed);
   }
 
   /** Suspicion level; 0 while the silence is shorter than the floor. */

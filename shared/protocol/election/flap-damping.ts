@@ -4,7 +4,9 @@
  * have had time to notice it (E17). candidacy.ts and membership.ts hold the timers; this file decides what the peer
  * does meanwhile.
  */
-import { waitsToLead } from '../membership/membership.ts';
+import { learnerWithId } from '../membership/learners.ts';
+import { isNewerThan, waitsToLead } from '../membership/membership.ts';
+import { isLargeGroup } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { type ReplicaState, isSelfVoter, leaderThrough } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
@@ -28,6 +30,13 @@ function peersWithOtherLeader(
 /** This peer must not displace a leader now: it recently lost leadership (E11) or is a new voter (E17). */
 export function letsOthersLead(s: ReplicaState): boolean {
   return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
+}
+
+/** A crowd is joining, and the leader hears a higher peer: a takeover by this one would only precede another (T5). */
+export function expectsHigherLeader(s: ReplicaState, leader: PeerId): boolean {
+  if (!isLargeGroup(s) || !isNewerThan(s, s.self.key, s.config.yieldMaxMs)) return false;
+  const heard = s.peers.get(leader)?.heartbeat?.hears ?? [];
+  return heard.some((id) => id > s.self.id && learnerWithId(s, id) === null);
 }
 
 /** True if this peer should not challenge a lower leader. All its followers must be able to reach that leader. */

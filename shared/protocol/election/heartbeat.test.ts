@@ -49,6 +49,31 @@ test.each<[string, number, readonly [from: number, to: number], number]>([
   expect(interval(group(size), from, to)).toBe(expected);
 });
 
+test('followers of a larger group send each other fewer heartbeats', () => {
+  expect(interval(group(5, heartbeatMs, { ...busy, largeGroup: 2 }), 3, 2)).toBeGreaterThanOrEqual(
+    2 * quietMs,
+  );
+});
+
+test('no member is asked to relay to a peer that has just exited', () => {
+  const stage = group(3);
+  expect(stage.replica(1).mayHear(3, 2)).toBe(true);
+  stage.addRule('hold', { kind: 'heartbeat', from: 3, to: 1 });
+  stage.crash(stage.host(2), { power: false, survivors: 0 });
+  stage.run(10);
+  expect(stage.replica(1).mayHear(3, 2)).toBe(false);
+});
+
+test('the status reports a slow network while it lasts', () => {
+  const stage = group(3);
+  const after = (delayMs) => {
+    stage.network.extraDelayMs = delayMs;
+    stage.run(6_000);
+    return stage.replica(1).status().isNetworkSlow;
+  };
+  expect([100, 300, 0].map(after)).toEqual([undefined, true, undefined]);
+});
+
 test('the leader of a large group keeps the full heartbeat rate', () => {
   expect(interval(group(largeGroup), largeGroup, 2)).toBe(heartbeatMs);
 });

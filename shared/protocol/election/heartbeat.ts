@@ -1,85 +1,93 @@
-/**
- * Sends and handles heartbeats. Followers of a large group exchange them at a slower rate, because n² connections at
- * the full rate would use a good part of a CPU core. A role change triggers one at once (transitions.ts).
- */
+/** Sends and handles heartbeats. heartbeat-rate.ts says when they are due. */
 import { assertNever, must } from '../../util/assert.ts';
-import { HEARTBEAT_MS_MIN } from '../config.ts';
-import type { Heartbeat } from '../frames.ts';
-import { markStatusDirty, send } from '../output.ts';
+import { maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
+import { type Heartbeat, messagesIn } from '../frames.ts';
+import { markStatusDirty, send, sendFirst } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import { sendEmptyAccept } from '../replication/leader.ts';
 import { offerRun } from '../replication/offers.ts';
 import type { Following } from '../roles.ts';
-import {
-  type ReplicaState,
-  isSelfVoter,
-  isStandingDown,
-  leaderThrough,
-  newestVoterSet,
-} from '../state.ts';
+import { type ReplicaState, isSelfVoter, isStandingDown, leaderThrough } from '../state.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
-import { isGroupIdle, trackGroupActivity } from './idle.ts';
+import {
+  hasFullRate,
+  returnsToFullRate,
+  intervalTo,
+  isHeartbeatDue,
+  nextHeartbeatAt,
+} from './heartbeat-rate.ts';
+import { trackGroupActivity } from './idle.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 
 /** The heartbeat fields that are the same for every recipient. */
 type CommonFields = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
 
+/** The rate at which a burst is assumed to travel, bytes a millisecond: 1 Mbit/s. */
+const SLOW_BYTES_PER_MS = 125;
+
 /** Sends the heartbeats that are due. */
 export function sendHeartbeats(s: ReplicaState): void {
   let common: CommonFields | null = null;
   for (const peer of s.peers.values()) {
-    if (!peer.isTransportOpen || s.now < peer.nextHeartbeatAt) continue;
+    if (!peer.isTransportOpen || !isHeartbeatDue(s, peer)) continue;
     common ??= describeSelf(s);
-    const intervalMs = intervalTo(s, peer);
-    peer.nextHeartbeatAt = nextBeat(s, intervalMs);
-    const echo =
-      peer.heartbeat === null
-        ? null
-        : { stamp: peer.heartbeat.stamp, heldMs: s.now - peer.heartbeatAt };
-    send(s, peer.id, { ...common, knowsYou: isKnownVoter(s, peer), intervalMs, echo });
+    peer.announcedMs = intervalTo(s, peer);
+    peer.nextHeartbeatAt = nextHeartbeatAt(s, peer, peer.announcedMs);
+    peer.lacksOurRole = false;
+    send(s, peer.id, heartbeatTo(s, peer, common));
     if (s.role.kind === 'leading') probeIfSilent(s, peer);
   }
 }
 
 /**
- * Heartbeats of idle groups are aligned to multiples of the interval, so an app in many groups wakes once for all of
- * them.
+ * A burst can block its connections before any round trip shows that. So a heartbeat with a longer interval goes ahead of it, and this
+ * peer waits as long for the recipients (T2). The next heartbeat, behind the burst, takes that back.
  */
-function nextBeat(s: ReplicaState, intervalMs: number): number {
-  const next = s.now + intervalMs;
-  return isGroupIdle(s) ? next - (next % intervalMs) : next;
+export function announceBurst(s: ReplicaState): void {
+  const { config } = s;
+  const recipients = new Set<PeerId>();
+  let bytes = 0;
+  for (const { to, frame } of s.out.sends) {
+    const bodies = messagesIn(frame);
+    if (bodies.length > 0) recipients.add(to);
+    for (const { body } of bodies) bytes += framedBytes(body);
+  }
+  const needsMs = Math.ceil(bytes / SLOW_BYTES_PER_MS);
+  if (needsMs <= config.heartbeatMs) return;
+  // More than the quiet interval, which the recipient would take for idleness (E15).
+  const intervalMs = Math.min(quietIntervalMs(config) + needsMs, maxHeartbeatIntervalMs(config));
+  for (const id of recipients) {
+    const peer = s.peers.get(id);
+    if (!peer?.delay.trackBurst(s.now, bytes, intervalMs * config.floorIntervals)) continue;
+    if (intervalMs <= peer.announcedMs) continue;
+    peer.announcedMs = intervalMs;
+    // An earlier stamp, so that its echo does not confirm the burst.
+    const stamp = Math.max(0, s.now - 1);
+    sendFirst(s, id, heartbeatTo(s, peer, { ...describeSelf(s), stamp }));
+  }
 }
 
-/** Probes a follower that has acknowledged nothing new for one interval. */
+function heartbeatTo(s: ReplicaState, peer: PeerState, common: CommonFields): Heartbeat {
+  const { announcedMs, delay, heartbeat, heartbeatAt } = peer;
+  const heldMs = s.now - heartbeatAt + delay.unreadMs;
+  const echo = heartbeat === null ? null : { stamp: heartbeat.stamp, heldMs };
+  return { ...common, knowsYou: isKnownVoter(s, peer), intervalMs: announcedMs, echo };
+}
+
+/** Probes a follower that has acknowledged nothing new for one interval, unless entries are still on their way to it (T3). */
 function probeIfSilent(s: ReplicaState, peer: PeerState): void {
   if (s.role.kind !== 'leading') return;
   const progress = s.role.progress.get(peer.id);
   if (progress === undefined) return;
-  if (progress.matched === peer.matchedBefore) sendEmptyAccept(s, s.role, peer.id);
+  if (progress.matched === peer.matchedBefore && !peer.delay.isInTransit(progress.sentAt))
+    sendEmptyAccept(s, s.role, peer.id);
   peer.matchedBefore = progress.matched;
-}
-
-function intervalTo(s: ReplicaState, peer: PeerState): number {
-  // Match a peer that sends heartbeats faster, so that it does not suspect this one.
-  const theirs = Math.max(peer.heartbeat?.intervalMs ?? Infinity, HEARTBEAT_MS_MIN);
-  const heartbeatMs = Math.min(s.config.heartbeatMs, theirs);
-  return isGroupIdle(s) || isLowPriorityPeer(s, peer)
-    ? heartbeatMs * s.config.quietFactor
-    : heartbeatMs;
-}
-
-/**
- * True if the slower heartbeat rate applies: this peer is a follower in a large group, and the other peer's id is below
- * the leader's.
- */
-function isLowPriorityPeer(s: ReplicaState, { id }: PeerState): boolean {
-  const size = newestVoterSet(s)?.voters.length ?? 0;
-  return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;
 }
 
 function describeSelf(s: ReplicaState): CommonFields {
@@ -127,8 +135,11 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   const wasHearing = peer.hearsUs;
   const isPlausible = isTrustedPeer(s, peer);
   const heartbeat = isPlausible ? told : withoutClaims(told);
-  // A shorter interval means that the sender has left the idle state (E15).
-  if (isPlausible && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);
+  if (returnsToFullRate(s, peer, told)) {
+    if (isPlausible) trackGroupActivity(s);
+    // The sender now expects the full rate, so it must learn at once that it does not get it.
+    if (!hasFullRate(s, peer)) peer.nextHeartbeatAt = s.now;
+  }
   // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
@@ -138,9 +149,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
   if (wasHearing !== peer.hearsUs) markStatusDirty(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
-  if (heartbeat.echo !== null) {
-    peer.rttMs = Math.max(0, s.now - heartbeat.echo.stamp - heartbeat.echo.heldMs);
-  }
+  if (heartbeat.echo !== null) peer.delay.onEcho(s.now, heartbeat.echo);
   if (s.hasDiverged || peer.diverged) return;
   learnLeader(s, peer, heartbeat);
   offerRun(s, peer);

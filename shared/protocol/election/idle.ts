@@ -3,27 +3,23 @@
  * membership of many groups cheap. Any traffic other than a heartbeat restores the full rate on all peers, and an
  * unresponsive peer is then suspected as quickly as in an active group.
  */
-import { sendHeartbeatsSoon } from '../peers.ts';
+import { quietIntervalMs } from '../config.ts';
 import type { Input } from '../ready.ts';
 import type { ReplicaState } from '../state.ts';
 import { writable } from '../writable.ts';
-
-/** Only heartbeats have been exchanged for `quietAfterMs`. */
-export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
-  return now - busyAt >= config.quietAfterMs;
-}
+import { hasFullRate, isGroupIdle } from './heartbeat-rate.ts';
 
 /** Records activity, local or signalled by a peer's faster heartbeats. */
 export function trackGroupActivity(s: ReplicaState): void {
   const wasQuiet = isGroupIdle(s);
   writable(s).busyAt = s.now;
   if (!wasQuiet) return;
-  // These heartbeats wake the other peers, which reply at once.
-  sendHeartbeatsSoon(s);
-  // Cap the measured round trip: a wrong measurement would delay the detection of a failed peer.
-  const longest = s.config.heartbeatMs * s.config.floorIntervals;
-  for (const { detector, rttMs, suspected } of s.peers.values()) {
-    if (!suspected) detector.expectSoon(s.now + Math.min(rttMs ?? 0, longest));
+  for (const peer of s.peers.values()) {
+    const isFull = hasFullRate(s, peer);
+    // This heartbeat wakes the other peer, which replies at once. An older app expects one on every connection.
+    if (isFull || peer.detector.intervalMs <= quietIntervalMs(s.config))
+      peer.nextHeartbeatAt = s.now;
+    if (isFull && !peer.suspected) peer.detector.expectSoon(s.now);
   }
 }
 

@@ -12,8 +12,8 @@ import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
 import { retryCatchUpOnReconnect } from '../replication/catch-up.ts';
 import { onReconnectedToLeader } from '../replication/follower.ts';
 import { cancelWants } from '../replication/offers.ts';
-import { leaderRoute, resubmit } from '../replication/submission.ts';
-import type { ReplicaState } from '../state.ts';
+import { resubmit } from '../replication/submission.ts';
+import { type ReplicaState, leaderRoute } from '../state.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
 import { isPlausibleEpoch, wasVoter } from '../trust.ts';
 import { type Epoch, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
@@ -153,7 +153,9 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
   cancelWants(s, id);
   markStatusDirty(s);
   if (s.isLearner) markAddressesDirty(s);
-  if (refused) peer.suspected = true;
+  if (!refused) return;
+  peer.suspected = true;
+  peer.refusedAt = s.now;
 }
 
 /** Updates suspicions from the failure detectors. A false suspicion widens that peer's timeout. */
@@ -170,6 +172,8 @@ export function updateSuspicions(s: ReplicaState): void {
     } else if (!silent && peer.suspected && peer.isTransportOpen) {
       peer.suspected = false;
       peer.detector.widen(s.now);
+      // The peer does not count this one as connected until it learns that it is heard again.
+      peer.nextHeartbeatAt = Math.min(peer.nextHeartbeatAt, s.now + s.config.heartbeatMs);
       markStatusDirty(s);
     }
   }
@@ -185,5 +189,8 @@ function forget(s: ReplicaState, id: PeerId): void {
 /** Resets the failure detectors after a pause of this process, which is not the other peers' silence (E12). */
 export function resetAfterPause(s: ReplicaState): void {
   resetMembershipAfterPause(s);
-  for (const peer of s.peers.values()) peer.detector.restart(s.now);
+  for (const peer of s.peers.values()) {
+    peer.detector.restart(s.now);
+    peer.delay.onResumed(s.now);
+  }
 }

@@ -7,6 +7,7 @@
 import { must } from '../../util/assert.ts';
 import type { Entries, Fetch } from '../frames.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
+import { catchUpBytes, isOverdue } from '../pace.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
@@ -36,7 +37,7 @@ interface OutgoingFetch {
   /** Request number of the outstanding FETCH; 0 while backpressure delays the next one. */
   readonly request: number;
   readonly target: Seq;
-  readonly deadline: number;
+  readonly askedAt: number;
 }
 
 /** Another peer's FETCH that is waiting for a disk read. */
@@ -96,14 +97,9 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
 
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
   const request = nextRequest(s);
-  (s.catchUp as CatchUp).fetching = { from, request, target, deadline: deadline(s) };
+  (s.catchUp as CatchUp).fetching = { from, request, target, askedAt: s.now };
   const after = must(s.log.positionAt(s.commitIndex), 'the commit position stays in memory');
   send(s, from, { kind: 'fetch', request, after, epoch: null });
-}
-
-/** The timeout doubles after each timed-out batch, because the path may simply be that slow. */
-function deadline(s: ReplicaState): number {
-  return s.now + exponentialBackoffMs(s.config.syncMs, s.catchUp.timeouts);
 }
 
 /** Gives up on a source that does not answer, and tries another. */
@@ -112,8 +108,12 @@ export function checkCatchUp(s: ReplicaState): void {
   const { fetching } = catchUp;
   if (fetching === null) return;
   const source = s.peers.get(fetching.from);
-  if (s.now < fetching.deadline && source?.isConnectedAndOpen === true) return;
-  if (source?.isConnectedAndOpen === true) catchUp.timeouts++;
+  if (source?.isConnectedAndOpen === true) {
+    // The timeout doubles after each timed-out batch, because the source's disk may simply be that slow.
+    const timeoutMs = exponentialBackoffMs(s.config.syncMs, catchUp.timeouts);
+    if (!isOverdue(s, source.id, fetching.askedAt, timeoutMs)) return;
+    catchUp.timeouts++;
+  }
   catchUp.lastFailedSource = fetching.from;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);
@@ -175,8 +175,9 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
     limit,
     commitIndex: s.commitIndex,
   };
+  const last = Math.min(limit, after.seq + s.config.batchEntries);
   if (!isOnDiskOnly) {
-    sendEntries(s, serving, batchAfter(s, after.seq, limit));
+    sendEntries(s, serving, last === after.seq ? [] : s.log.slice(after.seq + 1, last));
     return;
   }
   const request = nextRequest(s);
@@ -186,7 +187,7 @@ function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
     request,
     // The entry at `after` is read too: whether it matches is not known from memory.
     from: Math.max(1, after.seq),
-    to: Math.min(limit, after.seq + s.config.batchEntries),
+    to: last,
     bytesMax: s.config.batchBytes,
   });
 }
@@ -206,16 +207,11 @@ function refuseFetch(
   });
 }
 
-function batchAfter(s: ReplicaState, after: Seq, limit: Seq): readonly Entry[] {
-  const { log, config } = s;
-  let end = after;
+/** The first of these entries, and as many more as fit. */
+function batchOf(entries: readonly Entry[], bytesMax: number): readonly Entry[] {
   let bytes = 0;
-  while (end < limit && end - after < config.batchEntries) {
-    bytes += framedBytes(must(log.at(end + 1), 'the batch lies in memory').body);
-    if (bytes > config.batchBytes && end > after) break;
-    end++;
-  }
-  return end === after ? [] : log.slice(after + 1, end);
+  const end = entries.findIndex(({ body }) => (bytes += framedBytes(body)) > bytesMax);
+  return end === -1 ? entries : entries.slice(0, Math.max(1, end));
 }
 
 /** Completes a FETCH with the entries read from disk. */
@@ -237,8 +233,12 @@ export function onEntriesRead(s: ReplicaState, request: number, entries: readonl
   }
 }
 
-function sendEntries(s: ReplicaState, serving: IncomingFetch, entries: readonly Entry[]): void {
-  const { to, request, after, commitIndex } = serving;
+function sendEntries(s: ReplicaState, serving: IncomingFetch, next: readonly Entry[]): void {
+  const { to, request, after, commitIndex, epoch, limit } = serving;
+  const full = batchOf(next, s.config.batchBytes);
+  // The whole group waits for an election's winner, and a last batch builds up no queue.
+  const isUrgent = epoch !== null || after.seq + full.length === limit;
+  const entries = isUrgent ? full : batchOf(full, catchUpBytes(s, to));
   send(s, to, { kind: 'entries', request, matched: true, prev: after, entries, commitIndex });
 }
 
@@ -284,7 +284,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
   const target = Math.max(wanted, batch.commitIndex);
   if (target > s.commitIndex && final.length > 0) {
     emit(s, { kind: 'progress', at: s.commitIndex, target });
-    (s.catchUp as CatchUp).fetching = { from, request: 0, target, deadline: deadline(s) };
+    (s.catchUp as CatchUp).fetching = { from, request: 0, target, askedAt: s.now };
     continueCatchUp(s);
     return;
   }
@@ -316,7 +316,7 @@ export function continueCatchUp(s: ReplicaState): void {
   const { fetching } = s.catchUp;
   if (fetching === null || fetching.request !== 0) return;
   if (s.writes.last - s.writes.lastDurable > WRITES_IN_FLIGHT_MAX) {
-    (s.catchUp as CatchUp).fetching = { ...fetching, deadline: deadline(s) };
+    (s.catchUp as CatchUp).fetching = { ...fetching, askedAt: s.now };
     return;
   }
   fetchFrom(s, fetching.from, fetching.target);

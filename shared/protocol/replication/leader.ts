@@ -6,6 +6,7 @@
 import { must } from '../../util/assert.ts';
 import type { Accept, Ack, Behind } from '../frames.ts';
 import { send } from '../output.ts';
+import { catchUpBytes } from '../pace.ts';
 import { quorumSeq } from '../quorum.ts';
 import type { Leading, FollowerProgress } from '../roles.ts';
 import { type ReplicaState, activeVoterSets, hasKeyOf } from '../state.ts';
@@ -66,12 +67,15 @@ function sendEntries(s: ReplicaState, role: Leading, recipient: Recipient): void
     const inflightEntries = progress.next - 1 - Math.max(progress.matched, progress.reportedSeq);
     if (inflightEntries > config.windowEntries || progress.inflightBytes >= config.windowBytes)
       return;
+    // No commit waits for these entries, so they yield to other traffic like a catch-up (T7).
+    if (progress.next <= s.commitIndex && progress.inflightBytes >= catchUpBytes(s, id)) return;
     const batch = batches.get(progress.next) ?? batchFrom(s, role, progress.next, last);
     batches.set(progress.next, batch);
     send(s, id, batch.accept);
     progress.next += batch.accept.entries.length;
     progress.inflight.push({ end: progress.next - 1, bytes: batch.bytes });
     progress.inflightBytes += batch.bytes;
+    progress.sentAt = s.now;
     progress.commitIndexSent = s.commitIndex;
   }
 }
@@ -151,13 +155,18 @@ export function onAck(s: ReplicaState, role: Leading, from: PeerId, ack: Ack): v
 export function onBehind(s: ReplicaState, role: Leading, from: PeerId, behind: Behind): void {
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(behind.epoch, role.epoch) !== 0) return;
+  // This BEHIND predates the entries that answer an earlier one (T3).
+  if (!progress.lagging && s.peers.get(from)?.delay.isInTransit(progress.rewoundAt) === true)
+    return;
   const { last, commitIndex } = behind;
   const ownEpoch = s.log.epochAt(last.seq);
   const isEqual = ownEpoch !== undefined && compareEpochs(ownEpoch, last.epoch) === 0;
   progress.reportedSeq = isEqual ? last.seq : commitIndex;
   resetInflight(progress);
   progress.lagging = progress.reportedSeq + 1 < s.log.first;
-  if (!progress.lagging) progress.next = Math.min(progress.reportedSeq, s.log.last.seq) + 1;
+  if (progress.lagging) return;
+  progress.next = Math.min(progress.reportedSeq, s.log.last.seq) + 1;
+  progress.rewoundAt = s.now;
 }
 
 /** This peer's own disk has stored the log up to `seq`. */

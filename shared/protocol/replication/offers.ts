@@ -2,6 +2,7 @@
 import { isFinalLearner } from '../membership/learners.ts';
 import { type PendingOffer, type Want, sameRun } from '../frames.ts';
 import { send } from '../output.ts';
+import { patienceMs } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
 import { isKnownVoter } from '../trust.ts';
@@ -63,10 +64,13 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
 /** OFFER: requests the messages that are neither here nor already requested. */
 export function onOffer(s: ReplicaState, from: PeerId, offer: PendingOffer): void {
   const { role } = s;
-  s.missingMessages.expire(s.now - WANT_TIMEOUT_FACTOR * s.config.resubmitMs);
-  // The sender has had time to answer the last WANT, and replies precede later offers. So it no longer has the
+  s.missingMessages.expire(
+    s.now - WANT_TIMEOUT_FACTOR * Math.max(s.config.resubmitMs, patienceMs(s)),
+  );
+  // The last WANT has reached the sender (T3), and replies precede later offers. So it no longer has the
   // requested messages.
-  s.missingMessages.dropIfSilent(from, s.now - s.config.resubmitMs);
+  const confirmedAt = s.peers.get(from)?.delay.confirmedAt ?? s.now;
+  s.missingMessages.dropIfSilent(from, Math.min(confirmedAt, s.now - s.config.resubmitMs));
   if (role.kind === 'following-provisionally') {
     // Request even messages that are already here if they lack a position: the provisional leader sends both together.
     const lacks = (id: MessageId): boolean => !s.ordering.positions.has(id) && !isFinal(s, id);

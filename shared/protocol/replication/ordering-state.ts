@@ -63,8 +63,8 @@ export interface Ordering {
   readonly messageReads: Map<number, PeerId>;
   /** The token bucket shared by all strangers. Learners and former voters are exempt. */
   readonly strangerBucket: TokenBucket;
-  /** When the pending messages are next resubmitted to the leader. */
-  resubmitAt: number;
+  /** When the resubmission timer was started; null if a resubmission is due at the next tick. */
+  resubmittedAt: number | null;
 }
 
 /** Creates the token bucket shared by all strangers. */
@@ -202,10 +202,10 @@ export function lookupFloor(s: ReplicaState): Seq {
 
 /** Schedules a resubmission of the pending messages for the next tick. */
 export function resubmitSoon(s: ReplicaState): void {
-  (s.ordering as Ordering).resubmitAt = s.now;
+  (s.ordering as Ordering).resubmittedAt = null;
 }
 
 /** Restarts the resubmission timer. */
 export function resubmitLater(s: ReplicaState): void {
-  (s.ordering as Ordering).resubmitAt = s.now + s.config.resubmitMs;
+  (s.ordering as Ordering).resubmittedAt = s.now;
 }

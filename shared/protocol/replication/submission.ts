@@ -5,10 +5,11 @@
  * leader, on each reconnect and every few seconds (V4).
  */
 import { type Submit, type Tentative, sameRun } from '../frames.ts';
-import { afterWrites, emit, send, sendSubmit, write } from '../output.ts';
+import { afterWrites, emit, send, sendSubmit, unaskedBytesMax, write } from '../output.ts';
+import { isOverdue, patienceMs } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
-import type { ReplicaState } from '../state.ts';
-import type { Message, MessageId, PeerId } from '../types.ts';
+import { type ReplicaState, leaderRoute } from '../state.ts';
+import type { Message, MessageId } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { writable } from '../writable.ts';
 import { attachMailed } from './mailed-messages.ts';
@@ -36,6 +37,7 @@ export function onSubmitOwn(
   const { id, sentAt, body } = input;
   const message: Message = { id, author: s.self.key, after: s.lastOwn, sentAt, body };
   writable(s).lastOwn = id;
+  if (s.pending.size === 0) resubmitLater(s);
   s.pending.add(message, false);
   // Messages of one batch share one write op, because a program can submit much faster than a person.
   const add = s.out.ops.at(-2);
@@ -64,14 +66,6 @@ export function onOwnDurable(s: ReplicaState, message: Message): void {
   // A larger backlog is offered by id instead, and the leader pulls it at its own pace.
 }
 
-/** The next hop towards the leader; null if there is none. */
-export function leaderRoute(s: ReplicaState): PeerId | null {
-  const { role } = s;
-  if (role.kind === 'following') return role.via ?? role.leader;
-  if (role.kind === 'following-provisionally') return role.leader;
-  return null;
-}
-
 /**
  * Messages that are not final and that the current leader may lack, in order. An established leader compares logs, so
  * it needs none that are in this peer's log.
@@ -83,7 +77,22 @@ function unorderedMessages(s: ReplicaState): readonly Message[] {
   );
 }
 
-/** Resubmits the pending messages to the leader: in full if they are small, otherwise as an OFFER of ids. */
+/** Resubmits when the last attempt is overdue (T3). */
+export function checkResubmission(s: ReplicaState): void {
+  const route = leaderRoute(s);
+  if (route === null) return;
+  const { resubmittedAt } = s.ordering;
+  // The echoes of a forwarding peer say nothing about the rest of the way.
+  const furtherMs = followsIndirectly(s) ? patienceMs(s, s.peers.get(route)) : 0;
+  const timeoutMs = Math.max(s.config.resubmitMs, furtherMs);
+  if (resubmittedAt === null || isOverdue(s, route, resubmittedAt, timeoutMs)) resubmit(s);
+}
+
+function followsIndirectly({ role }: ReplicaState): boolean {
+  return role.kind === 'following' && role.via !== null;
+}
+
+/** Resubmits the pending messages to the leader: in full if they are small and none is in transit, otherwise as an OFFER of ids (T8). */
 export function resubmit(s: ReplicaState): void {
   resubmitLater(s);
   const route = leaderRoute(s);
@@ -91,8 +100,9 @@ export function resubmit(s: ReplicaState): void {
   const messages = unorderedMessages(s);
   if (messages.length === 0) return;
   const bytes = messages.reduce((sum, message) => sum + framedBytes(message.body), 0);
-  const followsIndirectly = s.role.kind === 'following' && s.role.via !== null;
-  if (bytes <= s.config.offerBytes || followsIndirectly) {
+  const peer = s.peers.get(route);
+  const isInTransit = peer?.delay.isInTransit(peer.submittedAt) === true;
+  if ((bytes <= unaskedBytesMax(s) && !isInTransit) || followsIndirectly(s)) {
     // A forwarding peer passes on messages, not offers. The rest follows once this window has been ordered.
     let left = s.config.windowBytes;
     for (const message of messages) {

@@ -29,6 +29,7 @@
  *     partition <ids> | <ids>…    cuts every pair that is not on one side
  *     heal [<a> <b>]              lifts cuts; the pairs connect anew
  *     link <a> <b>                replaces their connection with a new one
+ *     delay <ms>                  all frames take this much longer from now on
  *     claim <a> <b> <number>      a falsely claims to b that it leads an epoch with that number
  *     hold <kind> [<a>><b>]       holds such frames from now on; kind or peer may be *
  *     lose <kind> [<a>><b>]       loses such frames from now on
@@ -170,6 +171,9 @@ export class Interaction {
         return this.#heal(args);
       case 'link':
         return stage.connect(peer(args[0]), peer(args[1]));
+      case 'delay':
+        stage.network.extraDelayMs = Number(args[0]);
+        return;
       case 'claim':
         return this.#claim(peer(args[0]), peer(args[1]), Number(args[2]));
       case 'hold':

@@ -304,7 +304,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/heartbeat.ts',
-        find: 'if (isPlausible && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);',
+        find: 'if (isPlausible) trackGroupActivity(s);',
         replace: '',
       },
     ],

@@ -8,6 +8,7 @@ import { mailMutants } from './mail.ts';
 import { membershipMutants } from './membership.ts';
 import type { Mutant } from './mutant.ts';
 import { orderMutants } from './order.ts';
+import { paceMutants } from './pace.ts';
 import { safetyMutants } from './safety.ts';
 
 export type { SourceEdit, Mutant } from './mutant.ts';
@@ -22,4 +23,5 @@ export const mutants: readonly Mutant[] = [
   ...byzantineMutants,
   ...mailMutants,
   ...learnerMutants,
+  ...paceMutants,
 ];

@@ -9,8 +9,9 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/catch-up.ts',
-        find: 'const { to, request, after, commitIndex } = serving;',
-        replace: 'const { to, request, after } = serving;\n  const { commitIndex } = s;',
+        find: 'const { to, request, after, commitIndex, epoch, limit } = serving;',
+        replace:
+          'const { to, request, after, epoch, limit } = serving;\n  const { commitIndex } = s;',
       },
       {
         file: 'replication/catch-up.ts',

@@ -91,7 +91,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (s.now >= s.ordering.resubmitAt) resubmit(s);',
+        find: 'checkResubmission(s);',
         replace: '',
       },
     ],

@@ -1,0 +1,132 @@
+/** Mutants of the rules for slow networks and large groups. They cost only time and bytes, so their scripts detect them. */
+import type { Mutant } from './mutant.ts';
+
+export const paceMutants: readonly Mutant[] = [
+  {
+    name: 'delay-taken-for-death',
+    breaks: 'Suspicion waits for several measured round trips (T1).',
+    script: 'pace/patience-follows-the-delay.txt',
+    edits: [{ file: 'pace.ts', find: 'PATIENCE_ROUND_TRIPS * delayMs', replace: '0' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'patient-for-ever',
+    breaks: 'The patience wears off when the network recovers (T1).',
+    script: 'pace/patience-follows-the-delay.txt',
+    edits: [
+      { file: 'delay-estimate.ts', find: 'Math.max(this.ms * kept,', replace: 'Math.max(this.ms,' },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'burst-unannounced',
+    breaks: 'A longer interval is announced ahead of a burst (T2).',
+    script: 'pace/burst-is-announced.txt',
+    edits: [
+      {
+        file: 'election/heartbeat.ts',
+        find: 'if (intervalMs <= peer.announcedMs) continue;',
+        replace: 'continue;',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'own-burst-forgotten',
+    breaks: 'The sender of a burst waits longer for its recipients (T2).',
+    script: 'pace/burst-is-announced.txt',
+    edits: [{ file: 'pace.ts', find: 'peer?.delay.burstMs ?? 0', replace: '0' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'repeated-by-the-clock',
+    breaks: 'A request is not repeated while it may be in a queue (T3).',
+    script: 'pace/nothing-repeated-in-transit.txt',
+    edits: [{ file: 'pace.ts', find: 'delay === undefined ||', replace: 'true ||' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'probed-in-transit',
+    breaks: 'A follower is not probed while entries are on their way (T3).',
+    script: 'pace/entries-are-sent-once.txt',
+    edits: [
+      {
+        file: 'election/heartbeat.ts',
+        find: ' && !peer.delay.isInTransit(progress.sentAt)',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'rewound-for-each-behind',
+    breaks: 'A BEHIND that predates the last retransmission is ignored (T3).',
+    script: 'pace/entries-are-sent-once.txt',
+    edits: [{ file: 'replication/leader.ts', find: 'progress.rewoundAt = s.now;', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'every-role-to-everybody',
+    breaks: 'Followers of a large group do not tell each other of each change of role (T4).',
+    script: 'pace/large-group-fails-over-quietly.txt',
+    edits: [
+      { file: 'election/heartbeat-rate.ts', find: ' && actsOnOurRole(s, peer)', replace: '' },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'campaigns-beside-a-higher-one',
+    breaks: 'A peer that hears a higher one campaign lets it go first (T5).',
+    script: 'pace/highest-goes-first.txt',
+    edits: [{ file: 'election/election.ts', find: 'letGoFirst(s, from.id);', replace: ';' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'all-who-answer-campaign',
+    breaks: 'In a large group, a peer that answers keeps its turn (T5).',
+    script: 'pace/answer-keeps-the-turn.txt',
+    edits: [{ file: 'election/election.ts', find: ' && !isLargeGroup(s)', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'each-newcomer-takes-over',
+    breaks: 'Of a crowd that joins, only the highest takes over (T5).',
+    script: 'pace/one-takeover-for-a-crowd.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'if (expectsHigherLeader(s, leader)) return false;',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'heartbeats-ignore-the-delay',
+    breaks: 'Heartbeats slow down with the delay (T6).',
+    script: 'pace/heartbeats-slow-down.txt',
+    edits: [{ file: 'election/heartbeat-rate.ts', find: 'stretchOf(s, peer);', replace: '1;' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'catch-up-at-full-size',
+    breaks: 'A catch-up yields to the traffic of other voters (T7).',
+    script: 'pace/catch-up-yields.txt',
+    edits: [{ file: 'pace.ts', find: 'batchBytes / shrink', replace: 'batchBytes' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'backlog-pushed-to-all',
+    breaks: 'A long backlog goes only to peers that follow the run (T8).',
+    script: 'pace/backlog-is-offered.txt',
+    edits: [{ file: 'output.ts', find: '!isFollowed(s, run)', replace: 'false' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'bodies-cross-twice',
+    breaks: 'Messages that may be in transit are offered by id (T8).',
+    script: 'pace/offered-while-in-transit.txt',
+    edits: [{ file: 'replication/submission.ts', find: ' && !isInTransit', replace: '' }],
+    scheduleBudget: null,
+  },
+];
