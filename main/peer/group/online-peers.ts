@@ -62,16 +62,16 @@ export class OnlinePeers {
   }
 
   /**
-   * Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. Returns whether the
-   * member's report has changed for a peer that is not connected here.
+   * Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. Returns whether
+   * {@link isHeardByOthers} has changed for a peer that is not connected here.
    */
   trackReachable(via: PeerId, ids: readonly PeerId[]): boolean {
     const before = this.#reachableVia.get(via) ?? [];
+    const unconnected = [...before, ...ids].filter((id) => !this.#connected.has(id));
+    const wereHeard = unconnected.map((id) => this.isHeardByOthers(id));
     this.#reachableVia.set(via, ids);
     this.#network.connections?.resetBackoff(ids);
-    const indirect = (all: readonly PeerId[]): string =>
-      all.filter((id) => !this.#connected.has(id)).join();
-    return indirect(before) !== indirect(ids);
+    return unconnected.some((id, at) => this.isHeardByOthers(id) !== wereHeard[at]);
   }
 
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */

@@ -21,7 +21,7 @@ export function combineTransports(tcp: Transport, dht: Transport): Transport {
         address: joinAddresses(listening.value.address, dhtAddress),
       });
     },
-    dial: (to, linked) => (dhtKeyOf(to) === null ? tcp : dht).dial(to, linked),
+    dial: (to, ...rest) => (dhtKeyOf(to) === null ? tcp : dht).dial(to, ...rest),
     close: async () => {
       await Promise.all([tcp.close(), dht.close()]);
     },

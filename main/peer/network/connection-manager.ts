@@ -87,7 +87,7 @@ export class ConnectionManager {
   readonly #inbound: Pick<TransportOwner, 'enter' | 'accepted'> = {
     enter: (from, close) => (this.#closing === null ? this.#limiter.enter(from, close) : null),
     accepted: (channel, slot) => {
-      const connection = this.#connect(channel, 'acceptor');
+      const connection = this.#connect(channel, 'acceptor', this.#deps.patienceMs(null));
       if (connection !== null) this.#slots.set(connection, slot);
     },
   };
@@ -116,7 +116,7 @@ export class ConnectionManager {
       transport,
       relay: this.#relay,
       established: this.#established,
-      connect: (channel) => this.#connect(channel, 'dialler'),
+      connect: (channel, patienceMs) => this.#connect(channel, 'dialler', patienceMs),
       isClosing: () => this.#closing !== null,
       isJoining: () => this.#group === null,
       listening: () => this.#listening,
@@ -185,7 +185,9 @@ export class ConnectionManager {
       this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(frame));
     else this.#established.get(to)?.connection.send(this.#bytesOf(frame));
     // A FETCH is flushed at once, so that the other peer prepares the next batch while this peer still applies the last one.
-    if (frame.kind === 'fetch') this.#established.get(to)?.connection.flush();
+    // So is a heartbeat: one that announces a burst must not share a TLS record with it.
+    if (frame.kind === 'fetch' || frame.kind === 'heartbeat')
+      this.#established.get(to)?.connection.flush();
   }
 
   /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
@@ -349,12 +351,12 @@ export class ConnectionManager {
   }
 
   /** Returns null, and closes the channel, during shutdown. */
-  #connect(channel: Channel, side: HandshakeSide): Connection | null {
+  #connect(channel: Channel, side: HandshakeSide, patienceMs: number): Connection | null {
     if (this.#closing !== null) {
       channel.stream.destroy();
       return null;
     }
-    const connection = new Connection({ channel, side, owner: this.#owner });
+    const connection = new Connection({ channel, side, owner: this.#owner, patienceMs });
     this.#connections.add(connection);
     return connection;
   }
@@ -438,7 +440,7 @@ export class ConnectionManager {
       const refusal = this.#identityRefusal(connection, peer);
       const duplicate = this.#connectionToCopyOf(peer, refusal);
       if (duplicate !== undefined) {
-        if ((await duplicate.connection.probe(PROBE_MS)) !== null) {
+        if (await this.#answersPing(duplicate)) {
           connection.refuse(clashRefusal(duplicate.peer, peer));
           return;
         }
@@ -460,7 +462,7 @@ export class ConnectionManager {
       }
       const replacesRelayed =
         sameProcess(existing.peer, peer) && existing.connection.isCircuit && !connection.isCircuit;
-      if (!replacesRelayed && (await existing.connection.probe(PROBE_MS)) !== null) {
+      if (!replacesRelayed && (await this.#answersPing(existing))) {
         const refusal = clashRefusal(existing.peer, peer);
         if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(existing, peer, refusal)) {
           await existing.connection.closed();
@@ -472,6 +474,10 @@ export class ConnectionManager {
       if (this.#established.get(peer.id) === existing)
         this.#replace(existing, 'replaced by a new connection');
     }
+  }
+
+  async #answersPing({ connection, peer }: EstablishedConnection): Promise<boolean> {
+    return (await connection.probe(Math.max(PROBE_MS, this.#deps.patienceMs(peer.id)))) !== null;
   }
 
   /**
@@ -623,8 +629,8 @@ export class ConnectionManager {
     this.#idleCheckedAt = now;
     // After a stall of this process every connection looks idle until the buffered input has been read.
     if (wasStalled) return;
-    for (const { connection } of this.#established.values()) {
-      const silence = now - connection.lastReadAt;
+    for (const [id, { connection }] of this.#established) {
+      const silence = now - connection.lastReadAt - this.#deps.excusedSilenceMs(id);
       const isDirect = connection.route().kind === 'direct';
       if (silence > (isDirect ? IDLE_TIMEOUT_MS : INDIRECT_IDLE_TIMEOUT_MS))
         connection.destroy('silent');

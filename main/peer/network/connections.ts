@@ -179,6 +179,11 @@ export interface ConnectionManagerDeps {
   readonly isStranger: (key: PeerKey) => boolean;
   /** False if `member` reports that it can't reach `to`; then it is not asked to relay. */
   readonly mayReach: (member: PeerId, to: PeerId) => boolean;
+  readonly leader: () => PeerId | null;
+  /** How late the network may make a frame from this peer, or for null from the slowest voter, milliseconds. It prolongs the timeouts of limits.ts. */
+  readonly patienceMs: (id: PeerId | null) => number;
+  /** How much of a peer's silence does not count as idle time, in a large group or on a slow network, milliseconds. */
+  readonly excusedSilenceMs: (id: PeerId) => number;
   /** Interface to listen on; `0.0.0.0` and `::` mean all. */
   readonly host: string;
   /** 0 picks a free one. */

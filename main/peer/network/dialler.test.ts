@@ -6,6 +6,7 @@ import { Dialler, type DialTarget } from './dialler.ts';
 import {
   REDIAL_OFFLINE_EACH_MS,
   REDIAL_OFFLINE_MAX_MS,
+  DIAL_TURN_MS,
   REDIAL_INDIRECT_FIRST_MS,
   REDIAL_INDIRECT_MAX_MS,
   REDIAL_FIRST_MS,
@@ -31,13 +32,17 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-function dialler(overrides: ReadonlyMap<PeerId, string> = new Map()): Dialler {
+function dialler(overrides: ReadonlyMap<PeerId, string> = new Map(), owner = {}): Dialler {
   const made = new Dialler(
     {
       isConnectedOrRedialling: (id) => linked.has(id),
       open: (target, { host, port }) =>
         dialled.push({ target, address: { id: null, host, port }, at: Date.now() }),
       random: () => 1,
+      patienceMs: () => 0,
+      leader: () => null,
+      selfId: 1,
+      ...owner,
     },
     overrides,
   );
@@ -64,6 +69,35 @@ function failUntil(made: Dialler, ms: number, refused = false): number[] {
   const times = dialled.slice(Math.max(0, begin - 1)).map(({ at }) => at);
   return times.slice(1).map((time, i) => Math.round(time - (times[i] as number)));
 }
+
+describe('many members', () => {
+  const members = [1, 2, 3, 4, 6, 7, 8, 9].map((id) => member(id));
+  const ids = () => dialled.map(({ target }) => target.id);
+
+  test('are dialled three at a time, around the ring, and absent ones hold nobody up for long', () => {
+    dialler(undefined, { selfId: 5 }).setPeers(members);
+    vi.advanceTimersByTime(DIAL_TURN_MS - 1);
+    expect(ids()).toEqual([4, 3, 2]);
+    vi.advanceTimersByTime(2 * DIAL_TURN_MS);
+    expect(ids()).toEqual([4, 3, 2, 1, 9, 8, 7, 6]);
+  });
+
+  test('wait while the leader, which is dialled first, is slow, and go on when it is lost', () => {
+    let leader = 7;
+    const made = dialler(undefined, { selfId: 5, leader: () => leader, patienceMs: () => 4_000 });
+    made.setPeers([member(7)]);
+    made.setPeers(members);
+    vi.advanceTimersByTime(3_999);
+    expect(ids()).toEqual([7]);
+    vi.advanceTimersByTime(1_000);
+    for (const { target } of dialled.slice(1)) made.onConnected(target.id, target);
+    vi.advanceTimersByTime(1_000);
+    expect(ids()).toEqual([7, 4, 3, 2]);
+    leader = null;
+    vi.advanceTimersByTime(500);
+    expect(ids()).toHaveLength(8);
+  });
+});
 
 describe('a peer that does not answer', () => {
   test('leaves no timer if it was taken off the list during an attempt', () => {
@@ -101,6 +135,7 @@ describe('a peer that does not answer', () => {
     expect(places()).toEqual(['a:1']);
     vi.advanceTimersByTime(1);
     expect(places()).toEqual(['a:1', `${key}:1`]);
+    made.stop();
     const alone = dialler();
     alone.setPeers([member(3, `${key}:1`)]);
     const waits = failUntil(alone, 100_000).slice(1);
@@ -140,6 +175,9 @@ describe('a peer that stays offline', () => {
           made.onDialFailed(target, false);
         },
         random: () => 1,
+        patienceMs: () => 0,
+        leader: () => null,
+        selfId: 1,
       },
       new Map(),
     );

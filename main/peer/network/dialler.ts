@@ -14,6 +14,8 @@ import {
   type SeedAddress,
 } from '../../util/addresses.ts';
 import {
+  DIAL_TURN_MS,
+  DIALS_AT_ONCE,
   REDIAL_OFFLINE_EACH_MS,
   REDIAL_OFFLINE_MAX_MS,
   REDIAL_OFFLINE_SHARE,
@@ -51,10 +53,15 @@ interface DialState {
 type PeerDialStates = readonly [tcp: DialState, dht: DialState];
 
 export interface DiallerOwner {
+  readonly selfId: PeerId;
   /** Whether this peer needs no dialling now: it is connected without a relay, or a liveness check is redialling it. */
   readonly isConnectedOrRedialling: (id: PeerId) => boolean;
   /** Starts an attempt, which ends with {@link Dialler.onDialFailed} or {@link Dialler.onConnected}. */
   readonly open: (target: DialTarget, address: Address) => void;
+  /** How late the network may make a reply of this peer, milliseconds. */
+  readonly patienceMs: (id: PeerId) => number;
+  /** The leader is dialled out of turn. */
+  readonly leader: () => PeerId | null;
   /** A number in [0, 1) for the jitter. */
   readonly random: () => number;
 }
@@ -65,6 +72,9 @@ export class Dialler {
   /** The listed peers. Their DHT addresses are dialled in parallel with TCP, whose attempts may take long to time out. */
   readonly #peers = new Map<PeerId, PeerDialStates>();
   readonly #seeds = new Map<string, DialState>();
+  /** The targets whose attempt is due, in that order, and those whose attempt holds one of {@link DIALS_AT_ONCE} turns. */
+  readonly #due = new Set<DialState>();
+  readonly #turns = new Map<DialState, Timer>();
   #running = false;
 
   /** `overrides`: addresses to dial instead of those that a peer advertises. */
@@ -81,6 +91,8 @@ export class Dialler {
   /** Cancels all timers; the owner ends the attempts that are under way. */
   stop(): void {
     this.#running = false;
+    this.#due.clear();
+    for (const state of this.#turns.keys()) this.#endTurn(state);
     for (const state of this.#states()) cancelTimer(state);
   }
 
@@ -89,30 +101,37 @@ export class Dialler {
     const listed = new Set(members.map((member) => member.id));
     for (const [id, states] of this.#peers) {
       if (listed.has(id)) continue;
-      for (const state of states) cancelTimer(state);
+      for (const state of states) {
+        cancelTimer(state);
+        this.#due.delete(state);
+      }
       this.#peers.delete(id);
     }
-    for (const { id, address } of members) {
+    const pauseMs = this.#pauseMs;
+    for (const { id, address } of aroundRing(members, this.#owner.selfId)) {
       const addresses = this.#addressesOf(id, parseAddressList(address));
       const tcpAddresses = addresses.filter((address) => !isDhtAddress(address));
       const [tcp, dht] = this.#peers.get(id) ?? [newDialState(id), newDialState(id)];
       this.#peers.set(id, [tcp, dht]);
-      this.#setAddresses(tcp, tcpAddresses);
+      // A peer that is new here dials all members itself. On a slow network they wait for that, rather than all dial it at once.
+      this.#setAddresses(tcp, tcpAddresses, id === this.#owner.leader() ? 0 : pauseMs);
       this.#setAddresses(dht, addresses.filter(isDhtAddress));
     }
+    // The leader may have changed.
+    this.#dialDue();
   }
 
-  #setAddresses(state: DialState, addresses: readonly Address[]): void {
+  #setAddresses(state: DialState, addresses: readonly Address[], waitMs?: number): void {
     if (sameAddresses(state.addresses, addresses)) return;
     state.addresses = addresses;
-    this.#restart(state);
+    this.#restart(state, waitMs);
   }
 
-  #restart(state: DialState): void {
+  #restart(state: DialState, waitMs?: number): void {
     state.attempts = 0;
     state.awayMs = 0;
     cancelTimer(state);
-    this.#schedule(state);
+    this.#schedule(state, waitMs);
   }
 
   /** These peers are up or needed: cancels their long backoff, and resets how long they count as offline. */
@@ -158,6 +177,7 @@ export class Dialler {
     const state = target as DialState;
     state.busy = false;
     state.attempts++;
+    this.#endTurn(state);
     this.#schedule(state, refused ? REDIAL_REFUSED_MS : this.#nextDelayMs(state));
   }
 
@@ -167,6 +187,7 @@ export class Dialler {
     if (target === null) return;
     const state = target as DialState;
     state.busy = false;
+    this.#holdTurn(state);
     if (state.id !== id) this.onDialFailed(target, true);
   }
 
@@ -248,12 +269,47 @@ export class Dialler {
     waitMs = state.addresses.some(isDhtAddress) ? REDIAL_INDIRECT_FIRST_MS : 0,
   ): void {
     if (!this.#running || state.busy || state.timer !== null || !hasAddresses(state)) return;
+    if (this.#due.has(state)) return;
     // An attempt may end after its peer was taken off the list.
     if (!state.seed && !this.#statesOf(state.id as PeerId).includes(state)) return;
     state.timer = setTimeout(() => {
       cancelTimer(state);
-      this.#dial(state);
+      this.#due.add(state);
+      this.#dialDue();
     }, waitMs);
+  }
+
+  #dialDue(): void {
+    for (const state of this.#due) {
+      const isUrgent = state.id !== null && state.id === this.#owner.leader();
+      if (this.#turns.size >= DIALS_AT_ONCE && !isUrgent) continue;
+      this.#due.delete(state);
+      this.#dial(state);
+    }
+  }
+
+  /** Connections between followers can wait, so they yield to a leader that is slow to reply. The highest peer needs them to take over. */
+  get #pauseMs(): number {
+    const leader = this.#owner.leader();
+    const isHighest = [...this.#peers.keys()].every((id) => id < this.#owner.selfId);
+    return leader === null || isHighest ? 0 : this.#owner.patienceMs(leader);
+  }
+
+  /** The pause is checked repeatedly, because it ends with the leader. */
+  #holdTurn(state: DialState, heldMs = 0): void {
+    clearTimeout(this.#turns.get(state));
+    const isOver = heldMs >= Math.max(state.busy ? DIAL_TURN_MS : 0, this.#pauseMs);
+    if (isOver || !this.#running) return this.#endTurn(state);
+    const stepMs = Math.max(DIAL_TURN_MS, heldMs / 4);
+    this.#turns.set(
+      state,
+      setTimeout(() => this.#holdTurn(state, heldMs + stepMs), stepMs),
+    );
+  }
+
+  #endTurn(state: DialState): void {
+    clearTimeout(this.#turns.get(state));
+    if (this.#turns.delete(state)) this.#dialDue();
   }
 
   #dial(state: DialState): void {
@@ -265,8 +321,14 @@ export class Dialler {
       if (isListedSeed || this.#owner.isConnectedOrRedialling(id)) return;
     }
     state.busy = true;
+    this.#holdTurn(state);
     this.#owner.open(state, address);
   }
+}
+
+/** Downwards from this peer, then from the top: so peers that start together neither all dial the same one, nor each other. */
+function aroundRing(members: readonly PeerInfo[], selfId: PeerId): readonly PeerInfo[] {
+  return members.toSorted((a, b) => Number(a.id > selfId) - Number(b.id > selfId) || b.id - a.id);
 }
 
 function newDialState(id: PeerId | null): DialState {

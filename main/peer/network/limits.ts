@@ -211,6 +211,9 @@ export const RANDOM_PUNCH_MS = 5_000;
  */
 export const HANDSHAKE_MS = 3_000;
 
+/** What a joining peer adds to both handshake timeouts once its seed has been silent, milliseconds. */
+export const BUSY_SEED_MS = 12_000;
+
 /**
  * The send queue for one slow peer, bytes. Beyond it the connection is closed, which bounds this process's memory; the
  * peer catches up from the log later.
@@ -228,6 +231,9 @@ export const RELAY_SEGMENT_BYTES = 16 * 1024;
  * streams through each relay, and one caller must not exhaust that limit.
  */
 export const RELAY_CALLS_PER_SECOND = 2;
+
+/** Members that are asked to relay after one failed dial. All members dial a peer that has died, and must not each ask all others. */
+export const RELAYS_PER_DIAL = 2;
 
 /** With more bytes queued for a slow peer, nothing more is relayed to it: the relay's own connection has priority. */
 export const RELAY_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
@@ -266,6 +272,15 @@ export const IDLE_TIMEOUT_MS = 6_000;
  */
 export const INDIRECT_KEEP_ALIVE_MS = 1_500;
 export const INDIRECT_IDLE_TIMEOUT_MS = 3_000;
+
+/**
+ * Dials that are under way at once. A class that joins together would otherwise begin n² handshakes, each pair two, and
+ * let them time out.
+ */
+export const DIALS_AT_ONCE = 3;
+
+/** On a fast network, a dial that takes longer goes to an absent peer, and no longer holds up others, milliseconds. */
+export const DIAL_TURN_MS = 50;
 
 /** The first redial delay; doubles up to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;

@@ -20,6 +20,8 @@ export type RedialOutcome =
   | 'unknown';
 
 export interface LivenessOwner {
+  /** How late the network may make the refusal, milliseconds. */
+  readonly patienceMs: () => number;
   /** Dials the peer; the owner reports the outcome to {@link LivenessChecks.redialled}. */
   readonly redial: (id: PeerId, address: Address) => void;
   /** The close can be reported now. `shortLivedCount`: consecutive short-lived connections to this process. */
@@ -61,7 +63,8 @@ export class LivenessChecks {
       this.#owner.onResult(id, false, count);
       return;
     }
-    const timer = setTimeout(() => this.finish(id, false), LIVENESS_CHECK_MS);
+    const timeoutMs = Math.max(LIVENESS_CHECK_MS, this.#owner.patienceMs());
+    const timer = setTimeout(() => this.finish(id, false), timeoutMs);
     this.#running.set(id, { address, timer, tries: 1 });
     this.#owner.redial(id, address);
   }

@@ -20,6 +20,7 @@ import type { CircuitRelay } from './circuit-relay.ts';
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
 import type { ConnectionManagerDeps, ConnectionRefusalCode } from './connections.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
+import { BUSY_SEED_MS, RELAYS_PER_DIAL } from './limits.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
 import type { Transport, Channel, DialFailure, ListenAddress } from './transport.ts';
 
@@ -51,7 +52,7 @@ interface OutboundOwner {
   readonly relay: CircuitRelay;
   readonly established: ReadonlyMap<PeerId, EstablishedConnection>;
   /** Starts the handshake on a channel; null during shutdown. */
-  readonly connect: (channel: Channel) => Connection | null;
+  readonly connect: (channel: Channel, patienceMs: number) => Connection | null;
   readonly isClosing: () => boolean;
   /** This peer has no group yet. */
   readonly isJoining: () => boolean;
@@ -85,13 +86,17 @@ export class OutboundConnections {
     if (gateway !== undefined) this.#seeds.push({ ...gateway, id: null });
     this.#dialler = new Dialler(
       {
+        selfId: owner.deps.self.id,
         isConnectedOrRedialling: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
         open: (target, address) => guard(() => this.#dial({ target, address, redial: null })),
+        patienceMs: owner.deps.patienceMs,
+        leader: owner.deps.leader,
         random: Math.random,
       },
       dialOverrides,
     );
     this.#liveness = new LivenessChecks({
+      patienceMs: () => owner.deps.patienceMs(null),
       redial: (id, address) => guard(() => this.#dial({ target: null, address, redial: id })),
       onResult: (id, isGone, shortLivedCount) => {
         guard(() => handlers.onDisconnected(id, isGone));
@@ -168,13 +173,25 @@ export class OutboundConnections {
     const connectedAddresses = [...established.values()].flatMap(({ peer }) =>
       parseAddressList(peer.address),
     );
-    const channel = await transport.dial(attempt.address, connectedAddresses);
+    const channel = await transport.dial(
+      attempt.address,
+      connectedAddresses,
+      this.#patienceFor(attempt),
+    );
     if (channel.ok) this.#startHandshake(channel.value, attempt);
     else if (!isClosing()) this.#onDialFailed(attempt, channel.error);
   }
 
+  /** A joining peer has measured no delay yet. After a first timeout it assumes that the whole class is at that seed. */
+  #patienceFor({ address }: DialAttempt): number {
+    const hasTimedOut = this.#joinFailures.get(formatAddress(address)) === 'silent';
+    return this.#owner.isJoining() && hasTimedOut
+      ? BUSY_SEED_MS
+      : this.#owner.deps.patienceMs(null);
+  }
+
   #startHandshake(channel: Channel, attempt: DialAttempt): void {
-    const connection = this.#owner.connect(channel);
+    const connection = this.#owner.connect(channel, this.#patienceFor(attempt));
     if (connection !== null) this.#attempts.set(connection, attempt);
   }
 
@@ -199,11 +216,14 @@ export class OutboundConnections {
     const { isClosing, established, deps } = this.#owner;
     const all = [...established.values()];
     const first = Math.floor(Math.random() * all.length);
+    let left = RELAYS_PER_DIAL;
     for (const candidate of [...all.slice(first), ...all.slice(0, first)]) {
-      if (isClosing() || established.has(id)) return;
+      if (left === 0 || isClosing() || established.has(id)) return;
       const { connection, peer } = candidate;
       if (established.get(peer.id) !== candidate || connection.isCircuit) continue;
-      if (!deps.isStranger(peer.key) && deps.mayReach(peer.id, id)) yield peer.id;
+      if (deps.isStranger(peer.key) || !deps.mayReach(peer.id, id)) continue;
+      left--;
+      yield peer.id;
     }
   }
 

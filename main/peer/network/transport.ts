@@ -90,10 +90,11 @@ export interface Transport<Stream extends ByteStream = ByteStream> {
     at: Address,
     owner: TransportOwner<Stream>,
   ) => Promise<Result<ListenAddress, SystemError>>;
-  /** Opens a channel. Never rejects. `linked`: the addresses of connected peers, which may serve as relays. */
+  /** Opens a channel. Never rejects. `linked`: the addresses of connected peers, which may serve as relays. `patienceMs` prolongs its timeouts. */
   readonly dial: (
     to: Address,
     linked?: readonly Address[],
+    patienceMs?: number,
   ) => Promise<Result<Channel<Stream>, DialFailure>>;
   /** Stops listening and aborts pending dials. Open channels stay open; resolves when they have closed too. */
   readonly close: () => Promise<void>;

@@ -3,7 +3,14 @@
  * authenticate with the session's exported keying material as the channel binding.
  */
 import { connect as connectTcp, type Socket } from 'node:net';
-import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
+import {
+  connect,
+  createSecureContext,
+  createServer,
+  type SecureContext,
+  type Server,
+  type TLSSocket,
+} from 'node:tls';
 import { type Duplex, getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
@@ -119,13 +126,20 @@ export class TlsTransport implements Transport<Duplex> {
     socket.once('close', () => this.#open.delete(socket));
   }
 
-  dial(to: Address): Promise<Result<Channel<Duplex>, DialFailure>> {
+  dial(
+    to: Address,
+    _linked?: readonly Address[],
+    patienceMs = 0,
+  ): Promise<Result<Channel<Duplex>, DialFailure>> {
     if (dhtKeyOf(to) !== null) return Promise.resolve(err(DHT_ONLY));
     return new Promise((resolve) => {
       const socket = connectTcp({ ...to, noDelay: true });
       this.#dialling.add(socket);
       let isConnected = false;
-      let timer = setTimeout(() => socket.destroy(), this.#connectMs);
+      let timer = setTimeout(
+        () => socket.destroy(),
+        this.#connectMs + Math.min(patienceMs, CONNECT_MS),
+      );
       const settle = (outcome: Result<Channel<Duplex>, DialFailure>): void => {
         clearTimeout(timer);
         this.#dialling.delete(socket);
@@ -139,7 +153,7 @@ export class TlsTransport implements Transport<Duplex> {
       socket.once('connect', () => {
         isConnected = true;
         clearTimeout(timer);
-        timer = setTimeout(() => socket.destroy(), CRYPTO_HANDSHAKE_MS);
+        timer = setTimeout(() => socket.destroy(), CRYPTO_HANDSHAKE_MS + patienceMs);
         const secure = beginTls(socket);
         secure.on('error', failed);
         secure.once('secureConnect', () => {
@@ -178,10 +192,14 @@ export function createTlsServer(certificate: Certificate): Server {
   return createServer({ ...TLS, ...certificate, handshakeTimeout: CRYPTO_HANDSHAKE_MS });
 }
 
+/** Shared by all dials, because a context costs as much as a key exchange. */
+let clientContext: SecureContext | undefined;
+
 /** Starts the client side of TLS over an open stream, without SNI, which would reveal the host name. */
 export function beginTls(socket: Duplex): TLSSocket {
+  const secureContext = (clientContext ??= createSecureContext(TLS));
   return withMinimalReadAhead(() =>
-    connect({ socket, ...TLS, rejectUnauthorized: false, servername: '' }),
+    connect({ socket, secureContext, rejectUnauthorized: false, servername: '' }),
   );
 }
 

@@ -4,7 +4,7 @@
  * The connection authenticates the other side; its owner authorises it, and chooses between two connections of one
  * pair. An error here closes only this connection.
  */
-import { runtime } from '#platform/runtime';
+import { runtime, type Timer } from '#platform/runtime';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
 import type { Features } from '../../../../shared/model.ts';
 import {
@@ -128,6 +128,8 @@ export interface ConnectionOptions {
   readonly channel: Channel;
   readonly side: HandshakeSide;
   readonly owner: ConnectionOwner;
+  /** Added to the handshake's timeout, milliseconds. */
+  readonly patienceMs?: number;
 }
 
 export class Connection {
@@ -141,7 +143,7 @@ export class Connection {
   readonly #reader: FrameReader;
   readonly #writer: FrameWriter;
   #state: ConnectionState = 'knock';
-  readonly #handshakeTimer = setTimeout(() => this.destroy('no answer'), HANDSHAKE_MS);
+  readonly #handshakeTimer: Timer;
   #keys: readonly Uint8Array[] = [];
   #firstEntryHash: Uint8Array | null = null;
   #knock: Uint8Array | null = null;
@@ -159,7 +161,8 @@ export class Connection {
   #reusableFrame: Uint8Array | null = null;
   readonly #pings = new PingTracker(() => this.#write(PING_FRAME));
 
-  constructor({ channel, side, owner }: ConnectionOptions) {
+  constructor({ channel, side, owner, patienceMs = 0 }: ConnectionOptions) {
+    this.#handshakeTimer = setTimeout(() => this.destroy('no answer'), HANDSHAKE_MS + patienceMs);
     this.side = side;
     this.address = channel.address;
     this.route = channel.route;

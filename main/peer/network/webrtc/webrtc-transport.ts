@@ -33,7 +33,7 @@ export function withWebRtc(
       if (listening.ok) await webRtc.listen(at, owner);
       return listening;
     },
-    dial: (to, linked) => transport.dial(to, linked),
+    dial: (to, ...rest) => transport.dial(to, ...rest),
     close: async () => void (await Promise.all([webRtc.close(), transport.close()])),
   };
 }
