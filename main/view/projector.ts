@@ -277,6 +277,7 @@ export class Projector {
       seq,
       rowCount,
       protocolEventsAfter,
+      leaderChange: view.leaderChange,
       rows,
       skipped,
       newest: view.newest(),

@@ -64,6 +64,7 @@ import {
   type StoredFoldState,
 } from './view-file.ts';
 import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
+import type { LeaderChange } from '../../shared/view/leader-change.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
@@ -140,6 +141,10 @@ export class ViewDatabase {
   /** The number of rows that are not in the search index yet. */
   get unindexed(): number {
     return this.rowCount - this.#state.indexed;
+  }
+
+  get leaderChange(): LeaderChange | undefined {
+    return this.#state.view.leaderChange;
   }
 
   /** Elections and voter-set changes since the last row. */

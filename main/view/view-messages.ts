@@ -21,6 +21,7 @@ import type {
 } from '../../shared/view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
+import type { LeaderChange } from '../../shared/view/leader-change.ts';
 
 /** The log that a view projects. */
 export interface ViewSource {
@@ -81,6 +82,7 @@ export interface ViewUpdate {
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly protocolEventsAfter: ProtocolSummary | null;
+  readonly leaderChange: LeaderChange | undefined;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */

@@ -27,6 +27,7 @@ import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
 import type { draftTarget, joinForm, requestedProfile, settings, startForm } from './schemas.ts';
+import type { LeaderChange } from '../view/leader-change.ts';
 
 export type * from '../view/query-results.ts';
 
@@ -391,6 +392,8 @@ export interface ConversationRows {
   readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
   readonly protocolEventsAfter: ProtocolSummary | null;
+  /** Of the whole group, also in a topic's view. */
+  readonly leaderChange?: LeaderChange | undefined;
   /** Ordered by row index. */
   readonly rows: readonly Row[];
 }

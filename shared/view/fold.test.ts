@@ -79,6 +79,18 @@ test('elections and voter-set changes are summarised on the next row', () => {
   expect(state.protocolEventsAfter).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
+test('a re-election leaves the last change of the leader as it was', () => {
+  const changeAfter = (...leaders) => {
+    const log = story([1, 2], ...leaders.map(() => 'leader'))
+      .slice(1)
+      .map((entry, index) => ({ ...entry, author: leaders[index], sentAt: index }));
+    return foldEntries(foldStateAfter(1), log, () => true).state.leaderChange;
+  };
+  expect(changeAfter(ada, ada)).toEqual({ from: null, to: ada, at: 0 });
+  expect(changeAfter(ada, ben, ben)).toEqual({ from: ada, to: ben, at: 1 });
+  expect(changeAfter(ada, ben, ada)).toEqual({ from: ben, to: ada, at: 2 });
+});
+
 test('a changed name gets a row, and only a member can set their own name', () => {
   const log = story(
     [1, 2],

@@ -24,6 +24,7 @@ import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Verdicts, isRetiredAt, personAt } from '../record/roster/verdicts.ts';
 import { assertNever } from '../util/assert.ts';
 import { isChangePayload, type MessageChange } from './changes.ts';
+import { type LeaderChange, leaderChangeAfter } from './leader-change.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. It is stored in `view.db` as JSON, so a renamed key must be mapped in `stateAsStored`. */
@@ -34,6 +35,8 @@ export interface FoldState {
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly protocolEventsAfter: ProtocolSummary | null;
+  /** Absent until the view has folded an election. */
+  readonly leaderChange?: LeaderChange;
   readonly groupName: string;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
@@ -144,6 +147,7 @@ function foldEntry(
     }
     case 'leader':
       state.protocolEventsAfter = withElection(state.protocolEventsAfter, entry);
+      state.leaderChange = leaderChangeAfter(state.leaderChange, entry);
       return null;
   }
 }

@@ -297,7 +297,14 @@ export class Conversation {
     const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const candidateRows = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(candidateRows, rowCount);
-    this.#allTopics = { rowGeneration, seq, rowCount, protocolEventsAfter, rows: cached };
+    this.#allTopics = {
+      rowGeneration,
+      seq,
+      rowCount,
+      protocolEventsAfter,
+      leaderChange: update.leaderChange,
+      rows: cached,
+    };
     const lacksLastRow = cached.length === 0;
     this.#receivedRows = lacksLastRow
       ? candidateRows.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
@@ -329,6 +336,7 @@ export class Conversation {
       seq,
       rowCount,
       protocolEventsAfter: null,
+      leaderChange: this.#allTopics.leaderChange,
       rows: cached,
     };
     return { ...this.#topicRows, rows, skipped, ...(isShifted && { isShifted }) };

@@ -93,7 +93,16 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withRowsUpdate(
   conversation: ConversationState,
-  { protocolEventsAfter, isShifted, rowGeneration, rowCount, rows, seq, projected }: RowsUpdate,
+  {
+    protocolEventsAfter,
+    leaderChange,
+    isShifted,
+    rowGeneration,
+    rowCount,
+    rows,
+    seq,
+    projected,
+  }: RowsUpdate,
 ): ConversationState {
   const final = new Set(projected);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
@@ -105,6 +114,7 @@ export function withRowsUpdate(
     seq,
     rowCount,
     protocolEventsAfter,
+    leaderChange,
     pages,
     latestTimeByPage,
   };
