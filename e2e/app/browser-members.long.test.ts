@@ -14,6 +14,7 @@ test('a phone sends a photo and invites a phone; People marks both, and an admin
   await ada.say('Good morning');
   await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  await ada.page.getByRole('tab', { name: t.invite.ways.phones }).click();
   const bens = await Phone.open(launcher, await scanCode(ada));
   await bens.join('Ben');
   await ada.page.keyboard.press('Escape');

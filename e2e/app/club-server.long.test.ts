@@ -242,7 +242,7 @@ async function chooseClubInApp(dan) {
     .poll(() => dan.page.getByLabel(t.invite.link, { exact: true }).inputValue())
     .toContain(INVITATION);
   await dan.page.keyboard.press('Escape');
-  await button(dan, t.mailbox.settings).click();
+  await dan.chooseInGroupMenu(t.mailbox.settings);
   await dan.page.getByText(t.mailbox.files.on).waitFor();
   await dan.saveScreenshots('club-app-mailbox');
   expect(await dan.page.getByRole('dialog').innerText()).not.toMatch(/public|[0-9a-f]{32}/);

@@ -356,11 +356,19 @@ export class AppDriver {
     return Number(await leading.getAttribute('data-peer'));
   }
 
-  /** The status line above the member list: the leader, and whether all messages are final. */
+  /** The header's count of members, then what the status panel says is happening. */
   async statusLine(): Promise<string> {
-    const people = this.page.getByRole('tabpanel', { name: t.people.title });
-    const words = await people.getByRole('status').first().innerText();
-    return words.replaceAll(/\s+/g, ' ').trim();
+    const panel = this.page.getByRole('region', { name: t.status.title });
+    const label = await this.page.locator('.header-words').innerText();
+    return `${label} ${await panel.getByRole('status').innerText()}`.replaceAll(/\s+/g, ' ').trim();
+  }
+
+  async chooseInGroupMenu(name: string): Promise<void> {
+    await this.page
+      .getByRole('banner')
+      .getByRole('button', { name: t.common.more, exact: true })
+      .click();
+    await this.page.getByRole('menuitem', { name }).click();
   }
 
   /** The line about the quorum in “Under the hood”: “3 of 3 connected, 2 needed”. */

@@ -4,9 +4,14 @@ import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
+import { ANY, like } from './text-patterns.ts';
 
-const factsOf = (app) =>
-  app.page.getByRole('region', { name: t.status.title }).getByRole('definition').allInnerTexts();
+const panelOf = (app) => app.page.getByRole('region', { name: t.status.title });
+const factsOf = (app) => panelOf(app).getByRole('definition').allInnerTexts();
+const changeIn = (app, to, from) =>
+  panelOf(app)
+    .getByText(like(t.status.tookOver(`${to}${ANY}`, `${ANY}${from}${ANY}`, ANY)))
+    .innerText();
 
 test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when it is back', async () => {
   const ports = { 1: await freePort(), 2: await freePort(), 3: await freePort() };
@@ -20,9 +25,9 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   const [two, three] = await Promise.all([2, 3].map((id) => launcher.open({ args: joining(id) })));
   await settled([one, two, three], { leader: 3 });
   const follows = (id) => [
-    t.protocolPanel.named('Ada', 1),
     t.protocolPanel.roles.follower,
     expect.stringContaining(t.status.id(id)),
+    expect.stringContaining(t.status.quorum(true)),
     `127.0.0.1:${ports[1]}`,
   ];
   await expect.poll(() => factsOf(one)).toEqual(follows(3));
@@ -31,9 +36,11 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   await three.kill();
   await settled([one, two], { leader: 2, voters: 3 });
   await expect.poll(() => factsOf(one)).toEqual(follows(2));
+  expect(await changeIn(one, 2, 3)).toBe(await changeIn(two, 2, 3));
 
   const back = await launcher.open({ data: three.data, args: joining(3) });
   await settled([one, two, back], { leader: 3 });
+  expect(await changeIn(back, 3, 2)).toBe(await changeIn(one, 3, 2));
 
   // Both elections used a sequence number, as the next message's number shows.
   await one.say('Who leads?');

@@ -51,7 +51,9 @@ test('three people who are never online together hold a conversation', async () 
 
   // Without a relay, closing asks first.
   for (const relay of world.relays) relay.disappear();
+  await ada.chooseInGroupMenu(t.mailbox.settings);
   await ada.page.getByText(t.mailbox.standing.down).waitFor();
+  await ada.page.keyboard.press('Escape');
   await ada.say('See you there.');
   await shows(ada, 'See you there.');
   expect(await ada.cancelClose()).toBe(t.closing.question(1, ['Lake weekend']));
@@ -75,7 +77,7 @@ test('the diagnostics probe the relays, and an admin stays out and switches the 
   await ada.saveScreenshots('mailbox-diagnostics');
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: t.mailbox.settings }).click();
+  await ada.chooseInGroupMenu(t.mailbox.settings);
   const dialog = page.getByRole('dialog', { name: t.mailbox.title });
   await dialog.getByText(t.mailbox.own.title).click();
   expect(await axeViolations(ada)).toEqual([]);
@@ -103,7 +105,7 @@ test('a group with the mailbox is offered file servers, and its admin switches t
   await ada.saveScreenshots('file-servers-offer');
   expect(servers.flatMap(({ requests }) => requests)).toEqual([]);
   await button(t.mailbox.files.switchOn).click();
-  await button(t.mailbox.settings).click();
+  await ada.chooseInGroupMenu(t.mailbox.settings);
   for (const { url } of servers) await ada.page.getByText(url).waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('file-servers-settings');

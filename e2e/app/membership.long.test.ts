@@ -22,7 +22,7 @@ function linkIn(app: AppDriver): Promise<string> {
 
 /** The digits that members compare to verify their keys. */
 async function codeIn(app: AppDriver): Promise<string> {
-  await app.page.getByRole('button', { name: t.people.compare }).click();
+  await app.chooseInGroupMenu(t.people.compare);
   return app.page.getByRole('list', { name: t.safetyNumber.digits }).innerText();
 }
 
@@ -60,6 +60,7 @@ test(
     await eve.joinByLink(another);
     await eve.page.getByText(t.form.inviteRevoked).waitFor();
 
+    await ada.page.getByRole('tab', { name: t.invite.ways.address }).click();
     const read = ada.page.getByRole('region', { name: t.code.title }).getByRole('definition');
     await read.first().waitFor();
     const [address = '', code = ''] = await read.allInnerTexts();

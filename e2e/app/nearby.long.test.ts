@@ -23,6 +23,7 @@ test('friends join from the LAN and from other networks, each with an invitation
   const link = ada.page.getByLabel(t.invite.link, { exact: true });
   expect(await link.count()).toBe(0);
   await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  await ada.page.getByRole('tab', { name: t.invite.visibleNearby }).click();
   const visible = ada.page.getByRole('checkbox', { name: t.nearby.visible });
   await expect.poll(() => visible.isChecked()).toBe(true);
   await ada.saveScreenshots('nearby-invite');

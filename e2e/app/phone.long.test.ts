@@ -102,6 +102,7 @@ test('a suspended page catches up, and learns when its host has another address'
   await whileSuspended(() => joinWifi(ada, '192.0.2.8'));
   await phone.app.page.getByText(t.phones.gone).waitFor();
   await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  await ada.page.getByRole('tab', { name: t.invite.ways.phones }).click();
   expect(await scanCode(ada)).toMatch(/^http:\/\/192\.0\.2\.8:/);
 });
 

@@ -78,6 +78,7 @@ async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
   await joinWifi(host, '192.0.2.7');
   await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await host.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  await host.page.getByRole('tab', { name: t.invite.ways.phones }).click();
   const phone = await Phone.open(desk, await scanCode(host));
   await phone.join(name);
   await host.page.keyboard.press('Escape');

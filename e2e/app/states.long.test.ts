@@ -28,7 +28,7 @@ afterEach(async () => {
   proxy = null;
 });
 
-const { alone, diverged, electing, established, few, keepWriting, members } = t.health;
+const { alone, diverged, electing, few, keepWriting, members } = t.health;
 const ALONE = `${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
@@ -98,7 +98,7 @@ test('a member can write while alone, and the messages are sent when a peer conn
 
   const back = await Promise.all([cluster.startPeer(1), cluster.startPeer(2)]);
   await expect.poll(() => app.messages('final')).toEqual(['Is anybody there?']);
-  await expect.poll(() => app.statusLine()).toBe(`${members(3, 3)} ${established.you}`);
+  await expect.poll(() => app.statusLine()).toBe(members(3, 3));
   for (const peer of back) {
     await peer.until('the message is final', () => numbered(peer).length === 1);
     expect(numbered(peer)).toEqual(await shownNumbered(app));
@@ -130,7 +130,7 @@ async function recordStates({ page }: AppDriver): Promise<() => Promise<readonly
   const states = await page.evaluateHandle((label) => {
     const noted: ShownState[] = [];
     new MutationObserver(() => {
-      const words = document.querySelector('[role=tabpanel] [role=status]')?.textContent ?? '';
+      const words = document.querySelector('.own-status [role=status]')?.textContent ?? '';
       const bar = document.querySelector<HTMLProgressElement>(`progress[aria-label="${label}"]`);
       noted.push({ words, bar: bar && { value: bar.value, max: bar.max } });
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
@@ -182,9 +182,8 @@ test('catching up on a long history shows its progress', async () => {
   await app.saveScreenshots('catching-up');
 
   opened.setFaults('back', { delayMs: 0 });
-  await expect
-    .poll(() => app.statusLine(), { timeout: LONG_MS })
-    .toBe(`${members(2, 2)} ${established.other('peer_7')}`);
+  await expect.poll(() => app.statusLine(), { timeout: LONG_MS }).toBe(members(2, 2));
+  await expect.poll(() => app.leader()).toBe(7);
   await expect.poll(() => bar.count()).toBe(0);
   const end = async () => (await app.messages('final')).at(-1);
   await expect.poll(end).toMatch(/^3000 and so on/);
@@ -235,9 +234,7 @@ test('a joining member can write at once, and the window explains why others hav
     .poll(async () => (await shown()).map(({ words }) => words))
     .toContainEqual(expect.stringMatching(like(electing + ANY + keepWriting)));
   await app.saveScreenshots('synchronising');
-  await expect
-    .poll(() => app.statusLine(), { timeout: LONG_MS })
-    .toBe(`${members(3, 2)} ${established.other('peer_3')}`);
+  await expect.poll(() => app.statusLine(), { timeout: LONG_MS }).toBe(members(3, 2));
   await expect.poll(() => app.leader()).toBe(3);
 });
 

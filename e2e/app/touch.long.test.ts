@@ -81,7 +81,7 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
 
   await tap(t.common.more);
   await tap(t.people.title, 'menuitem');
-  await tap(t.people.compare);
+  await phone.page.locator('.person-name').last().click();
   await goBack(3);
   await isShown('dialog').toBe(false);
   await isShown('tablist').toBe(true);

@@ -10,12 +10,8 @@ const unled = { established: false, leader: null } as const;
 const choosing = 'The group is choosing a leader. You can go on writing.';
 
 const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, sentence: string])[] = [
-  [{}, 'established', 'Chiara’s computer leads: it numbers the messages.'],
-  [
-    { id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] },
-    'established',
-    'Your computer leads: it numbers the messages.',
-  ],
+  [{}, 'established', ''],
+  [{ id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] }, 'established', ''],
   [
     // There is no other member yet.
     { leader: 1, role: 'leader', voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
@@ -28,12 +24,8 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
     'alone',
     'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
-  [
-    { pendingCount: 1, peers: [peer(2, gone), peer(3)] },
-    'established',
-    'Chiara’s computer leads: it numbers the messages.',
-  ],
-  [{ pendingCount: 1200 }, 'established', 'Chiara’s computer leads: it numbers the messages.'],
+  [{ pendingCount: 1, peers: [peer(2, gone), peer(3)] }, 'established', ''],
+  [{ pendingCount: 1200 }, 'established', ''],
   [
     { established: false, leader: 1, role: 'leader', peers: [peer(2, gone), peer(3, gone)] },
     'alone',
@@ -128,7 +120,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       leader: 2,
     },
     'established',
-    'Ben Okafor’s computer leads: it numbers the messages.',
+    '',
   ],
   [{ role: 'candidate', ...unled }, 'electing', choosing],
   [{ established: false }, 'electing', choosing],
@@ -137,11 +129,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [{ synchronising: true, established: false, leader: 1 }, 'electing', choosing],
   [{ synchronising: true, ...unled }, 'electing', choosing],
   [{ progress: { at: 12_400, target: 80_000 } }, 'catching-up', 'You can go on writing.'],
-  [
-    { progress: { at: 9, target: 9 } },
-    'established',
-    'Chiara’s computer leads: it numbers the messages.',
-  ],
+  [{ progress: { at: 9, target: 9 } }, 'established', ''],
   [
     { diverged: true, progress: { at: 1, target: 9 } },
     'diverged',

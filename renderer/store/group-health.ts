@@ -8,7 +8,7 @@ import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import { nameOf, offlineNamesText, peopleOf, type Person, removerName } from './selectors.ts';
+import { offlineNamesText, peopleOf, type Person, removerName } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
@@ -97,7 +97,7 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))
     return alone(label, offline);
-  if (status.established) return established(status, label, others);
+  if (status.established) return established(label, others);
   const busy = { tone: 'busy', label, detail: t.health.keepWriting } as const;
   // The joining peer has reached the group, but has received none of its history yet.
   if (status.voters.length === 0)
@@ -149,13 +149,8 @@ function catchingUp(progress: Progress): HealthCase {
   return { kind: 'catching-up', tone: 'busy', label, detail, progress };
 }
 
-function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
-  const isOnlyMember = others.length === 0;
-  const { id, leader } = status;
-  const texts = t.health.established;
-  const whoLeads = leader === null ? texts.nobody : texts.other(nameOf(status, leader));
-  const leaderText = leader === id ? texts.you : whoLeads;
-  const detail = isOnlyMember ? texts.onlyYou : leaderText;
+function established(label: string, others: readonly Person[]): HealthCase {
+  const detail = others.length === 0 ? t.health.established.onlyYou : '';
   return { kind: 'established', tone: 'calm', label, detail, displayDelayMs: 0 };
 }
 

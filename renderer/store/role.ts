@@ -2,11 +2,15 @@
 import { t } from '../../shared/i18n/texts.ts';
 import type { PeerId } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
-import { formatTime } from '../text/dates.ts';
-import { isDhtAddress } from '../text/address-scope.ts';
+import { personOf } from '../../shared/persons.ts';
+import { statusQuorumOf } from '../../shared/quorum-view.ts';
+import { formatSince, formatTime } from '../text/dates.ts';
+import { addressToType } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
+import { describeGroupHealth } from './group-health.ts';
 import { authorName, isLearner, nameOf, titleUnreadCount, nameWithId } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { LeaderChange } from '../../shared/view/leader-change.ts';
 
 export function roleTextOf(status: PeerStatus): string {
   const { diverged, established, role } = status;
@@ -22,10 +26,13 @@ export function describePeer(status: PeerStatus, id: PeerId): string {
   return hasTypedIds(status) ? nameWithId(status, id) : nameOf(status, id);
 }
 
-/** Like {@link describePeer}, or “you” or “nobody”. */
+/** Like {@link describePeer}, or “you”, “nobody” or “being chosen…”. */
 export function describeLeader(status: PeerStatus): string {
   const { id, leader } = status;
-  if (leader === null) return t.protocolPanel.nobody;
+  if (leader === null)
+    return describeGroupHealth(status).kind === 'electing'
+      ? t.status.electing
+      : t.protocolPanel.nobody;
   if (leader !== id) return describePeer(status, leader);
   return hasTypedIds(status) ? t.protocolPanel.youAre(id) : t.common.you;
 }
@@ -38,6 +45,32 @@ export function describeRoleAndLeader(status: PeerStatus): string {
   return `${role} · ${t.status.leads(nameOf(status, leader))}`;
 }
 
+/** “Yes, 2 of 3”. Without the count where this peer's own connections don't explain the answer. */
+export function describeQuorum(status: PeerStatus): string {
+  if (describeGroupHealth(status).tone === 'alarm') return t.status.quorum(false);
+  const { connected, isQuorum, voters } = statusQuorumOf(status);
+  // A follower need not be connected to the other voters of its leader's quorum.
+  if (voters.length === 0 || (status.established && !isQuorum))
+    return t.status.quorum(status.established);
+  return `${t.status.quorum(isQuorum)}, ${t.status.voters(connected.length, voters.length)}`;
+}
+
+/** “Ben took over from Ada, 14:02”. Empty if no change is known, or if the view lags behind a later one. */
+export function describeLeaderChange(
+  status: PeerStatus,
+  change: LeaderChange | undefined,
+  now: number,
+): string {
+  if (change === undefined || change.from === null) return '';
+  const { at, from, to } = change;
+  const { established, leader, members } = status;
+  if (established && !members.some(({ id, key }) => id === leader && key === to)) return '';
+  const when = formatSince(at, now);
+  return personOf(from, members) === personOf(to, members)
+    ? t.status.changedDevice(authorName(status, to), when)
+    : t.status.tookOver(authorName(status, to), authorName(status, from), when);
+}
+
 /** Names the new member that will become leader when its waiting period ends; empty if there is none. */
 export function describeTakeover(status: PeerStatus): string {
   if (status.takeover === undefined) return '';
@@ -48,8 +81,7 @@ export function describeTakeover(status: PeerStatus): string {
 
 /** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */
 export function ownAddress({ key, members }: PeerStatus): string | null {
-  const addresses = members.find((member) => member.key === key)?.address.split(',') ?? [];
-  return addresses.find((address) => address !== '' && !isDhtAddress(address)) ?? null;
+  return addressToType(members.find((member) => member.key === key)?.address ?? '');
 }
 
 /** The unread count of all groups, as the title and the app's icon show it. */

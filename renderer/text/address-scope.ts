@@ -19,6 +19,11 @@ export function isDhtAddress(address: string): boolean {
   return address.endsWith('.dht.alt:1');
 }
 
+/** The address to tell a guest, from a peer's comma-separated ones, which come best first; null if it has only a DHT key. */
+export function addressToType(advertised: string): string | null {
+  return advertised.split(',').find((address) => address !== '' && !isDhtAddress(address)) ?? null;
+}
+
 /**
  * The widest reach among these addresses, each `HOST:PORT` or `ID:HOST:PORT`. Nothing can be inferred from a malformed
  * one.

@@ -10,7 +10,9 @@ import {
   Images,
   Info,
   LogOut,
+  Mailbox,
   PenLine,
+  ShieldCheck,
   Upload,
   UserPen,
 } from 'lucide-react';
@@ -19,12 +21,14 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState } from '../../store/chat-state.ts';
+import { peopleOf, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { Submenu } from '../../ui/menu/submenu.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { isMailboxAvailable } from '../mailbox/use-mailbox.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
@@ -113,6 +117,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
       {isOpen && isSelected && (
         <MenuItem Icon={UserPen} label={t.group.changeName} onClick={() => open('name-self')} />
       )}
+      {isOpen && isSelected && <MemberItems />}
       {isSelected && canImport && (
         <MenuItem
           Icon={Upload}
@@ -129,6 +134,33 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
         isDestructive
         onClick={askToLeave}
       />
+    </>
+  );
+}
+
+/** The selected group's mailbox and safety check, which a removed member has no use for. */
+function MemberItems() {
+  const { openDialog } = useActions();
+  const status = useChat((state) => state.status);
+  const offersMailbox = useChat(isMailboxAvailable);
+  if (status === null || removerName(status) !== null) return null;
+  const { offline, online } = peopleOf(status);
+  return (
+    <>
+      {(offersMailbox || status.mailbox !== undefined) && (
+        <MenuItem
+          Icon={Mailbox}
+          label={t.mailbox.settings}
+          onClick={() => openDialog({ kind: 'mailbox' })}
+        />
+      )}
+      {online.length + offline.length > 1 && (
+        <MenuItem
+          Icon={ShieldCheck}
+          label={t.people.compare}
+          onClick={() => openDialog({ kind: 'safety-number' })}
+        />
+      )}
     </>
   );
 }

@@ -1,7 +1,4 @@
-/**
- * The invite dialog: asks where the invitees are, then shows an invite link that works from there. Other options are
- * collapsed.
- */
+/** The invite dialog: asks where the invitees are, then shows the ways that work from there, one at a time. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -22,6 +19,7 @@ import { FullGroupHint } from './full-group-hint.tsx';
 import { OfflineJoinOptions } from './offline-join-options.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
+import { type InviteWay, InviteWays } from './invite-ways.tsx';
 import { JoinByAddress } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
@@ -41,7 +39,20 @@ export function InviteDialog(props: {
   const { choose, reach, hasMailbox, isAsked, isBusy, mailbox, offersClubServers, problem } =
     useInviteLocation(self);
   const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
-  const invitation = <Invitation reach={reach} self={self} onHere={() => void choose('here')} />;
+  const [way, setWay] = useState<InviteWay>('link');
+  const answer = (where: InviteReach, first: InviteWay = 'link'): void => {
+    setWay(first);
+    void choose(where);
+  };
+  const invitation = (
+    <Invitation
+      reach={reach}
+      self={self}
+      way={way}
+      onWay={setWay}
+      onHere={() => answer('here', 'phones')}
+    />
+  );
   // Until the user has said where the invitees are, a loopback-only listener can invite only peers on this computer.
   const isLocal = reach === null && addressScopeOf([self.host]) === 'computer';
   return (
@@ -53,7 +64,7 @@ export function InviteDialog(props: {
           answer={reach}
           isBusy={isBusy}
           hasMailbox={hasMailbox}
-          onAnswer={(where) => void choose(where)}
+          onAnswer={answer}
         />
       )}
       {offersClubServers && <ClubServerChoices />}
@@ -62,14 +73,11 @@ export function InviteDialog(props: {
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
       {!isBusy && reach !== null && invitation}
       {/* Create the join code only after the group has reopened for other computers, because reopening invalidates it. */}
-      {!isBusy && !isLocal && reach !== 'elsewhere' && <JoinByAddress />}
+      {!isBusy && !isLocal && reach === null && <JoinByAddress />}
       {!isBusy && isLocal && (
         <details className="invites" open={isTypedGroup}>
           <summary>{t.invite.thisComputer}</summary>
-          <div className="invite-more invite-local">
-            {invitation}
-            <JoinByAddress />
-          </div>
+          <div className="invite-more invite-local">{invitation}</div>
         </details>
       )}
     </Dialog>
@@ -96,15 +104,14 @@ export function Newcomers() {
 }
 
 /** The current invite, its actions, and the other open invites. */
-function Invitation({
-  onHere,
-  reach,
-  self,
-}: {
+function Invitation(props: {
   readonly reach: InviteReach | null;
   readonly self: PeerProfile;
+  readonly way: InviteWay;
+  readonly onWay: (way: InviteWay) => void;
   readonly onHere: () => void;
 }) {
+  const { onHere, onWay, reach, self, way } = props;
   const { openDialog } = useActions();
   const invites = useInvites();
   const { markCopied, make, own } = invites;
@@ -119,18 +126,10 @@ function Invitation({
     (reach !== 'elsewhere' ||
       isMailLink(own.link) ||
       isReachableFromInternet(seedsIn(own.link), self.id, natTraversal));
-  return (
+  const link = (
     <>
-      {reach === 'here' && isUsable && addressScopeOf(seedsIn(own.link)) !== 'computer' && (
-        <LanQrCode link={own.link} />
-      )}
       {reach === 'elsewhere' && own !== null && (
         <NoPhoneInviteNote link={own.link} onHere={onHere} />
-      )}
-      {clockWarning !== null && (
-        <p className="dialog-note" role="alert">
-          {clockWarning}
-        </p>
       )}
       {isUsable && <PreviewPrompt link={own.link} />}
       {isUsable && (
@@ -152,13 +151,47 @@ function Invitation({
       {own !== null && !isUsable && (
         <InternetUnreachableWarning isBlocked={natTraversal === 'blocked'} />
       )}
-      {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={isUsable && <LinkField link={own.link} />}>
-        {reach === 'elsewhere' && <JoinByAddress />}
         <div className="invite-others">
           <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>
         </div>
       </InviteOptions>
+    </>
+  );
+  const phones = <PhoneWay of={invites} isShown={way === 'phones'} />;
+  const panels = { link, phones, address: <JoinByAddress />, nearby: <DiscoverableToggle /> };
+  return (
+    <>
+      {clockWarning !== null && (
+        <p className="dialog-note" role="alert">
+          {clockWarning}
+        </p>
+      )}
+      <InviteWays reach={reach} way={way} onWay={onWay} panels={panels} />
+    </>
+  );
+}
+
+/** The current invite as a QR code. The code is mounted even while hidden, because that starts the page server. */
+function PhoneWay(props: {
+  readonly of: ReturnType<typeof useInvites>;
+  readonly isShown: boolean;
+}) {
+  const { isShown, of: invites } = props;
+  const { make, own, problem } = invites;
+  if (own === null) return isShown && <InviteOptions of={invites} reach="here" />;
+  if (addressScopeOf(seedsIn(own.link)) === 'computer')
+    return isShown && <p className="dialog-note">{t.invite.offline}</p>;
+  return (
+    <>
+      <LanQrCode link={own.link} />
+      {isShown && (
+        <>
+          <TermsLine invite={own} onChange={make} />
+          {problem !== null && <p role="alert">{problem}</p>}
+          <InviteAccessHint invite={own} />
+        </>
+      )}
     </>
   );
 }

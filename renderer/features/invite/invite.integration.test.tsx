@@ -102,6 +102,8 @@ test('without a site, one click invites the phones in this Wi-Fi', async () => {
   const fake = await inviteElsewhere({ link: byMail });
   await press(t.phones.inviteHere);
   expect(asked(fake, 'setInviteReach')).toMatchObject([{ args: { reach: 'here' } }]);
+  await screen.findByRole('img', { name: t.phones.code });
+  expect(screen.queryByRole('button', { name: t.invite.copy })).toBeNull();
 });
 
 function withTurnedAway() {

@@ -4,8 +4,9 @@ import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { addressScopeOf } from '../../text/address-scope.ts';
+import { addressScopeOf, addressToType } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
+import { CopyAddressButton } from './copy-address-button.tsx';
 import './join-code.css';
 
 const SECOND_MS = 1_000;
@@ -22,6 +23,7 @@ export function JoinByAddress() {
     setProblem(made.ok ? null : made.error.message);
   }, [makeJoinCode]);
   useEffect(() => void make(), [make]);
+  const address = addressToType(code?.address ?? '');
   return (
     <section className="join-code" aria-labelledby={title}>
       <h3 className="section-title" id={title}>
@@ -29,8 +31,24 @@ export function JoinByAddress() {
       </h3>
       {problem !== null && <p role="alert">{problem}</p>}
       {code === null && problem === null && <p className="field-hint">{t.code.making}</p>}
+      {address !== null && <AddressDisplay address={address} />}
       {code !== null && <CodeDisplay key={code.key} code={code} onAnother={() => void make()} />}
     </section>
+  );
+}
+
+function AddressDisplay({ address }: { readonly address: string }) {
+  return (
+    <>
+      <dl className="to-read join-address">
+        <dt>{t.code.address}</dt>
+        <dd className="mono">
+          {address}
+          <CopyAddressButton address={address} />
+        </dd>
+      </dl>
+      <p>{t.code.asking(addressScopeOf([address]))}</p>
+    </>
   );
 }
 
@@ -54,23 +72,13 @@ function CodeDisplay({
       </div>
     );
   }
-  // The first of this computer's addresses is the most likely to work.
-  const [address = ''] = code.address.split(',');
   return (
     <>
       <dl className="to-read">
-        <div>
-          <dt>{t.code.address}</dt>
-          <dd className="mono">{address}</dd>
-        </div>
-        <div>
-          <dt>{t.code.code}</dt>
-          <dd className="mono">{code.code}</dd>
-        </div>
+        <dt>{t.code.code}</dt>
+        <dd className="mono">{code.code}</dd>
       </dl>
-      <p className="field-hint">
-        {t.code.terms(addressScopeOf([address]), Math.ceil(left / MINUTE_MS))}
-      </p>
+      <p className="field-hint">{t.code.terms(Math.ceil(left / MINUTE_MS))}</p>
     </>
   );
 }

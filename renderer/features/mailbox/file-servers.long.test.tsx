@@ -6,6 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { chooseInGroupMenu } from '../../testing/group-menu.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
@@ -210,13 +211,15 @@ test('the consent to the mailbox covers the file servers, so no offer follows it
   await screen.findByText(t.mailbox.explainedWithFiles, { exact: false });
   await click(t.mailbox.switchOn);
   act(() => fake.emit('status-changed', alone({})));
+  await chooseInGroupMenu(t.mailbox.settings);
   await screen.findByText(t.mailbox.standing.on);
+  await click(t.common.close);
   expect(offer()).toBeNull();
 });
 
 test('in the settings an admin names own servers, or switches them off', async () => {
   const fake = show({});
-  await click(t.mailbox.settings);
+  await chooseInGroupMenu(t.mailbox.settings);
   await userEvent.click(screen.getByText(t.mailbox.files.own.title));
   await userEvent.type(screen.getByLabelText(t.mailbox.files.own.field), 'x.example{Enter}');
   await click(t.mailbox.files.switchOff);
@@ -226,7 +229,7 @@ test('in the settings an admin names own servers, or switches them off', async (
 
 test('another member only sees the servers', async () => {
   show({ status: alone(ON, 2) });
-  await click(t.mailbox.settings);
+  await chooseInGroupMenu(t.mailbox.settings);
   const section = within(screen.getByRole('region', { name: t.mailbox.files.title }));
   section.getByText('q.example');
   expect(section.queryByRole('button')).toBeNull();

@@ -1,4 +1,4 @@
-/** The mailbox in the People tab, or in touch mode in the settings: its status, and the members that it cannot reach. */
+/** The mailbox in the settings of touch mode: its status, and the members that it cannot reach. */
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';

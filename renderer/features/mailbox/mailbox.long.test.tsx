@@ -10,6 +10,7 @@ import { err } from '../../../shared/util/result.ts';
 import { describeGroupHealth } from '../../store/group-health.ts';
 import { lostVoters } from '../../store/selectors.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { chooseInGroupMenu } from '../../testing/group-menu.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
@@ -183,14 +184,15 @@ test('going on is offered after 14 days without a quorum, and not before', () =>
   expect(lostAfter(14 * DAY_MS)).toEqual([ben.name, chiara.name]);
 });
 
-test('the details say whom mail does not reach, and why', async () => {
+test('the settings say whom mail does not reach, and why', async () => {
   show({ status: alone({ mailbox: mailbox({ unreachable: [ben.key, chiara.key] }) }) });
+  await chooseInGroupMenu(t.mailbox.settings);
   await screen.findByText(t.mailbox.unreachable([ben.name, chiara.name]));
 });
 
 test('a member who is no admin can stay out, but not decide for the group', async () => {
   const fake = show({ status: alone({ mailbox: mailbox() }, 2) });
-  await click(t.mailbox.settings);
+  await chooseInGroupMenu(t.mailbox.settings);
   screen.getByText(t.mailbox.onlyAdmins([ben.name]));
   expect(screen.queryByRole('button', { name: t.mailbox.switchOff })).toBe(null);
   await userEvent.click(screen.getByRole('checkbox', { name: t.mailbox.stayOut }));

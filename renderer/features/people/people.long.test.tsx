@@ -92,15 +92,6 @@ test.each([
     return { ...one, name: 'root', nameSeq: order.indexOf(one.id) };
   });
   await openClub(status({ members }));
-  await within(people()).findByText('root (id 3)’s computer leads', { exact: false });
+  await within(screen.getByRole('region', { name: 'Status' })).findByText('root (id 3)');
   expect(document.body.textContent).not.toMatch(/root \(\d/);
-});
-
-test('the box above the members is gone while it would only repeat the header', async () => {
-  const relays = [{ url: 'wss://a.example', state: 'ok' }] as const;
-  const mailbox = { state: 'on', relays, unreachable: [], unposted: 0 } as const;
-  await openClub(status({ mailbox, peers: [], leader: null, established: false }));
-  await within(people()).findByRole('list', { name: 'Others' });
-  expect(people().querySelector('.situation')).toBeNull();
-  expect(screen.getByText('Your role')).toBeTruthy();
 });

@@ -1,6 +1,4 @@
-/**
- * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
- */
+/** The People tab: all members, online ones first. Large groups get a search field. */
 import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -24,7 +22,7 @@ import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { MailboxSection } from '../mailbox/mailbox-section.tsx';
+import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMinute } from '../../hooks/use-today.ts';
 
@@ -41,18 +39,18 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   if (status === null || health === null) {
     return <p className="details-note">{t.cards.opening}</p>;
   }
-  // A removed member receives no presence from the others.
-  if (health.kind === 'removed') return <HealthBox health={health} />;
-  // Touch mode hides this line while it would only name the leader.
-  const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>
-      {(!repeatsHeader || health.progress !== null) && <HealthBox health={health} />}
-      <Members
-        key={group}
-        status={status}
-        areOthersOffline={OTHERS_OFFLINE_KINDS.has(health.kind)}
-      />
+      {/* Touch mode has no status panel beside this tab. */}
+      {isTouch && hasHeadline(health) && <HealthBox health={health} />}
+      {/* A removed member receives no presence from the others. */}
+      {health.kind !== 'removed' && (
+        <Members
+          key={group}
+          status={status}
+          areOthersOffline={OTHERS_OFFLINE_KINDS.has(health.kind)}
+        />
+      )}
     </>
   );
 }
@@ -60,7 +58,6 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
 function Members(props: { readonly status: PeerStatus; readonly areOthersOffline: boolean }) {
   const { areOthersOffline, status } = props;
   const { openDialog } = useActions();
-  const isTouch = useIsTouch();
   const [query, setQuery] = useState('');
   const title = useId();
   const hasLostVoters = useChat((state) => offeredTakeover(state, Date.now()) !== null);
@@ -102,17 +99,6 @@ function Members(props: { readonly status: PeerStatus; readonly areOthersOffline
           </section>
         )}
         {query === '' && <SilentPeople status={status} />}
-        {count > 1 && query === '' && (
-          <button
-            type="button"
-            className="people-compare"
-            onClick={() => openDialog({ kind: 'safety-number' })}
-          >
-            <ShieldCheck size={16} aria-hidden />
-            {t.people.compare}
-          </button>
-        )}
-        {!isTouch && query === '' && <MailboxSection status={status} />}
       </div>
     </div>
   );
@@ -199,25 +185,6 @@ function PeopleList(
         <PersonRow key={person.key} person={person} />
       ))}
     </ul>
-  );
-}
-
-function HealthBox({ health }: { readonly health: GroupHealth }) {
-  const { detail, headline, progress, tone } = health;
-  return (
-    <div className="situation" data-tone={tone}>
-      <p role="status">
-        {/* An alarm's detail and remedy are shown above the conversation instead. */}
-        <strong>{headline}</strong> {tone !== 'alarm' && detail}
-      </p>
-      {progress !== null && (
-        <progress
-          aria-label={t.conversation.earlierLoading(0)}
-          value={progress.at}
-          max={progress.target}
-        />
-      )}
-    </div>
   );
 }
 

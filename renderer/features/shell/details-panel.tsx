@@ -66,12 +66,12 @@ export function DetailsPanel(props: {
         </Tabs.Panel>
         {hasProtocolTab && (
           <Tabs.Panel className="details-body" value="hood" keepMounted>
-            {isTouch && <OwnStatus />}
+            {isTouch && <OwnStatus health={props.health} />}
             <ProtocolPanel />
           </Tabs.Panel>
         )}
       </Tabs.Root>
-      {!isTouch && <OwnStatus />}
+      {!isTouch && <OwnStatus health={props.health} />}
     </aside>
   );
 }

@@ -18,7 +18,7 @@ afterEach(cleanup);
 
 const asked = (fake, request) =>
   fake.requests.filter(({ name }) => name === request).map(({ args }) => args);
-const panel = () => screen.findByRole('region', { name: 'This computer' });
+const panel = () => screen.findByRole('region', { name: 'Status' });
 const factsIn = (region) =>
   within(region)
     .getAllByRole('definition')
@@ -27,7 +27,8 @@ const factsIn = (region) =>
 test('every tab shows the own name, id, role, leader and address; members show id and state', async () => {
   const now = status({ peers: [peer(2, { connected: false }), peer(3)] });
   renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
-  const facts = ['Ann (id 1)', 'Follower', 'Chiara (id 3)', '192.168.1.11:6001'];
+  const facts = ['Follower', 'Chiara (id 3)', 'Yes, 2 of 3', '192.168.1.11:6001'];
+  within(await panel()).getByText('Ann (id 1)');
   expect(factsIn(await panel())).toEqual(facts);
   const roster = within(screen.getByRole('tabpanel', { name: 'People' })).getAllByRole('listitem');
   expect(roster.map((line) => line.textContent)).toEqual([
@@ -43,7 +44,12 @@ test('where nobody typed an id, neither the panel nor the roster shows one', asy
   const members = status().members.map((one) => (one.id === 2 ? { ...one, id: 1_000_000 } : one));
   const takeover = { id: 1_000_000, at: null };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ members, takeover }) }) }));
-  expect(factsIn(await panel())).toEqual(['Ann', 'Follower', 'Chiara', '192.168.1.11:6001']);
+  expect(factsIn(await panel())).toEqual([
+    'Follower',
+    'Chiara',
+    'Yes, 3 of 3',
+    '192.168.1.11:6001',
+  ]);
   const roster = screen.getByRole('tabpanel', { name: 'People' });
   expect(roster.textContent).toMatch(/Chiara.*leads/);
   expect(`${roster.textContent} ${(await panel()).textContent}`).not.toMatch(/id \d/);
@@ -91,7 +97,7 @@ test('“Invite” shows address and code at once; a used code names the new mem
   renderApp(fake);
   await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
   const part = await screen.findByRole('region', { name: 'For “Join by address”' });
-  await within(part).findByText(/^For one person in the same network/);
+  await within(part).findByText(/^They type this address in the same network/);
   expect(factsIn(part)).toEqual(['192.168.1.11:6001', 'K7QF-M2XA-9RTBC']);
   const came = (invitedWith) => {
     const members = [...status().members, { ...member(4), voter: true, invitedWith }];
@@ -101,6 +107,7 @@ test('“Invite” shows address and code at once; a used code names the new mem
   expect(factsIn(part)).toHaveLength(2);
   came('c0'.repeat(32));
   await within(part).findByText('Dmitri has joined with this code.');
+  expect(factsIn(part)).toEqual(['192.168.1.11:6001']);
   await userEvent.click(within(part).getByRole('button', { name: 'Make a new code' }));
   await waitFor(() => expect(asked(fake, 'makeJoinCode')).toHaveLength(2));
 });
@@ -118,8 +125,18 @@ test('hovering over #14 after #9 explains the gap', async () => {
   expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 10, to: 13 }]);
 });
 
-test('where ids were typed, the panel says that the quorum is lost', async () => {
-  const alone = status({ established: false, peers: [] });
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: alone }) }));
-  expect((await screen.findByText(/^No quorum/)).textContent).toContain('1 of 3');
+test('the panel follows an election, a slow network and a lost quorum, and copies the address', async () => {
+  const fake = createFakeBridge();
+  renderApp(fake);
+  const region = await panel();
+  const become = (part) => act(() => fake.emit('status-changed', status(part)));
+  become({ established: false, leader: null, role: 'candidate' });
+  await within(region).findByText('being chosen…');
+  become({ isNetworkSlow: true });
+  await within(region).findByText('The network is slow.');
+  become({ established: false, leader: null, peers: [] });
+  await within(region).findByText('No, 1 of 3');
+  expect(region.textContent).not.toMatch(/slow|chosen/);
+  await userEvent.click(within(region).getByRole('button', { name: 'Copy address' }));
+  expect(asked(fake, 'copyText')).toMatchObject([{ text: '192.168.1.11:6001' }]);
 });

@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { chooseInGroupMenu } from '../../testing/group-menu.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
@@ -196,16 +197,12 @@ describe('the composer', () => {
   });
 });
 
-test('whom the mailbox does not reach is said in its settings, and People has no word of it', async () => {
+test('whom the mailbox does not reach is said in its settings, in the group’s menu', async () => {
   const relays = [{ url: 'wss://a.example', state: 'ok' }];
   const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
   onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
   const missed = t.mailbox.unreachable([member(2).name]);
-  await userEvent.click(await button(t.common.more));
-  await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
-  await screen.findByRole('tab', { name: t.people.title });
-  expect(screen.queryByText(t.mailbox.title)).toBeNull();
-  await openAdvanced();
+  await chooseInGroupMenu(t.common.more, t.mailbox.settings);
   await screen.findByText(missed);
 });
 

@@ -206,9 +206,6 @@ export const group = {
     alone: (who: string) => `Deine Nachrichten gehen raus, sobald ${who || 'jemand'} zurück ist.`,
     few: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
     established: {
-      nobody: 'Niemand leitet.',
-      you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',
-      other: (name: string) => `Der Computer von ${name} leitet: Er nummeriert die Nachrichten.`,
       onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',
     },
     electing: 'Die Gruppe bestimmt, wer leitet.',

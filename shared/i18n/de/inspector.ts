@@ -39,7 +39,6 @@ export const inspector = {
     showProtocol: 'Wahlen im Chat zeigen',
     showProtocolHint: 'Auch Änderungen bei den Stimmberechtigten bekommen eine Zeile.',
     quorum: 'Quorum',
-    noQuorum: (there, all) => `Kein Quorum (${there} von ${all}): Nichts wird endgültig.`,
     isThere: 'ist da',
     isAbsent: 'ist nicht da',
     isNeeded: 'wird gebraucht',

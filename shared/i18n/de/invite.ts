@@ -12,6 +12,9 @@ export const invite = {
     create: 'Einladung erstellen',
     making: 'Die Einladung wird erstellt …',
     where: 'Wo sind die anderen?',
+    how: 'Wie die anderen beitreten',
+    ways: { link: 'Link', phones: 'QR-Code', address: 'Adresse', nearby: 'In der Nähe' },
+    visibleNearby: 'In der Nähe sichtbar',
     places: {
       here: {
         name: 'Hier bei mir',
@@ -143,10 +146,12 @@ export const invite = {
   code: {
     title: 'Für „Über eine Adresse beitreten“',
     address: 'Adresse',
-    code: 'Code',
+    asking: (reach: 'computer' | 'network' | 'everywhere') =>
+      `Die anderen tippen${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]} diese Adresse ein; du lässt sie mit einem Klick herein.`,
+    code: 'Code, um ohne Anfrage beizutreten',
     making: 'Der Code wird erstellt …',
-    terms: (reach: 'computer' | 'network' | 'everywhere', minutes: number) =>
-      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'}.`,
+    terms: (minutes: number) =>
+      `Für eine Person, noch ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'}.`,
     used: (name: string) => `${name} ist mit diesem Code beigetreten.`,
     over: 'Dieser Code ist abgelaufen.',
     another: 'Neuen Code erstellen',

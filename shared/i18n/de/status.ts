@@ -22,9 +22,18 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
 
 export const status = {
   status: {
-    title: 'Dieser Computer',
-    you: 'Du',
+    title: 'Status',
     address: 'Adresse',
+    copyAddress: 'Adresse kopieren',
+    addressCopied: 'Adresse kopiert',
+    electing: 'wird gewählt …',
+    quorum: (isThere: boolean) => (isThere ? 'Ja' : 'Nein'),
+    voters: (there: number, all: number) => `${there} von ${all}`,
+    tookOver: (who: string, from: string, when: string) => `${who} hat ${from} abgelöst, ${when}`,
+    changedDevice: (who: string, when: string) =>
+      `Ein anderes Gerät von ${who} hat übernommen, ${when}`,
+    explained: 'Wer leitet, ordnet die Nachrichten.',
+    slow: 'Das Netz ist langsam.',
     id: (id: number) => `ID ${id}`,
     online: 'online',
     windowTitle: (name: string, role: string) => `${name} · ${role}`,

@@ -217,9 +217,6 @@ export const group = {
     alone: (who: string) => `Your messages are sent as soon as ${who || 'somebody'} is back.`,
     few: 'The others catch up when one of you is online, too.',
     established: {
-      nobody: 'Nobody leads.',
-      you: 'Your computer leads: it numbers the messages.',
-      other: (name: string) => `${name}’s computer leads: it numbers the messages.`,
       onlyYou: 'People who join later can read what you write now.',
     },
     electing: 'The group is choosing a leader.',

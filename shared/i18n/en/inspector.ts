@@ -38,8 +38,6 @@ export const inspector = {
     showProtocol: 'Show elections in the chat',
     showProtocolHint: 'Changes of the voters get a line, too.',
     quorum: 'Quorum',
-    noQuorum: (there: number, all: number) =>
-      `No quorum (${there} of ${all}): nothing becomes final.`,
     isThere: 'is there',
     isAbsent: 'is not there',
     isNeeded: 'is needed',

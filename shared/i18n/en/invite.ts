@@ -11,6 +11,9 @@ export const invite = {
     create: 'Create invitation',
     making: 'Making an invitation…',
     where: 'Where are the others?',
+    how: 'How they join',
+    ways: { link: 'Link', phones: 'QR code', address: 'Address', nearby: 'Nearby' },
+    visibleNearby: 'Visible nearby',
     places: {
       here: {
         name: 'Here with me',
@@ -147,10 +150,12 @@ export const invite = {
   code: {
     title: 'For “Join by address”',
     address: 'Address',
-    code: 'Code',
+    asking: (reach: 'computer' | 'network' | 'everywhere') =>
+      `They type this address${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}; you let them in with one click.`,
+    code: 'Code, to get in without asking',
     making: 'Making a code…',
-    terms: (reach: 'computer' | 'network' | 'everywhere', minutes: number) =>
-      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`,
+    terms: (minutes: number) =>
+      `For one person, for ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`,
     used: (name: string) => `${name} has joined with this code.`,
     over: 'The time of this code is over.',
     another: 'Make a new code',

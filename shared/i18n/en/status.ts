@@ -21,9 +21,19 @@ const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]
 
 export const status = {
   status: {
-    title: 'This computer',
-    you: 'You',
+    title: 'Status',
     address: 'Address',
+    copyAddress: 'Copy address',
+    addressCopied: 'Address copied',
+    /** In place of the leader's name. */
+    electing: 'being chosen…',
+    quorum: (isThere: boolean): string => (isThere ? 'Yes' : 'No'),
+    voters: (there: number, all: number) => `${there} of ${all}`,
+    tookOver: (who: string, from: string, when: string) => `${who} took over from ${from}, ${when}`,
+    changedDevice: (who: string, when: string) => `${who}’s other device took over, ${when}`,
+    /** In place of the last change, while none is known. */
+    explained: 'A leader numbers the messages.',
+    slow: 'The network is slow.',
     id: (id: number) => `id ${id}`,
     online: 'online',
     /** The window title when several peers run side by side: “Peer 3 · leader”. */
