@@ -20,7 +20,7 @@ import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrtc-runner.ts';
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
-import { parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
+import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
 import { BufferedStdout } from './cli/output.ts';
 import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
@@ -98,6 +98,8 @@ async function main(argv: readonly string[]): Promise<number> {
     output,
     // A supervisor may give a service a pipe and close it, which would end the peer.
     input: serve && !options.json ? terminal : (terminal ?? parentInput() ?? pipeInput()),
+    asks: options.asks ?? atTerminal,
+    takesRequests: takesRequests(options, atTerminal),
     logger,
     services: {
       nearby,
@@ -131,6 +133,14 @@ async function main(argv: readonly string[]): Promise<number> {
   nearby?.close();
   await club?.host.close();
   return code;
+}
+
+/** Invite requests need a person or a program that answers them. */
+function takesRequests(
+  { json, quiet, refusesRequests, serve }: CommandLine,
+  atTerminal: boolean,
+): boolean {
+  return (json || atTerminal) && !quiet && serve === undefined && refusesRequests !== true;
 }
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */

@@ -198,11 +198,9 @@ function openerFor(
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
-  const loopbackUntilInvite = hasFirewallPrompt();
   return (options, onEvent) =>
     openPeer(
       {
-        loopbackUntilInvite,
         ...options,
         ...overrides,
         ...hostServices,
@@ -234,8 +232,10 @@ function boot(
   const toFront = (): void => focusWindow(window);
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const services = openGroups(line, settingsStore, views, { isFocused, emit, toFront });
+  const isVisible = (): boolean => !window.isDestroyed() && window.isVisible();
+  const services = openGroups(line, settingsStore, views, { isFocused, isVisible, emit, toFront });
   const { manager, discovery, pages, quota, controller } = services;
+  endInvitingWithRenderer(window, discovery);
   const tray = openTray(settingsStore, toFront);
   const sleepBlocker = keepAwake(settingsStore);
   const run = (command: UiCommand): void => {
@@ -301,9 +301,16 @@ function boot(
   void tray.showWhenAvailable().then((hasTray) => (hasTray ? undefined : toFront()));
 }
 
+/** A renderer that reloads or crashes can't report that its invite dialog has closed. */
+function endInvitingWithRenderer({ webContents }: BrowserWindow, discovery: AppDiscovery): void {
+  const end = (): void => void discovery.setInviting({ to: null });
+  webContents.on('did-navigate', end).on('render-process-gone', end);
+}
+
 /** Lets the groups send events to the window, check whether it has the focus, and bring it to the front. */
 interface MainWindow {
   readonly isFocused: () => boolean;
+  readonly isVisible: () => boolean;
   readonly emit: (event: RendererEvent) => void;
   readonly toFront: () => void;
 }
@@ -330,13 +337,15 @@ function openGroups(
   const discovery = new AppDiscovery({
     logger,
     isWanted: () => settingsStore.settings().nearby,
+    takesRequests: () => settingsStore.settings().inviteRequests,
+    isWindowVisible: window.isVisible,
     startsLate: hasFirewallPrompt(),
     nameOf: (group) => manager.get(group)?.card().name,
     inviteTo: async (group) =>
-      (await manager.get(group)?.openGroup?.invites.makeSingleUseLink()) ?? null,
+      (await manager.get(group)?.openGroup?.invites.requestedLink()) ?? null,
     onInviteRequest: (group, name) =>
       notifier.onInviteRequest(group, manager.get(group)?.card().name ?? '', name),
-    onInvited: (link, name) => void controller.startScreen.joinWithName(link, name),
+    onInvited: (link, name) => void controller.startScreen.joinWithRequestedInvite(link, name),
     onChanged: () => manager.notifyChanged(),
   });
   const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
@@ -353,6 +362,7 @@ function openGroups(
   const site = (clubSite: string | null): string | null =>
     settingsStore.settings().site ?? clubSite ?? builtSite;
   const { drafts, manager, user } = assembleGroups({
+    inviteRequests: discovery,
     openPeerHandle,
     settingsStore,
     logger,

@@ -125,6 +125,7 @@ describe('the start card', () => {
     const fake = show(firstCard());
     await press('Join by address');
     await userEvent.type(field('Address'), '10.0.0.1:6001');
+    await press('I have a code');
     await userEvent.type(field('Code'), 'abc');
     await press('Join');
     expect(asked(fake, 'joinGroup')).toMatchObject([

@@ -7,7 +7,7 @@ import { DropZone } from './features/composer/drop-zone.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
-import { InviteRequestNotice } from './features/invite/nearby.tsx';
+import { InviteRequestNotice } from './features/invite/invite-requests.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';

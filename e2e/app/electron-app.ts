@@ -3,7 +3,15 @@
  * catalogue, waits only for conditions, and ends every process that it starts.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -57,6 +65,8 @@ export interface AppOptions {
   readonly data?: string;
   /** Another built checkout, whose app is started instead of this one's. */
   readonly checkout?: string;
+  /** The command prefix that enters a network namespace. */
+  readonly wrap?: readonly string[];
   /** Extra command-line arguments. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -80,6 +90,7 @@ export class AppLauncher {
     data,
     args = [],
     env = {},
+    wrap,
   }: AppOptions = {}): Promise<AppDriver> {
     if (!existsSync(join(repository, 'dist', 'main', 'index.js'))) {
       throw new Error('There is no dist/; run: npm run build');
@@ -87,7 +98,7 @@ export class AppLauncher {
     this.#opened += 1;
     const root = data ?? join(this.folder, `app-${this.#opened}`);
     const electron = await _electron.launch({
-      executablePath: executable(),
+      executablePath: wrap === undefined ? executable() : this.#wrapped(wrap),
       args: [ENGLISH, checkout, '--data', root, ...args],
       cwd: repository,
       env: { ...(await this.environment()), ...env },
@@ -96,6 +107,19 @@ export class AppLauncher {
     const app = new AppDriver(electron, root, await electron.firstWindow());
     this.#apps.push(app);
     return app;
+  }
+
+  /** A script that becomes Electron inside a network namespace, with its debugging ports bridged. */
+  #wrapped(wrap: readonly string[]): string {
+    const script = join(this.folder, `electron-${this.#opened}`);
+    const bridge = `'${process.execPath}' '${join(repository, 'e2e', 'app', 'debugger-bridge.ts')}'`;
+    const inside = wrap.join(' ');
+    writeFileSync(
+      script,
+      `#!/bin/bash\nexec ${inside} '${executable()}' "$@" 2> >(${bridge} ${inside} >&2)\n`,
+      { mode: 0o700 },
+    );
+    return script;
   }
 
   /** Opens a page in a bare browser. */
@@ -263,7 +287,10 @@ export class AppDriver {
   async joinGroup(person: PersonForm, seed: string, key = ''): Promise<void> {
     await this.page.getByRole('button', { name: t.start.address.door }).click();
     await this.page.getByLabel(t.start.memberAddress, { exact: true }).fill(seed);
-    await this.page.getByLabel(t.start.code, { exact: true }).fill(key);
+    if (key !== '') {
+      await this.page.getByRole('button', { name: t.start.haveCode }).click();
+      await this.page.getByLabel(t.start.code, { exact: true }).fill(key);
+    }
     await this.#fillIdentity(person);
     await this.page.getByRole('button', { name: t.start.address.button, exact: true }).click();
   }

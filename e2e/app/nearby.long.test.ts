@@ -37,8 +37,8 @@ test('friends join from the LAN and from other networks, each with an invitation
   await cleo.saveScreenshots('nearby-card');
   await near.getByRole('button', { name: t.nearby.ask }).click();
   const asker = ada.page
-    .getByRole('alert')
-    .filter({ hasText: t.nearby.wantsIn('Cleo', 'Lake weekend') });
+    .getByRole('region', { name: t.nearby.requests })
+    .filter({ hasText: /Cleo.*Lake weekend/ });
   await asker.waitFor();
   const [inner, outer] = [
     await asker.boundingBox(),

@@ -19,6 +19,7 @@ export const fuzzTargets = {
   notes: async () => (await import('./targets/notes.ts')).notes(),
   pages: async () => (await import('./targets/pages.ts')).pages(),
   invites: async () => (await import('./targets/invites.ts')).invites(),
+  'invite-requests': async () => (await import('./targets/invite-requests.ts')).inviteRequests(),
   nearby: async () => (await import('./targets/nearby.ts')).nearby(),
   links: async () => (await import('./targets/mangled-links.ts')).links(),
   'command-line': async () => (await import('./targets/command-line.ts')).commandLine(),

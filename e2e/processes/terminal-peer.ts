@@ -9,9 +9,24 @@ import { cliPath, PEER_TIMEOUT_MS } from './peer-process.ts';
 export class TerminalPeer {
   readonly home = mkdtempSync(join(tmpdir(), 'lockstep-tty-'));
 
-  constructor(columns: number, ...args: readonly string[]) {
+  /** `terminal`: its columns; or with them the command prefix that enters a network namespace. */
+  constructor(
+    terminal: number | { readonly columns: number; readonly wrap: readonly string[] },
+    ...args: readonly string[]
+  ) {
+    const { columns, wrap } =
+      typeof terminal === 'number' ? { columns: terminal, wrap: [] } : terminal;
     const size = ['-x', String(columns), '-y', '24'];
-    const peer = [process.execPath, cliPath, '--host', '127.0.0.1', '--port', '0', ...args];
+    const peer = [
+      ...wrap,
+      process.execPath,
+      cliPath,
+      '--host',
+      '127.0.0.1',
+      '--port',
+      '0',
+      ...args,
+    ];
     this.#tmux('set', '-g', 'remain-on-exit', 'on', ';', 'new', '-d', ...size, ...peer);
     onTestFinished(() => {
       this.kill();
@@ -39,6 +54,11 @@ export class TerminalPeer {
 
   paste(text: string, mode: 'marked' | 'unmarked'): void {
     this.#tmux('set-buffer', '--', text, ';', 'paste-buffer', ...(mode === 'marked' ? ['-p'] : []));
+  }
+
+  /** Runs the same command again, on an empty screen. */
+  restart(): void {
+    this.#tmux('respawn-pane', '-k', ';', 'clear-history');
   }
 
   hasEnded(): boolean {

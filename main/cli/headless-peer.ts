@@ -3,7 +3,12 @@
  * backpressure, and shuts it down on a command, a signal, the end of input or a fatal error. The JSON and terminal
  * interfaces interpret lines and show events.
  */
-import type { MessageId, PeerError, Seq } from '../../shared/model.ts';
+import {
+  meansInvalidInvite,
+  type MessageId,
+  type PeerError,
+  type Seq,
+} from '../../shared/model.ts';
 import { badCommand } from '../peer/command-errors.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -16,6 +21,10 @@ import type { CommandLine } from './options.ts';
 import type { BufferedStdout } from './output.ts';
 import type { HeadlessInterface } from './user-interface.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
+import { askForInvite, inviteRequestError } from '../peer/admission/ask-for-invite.ts';
+import { type InviteRequester, InviteRequests } from '../peer/network/invite-requests.ts';
+import { parseAddressList } from '../util/addresses.ts';
+import { defaultNameOf } from '../../shared/names.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const END_OF_INPUT_STALL_MS = 10_000;
@@ -42,6 +51,10 @@ export interface HeadlessPeerDeps {
   /** Null: read no input, and run until stopped. */
   readonly input: LineInput | null;
   readonly logger: Logger;
+  /** Whether to ask for an invite if the seeds refuse this peer. */
+  readonly asks?: boolean;
+  /** Whether to show other people's invite requests. */
+  readonly takesRequests?: boolean;
   /** The host's optional services, passed on to the peer. They override `options`. */
   readonly services?: Partial<PeerOptions>;
   readonly onEvent?: (event: PeerEvent) => void;
@@ -51,6 +64,16 @@ export interface HeadlessPeerDeps {
 
 /** One run of the headless peer; `run` resolves with the exit code. */
 export class HeadlessPeer {
+  readonly inviteRequests = new InviteRequests<null>(
+    {
+      audienceOf: () => (this.#deps.takesRequests === true ? 'local' : 'nobody'),
+      inviteTo: () => Promise.resolve(this.#peer?.membership.requestedLink() ?? null),
+      onAdded: (request) => this.#interface?.showInviteRequest({ kind: 'asks', request }),
+      onRemoved: (request, outcome) =>
+        this.#interface?.showInviteRequest({ kind: 'ask-ended', request, outcome }),
+    },
+    () => performance.now(),
+  );
   readonly #deps: HeadlessPeerDeps;
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
@@ -61,6 +84,10 @@ export class HeadlessPeer {
   #hasNewId = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
   #announcedFork: Uint8Array | null = null;
+  /** This peer's own invite request. It is `due` from the seeds' refusal until the peer has closed. */
+  #ownRequest: 'possible' | 'due' | 'none';
+  #requestedLink: string | null = null;
+  readonly #asking = new AbortController();
   /** Null until `quit` is called. */
   #quitStartedAt: number | null = null;
   #stopMode: StopMode = 'graceful';
@@ -81,6 +108,9 @@ export class HeadlessPeer {
 
   constructor(deps: HeadlessPeerDeps) {
     this.#deps = deps;
+    const { code, deviceLink = null, inviteLink } = deps.options;
+    this.#ownRequest =
+      deps.asks === true && (code ?? deviceLink ?? inviteLink) === null ? 'possible' : 'none';
   }
 
   /** Null until the peer is open. */
@@ -103,7 +133,15 @@ export class HeadlessPeer {
     const { logger, onOpened, services } = this.#deps;
     const { emitsTraceEvents, pages: _address, ...options } = this.#deps.options;
     // After a fork, keep the stored name: the user may have changed it since the start.
-    const peerOptions = { ...options, ...(fork && { fork, name: null }) };
+    const peerOptions = {
+      ...options,
+      ...(fork && { fork, name: null }),
+      ...(this.#requestedLink !== null && {
+        inviteLink: this.#requestedLink,
+        isInviteRequested: true,
+      }),
+      onInviteRequest: (requester: InviteRequester) => this.inviteRequests.handle(null, requester),
+    };
     const opened = await openPeer({ ...peerOptions, ...services, logger }, (event) =>
       this.#onEvent(event),
     );
@@ -140,6 +178,22 @@ export class HeadlessPeer {
     else if (this.#isQuitting) void this.#peer?.stop(this.#stopMode);
   }
 
+  async #askAndReopen(): Promise<void> {
+    this.#ownRequest = 'none';
+    const { id, name, seeds } = this.#deps.options;
+    const ownName = name ?? defaultNameOf(id ?? this.#peer?.status().id ?? 0);
+    const answer = await askForInvite(seeds.flatMap(parseAddressList), ownName, {
+      signal: this.#asking.signal,
+      shown: (number) => this.#interface?.showInviteRequest({ kind: 'asking', number }),
+    });
+    if (answer.ok) {
+      this.#requestedLink = answer.value;
+      return this.#reopen();
+    }
+    if (!this.#isQuitting) this.#interface?.showError(inviteRequestError(answer.error));
+    this.#finish(EXIT_FATAL);
+  }
+
   /** Call when the output has failed: its reader has closed it, or its disk is full. */
   onOutputFailed(readerGone: boolean): void {
     if (!readerGone) this.markFailed();
@@ -155,6 +209,7 @@ export class HeadlessPeer {
     if (this.#isQuitting) return;
     this.#stopMode = mode;
     this.#quitStartedAt = performance.now();
+    this.#asking.abort();
     void this.#stop(mode);
   }
 
@@ -186,14 +241,7 @@ export class HeadlessPeer {
     this.#deps.onEvent?.(event);
     switch (event.kind) {
       case 'closed':
-        this.#interface?.flush?.();
-        // A peer that was already stopping has written no departure, so the next one has to.
-        if (
-          (!this.#isQuitting || this.#stopMode !== 'graceful') &&
-          (this.#pendingFork !== null || this.#hasNewId)
-        )
-          void this.#reopen();
-        else this.#finish(this.#exitCode);
+        this.#onClosed();
         return;
       case 'final':
         this.#onFinal(event.entries);
@@ -210,6 +258,7 @@ export class HeadlessPeer {
         if (event.followsAutomatically) this.fork('follow');
         break;
       case 'ready':
+        this.#ownRequest = 'none';
         this.#lastShownSeq = event.commit;
         break;
       case 'durable':
@@ -218,6 +267,10 @@ export class HeadlessPeer {
         this.#onProgress?.();
         break;
       case 'error':
+        if (this.#ownRequest === 'possible' && meansInvalidInvite(event.error.code)) {
+          this.#ownRequest = 'due';
+          return;
+        }
         if (event.error.fatal) this.#exitCode = exitCodeOf(event.error);
         if (event.error.code === 'ROLLED_BACK') this.#hasNewId = true;
         break;
@@ -231,6 +284,15 @@ export class HeadlessPeer {
         break;
     }
     this.#interface?.show(event);
+  }
+
+  #onClosed(): void {
+    this.#interface?.flush?.();
+    // A peer that was already stopping has written no departure, so the next one has to.
+    const mayReopen = !this.#isQuitting || this.#stopMode !== 'graceful';
+    if (this.#ownRequest === 'due') void this.#askAndReopen();
+    else if (mayReopen && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
+    else this.#finish(this.#exitCode);
   }
 
   #onFinal(entries: readonly Entry[]): void {

@@ -24,6 +24,10 @@ export interface CommandLine {
   readonly findsNearby: boolean;
   /** Print status lines but not the conversation. */
   readonly quiet: boolean;
+  /** Ask for an invite if the seeds refuse this peer. Absent: only at a terminal. */
+  readonly asks?: boolean;
+  /** `--no-requests`. */
+  readonly refusesRequests?: true;
   /** Report whether each final message is signed by its author. */
   readonly verify: boolean;
   /** Emit trace events: the protocol's inputs and decisions. */
@@ -94,6 +98,9 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                        proxy at this address, on port 8601 or that of --pages. Needs no --id
   --serve-quota SIZE   with --serve: disk space for sealed messages and files (5G)
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
+  --ask                without an invite, asks the member at the seed to be let in. At a
+                       terminal that is the default; --no-ask ends instead
+  --no-requests        refuses everybody who asks to be let in
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
                        in the environment does the same
@@ -134,6 +141,8 @@ export const OPTIONS = {
   'file-server': { type: 'string', multiple: true },
   'no-mailbox': { type: 'boolean' },
   seed: { type: 'string', multiple: true },
+  ask: { type: 'boolean' },
+  requests: { type: 'boolean' },
   invite: { type: 'string' },
   'device-link': { type: 'string' },
   code: { type: 'string' },
@@ -239,6 +248,8 @@ function parseOrThrow(
     json: values.json === true,
     findsNearby: values.nearby === true,
     quiet: values.quiet === true,
+    ...(values.ask !== undefined && { asks: values.ask }),
+    ...(values.requests === false && { refusesRequests: true }),
     verify: values.verify === true,
     emitsTraceEvents: values.facts === true,
     id,

@@ -8,6 +8,11 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
 import type { StopMode, Peer } from '../peer/assembly/peer.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
+import type {
+  InviteRequest,
+  InviteRequestOutcome,
+  InviteRequests,
+} from '../peer/network/invite-requests.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<
@@ -15,7 +20,18 @@ export type ShownEvent = Exclude<
   { kind: 'closed' | 'ephemeral' | 'file-holders' | 'final' | 'read-by-mail' | 'takeover-due' }
 >;
 
+export type InviteRequestEvent =
+  /** This peer has asked to join, and a member's screen shows this number. */
+  | { readonly kind: 'asking'; readonly number: string }
+  | { readonly kind: 'asks'; readonly request: InviteRequest<null> }
+  | {
+      readonly kind: 'ask-ended';
+      readonly request: InviteRequest<null>;
+      readonly outcome: InviteRequestOutcome;
+    };
+
 export interface HeadlessInterface {
+  readonly showInviteRequest: (event: InviteRequestEvent) => void;
   readonly show: (event: ShownEvent) => void;
   /** Shows final entries, in order. */
   readonly showFinal: (entries: readonly Entry[]) => void;
@@ -36,6 +52,7 @@ export interface HeadlessInterface {
 export interface HeadlessActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
+  readonly inviteRequests: Pick<InviteRequests<null>, 'pending' | 'settle'>;
   /** Stops the peer with `Peer.stop`, and ends the process. */
   readonly quit: (mode?: StopMode) => void;
   /** Makes the process exit with a non-zero code when it ends. */

@@ -12,7 +12,7 @@ vi.mock('../platform/mdns/discovery.ts', () => ({
   },
 }));
 
-function discovery(startsLate: boolean): AppDiscovery {
+function discovery(startsLate: boolean, given = {}): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
   const around = {
@@ -23,7 +23,15 @@ function discovery(startsLate: boolean): AppDiscovery {
   };
   const logger = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
-  const made = new AppDiscovery({ ...around, logger, startsLate, inviteTo, isWanted: () => true });
+  const made = new AppDiscovery({
+    ...around,
+    logger,
+    startsLate,
+    inviteTo,
+    isWanted: () => true,
+    takesRequests: () => true,
+    ...given,
+  });
   made.applySettings();
   return made;
 }
@@ -45,4 +53,41 @@ test('on systems with a firewall prompt, discovery starts only when it is needed
 test('on other systems discovery starts at once', () => {
   expect(discovery(false).view().search).toBeNull();
   expect(opened).toHaveBeenCalledTimes(1);
+});
+
+test('requests notify once, come from afar only while Invite is on screen, and end with their setting', async () => {
+  let [isOn, isVisible] = [true, true];
+  const onInviteRequest = vi.fn<() => void>();
+  const app = discovery(false, {
+    onInviteRequest,
+    takesRequests: () => isOn,
+    isWindowVisible: () => isVisible,
+  });
+  const ask = (group: string, host: string, isLocal = false) =>
+    app.handleInviteRequest(group, {
+      name: 'Ben',
+      number: '4711',
+      host,
+      isLocal,
+      gone: new Promise(() => undefined),
+    });
+  const [first] = Array.from({ length: 30 }, (_, at) => ask('class', `10.0.0.${at}`, true));
+  expect(app.view().incomingRequests).toHaveLength(30);
+  expect(onInviteRequest).toHaveBeenCalledOnce();
+
+  const far = '203.0.113.5';
+  expect(ask('class', far).ok).toBe(false);
+  app.setInviting({ to: 'class' });
+  expect([ask('class', far).ok, ask('club', far).ok]).toEqual([true, false]);
+  isVisible = false;
+  expect(ask('class', far).ok).toBe(false);
+
+  isOn = false;
+  app.applySettings();
+  const closed = { ok: false, error: 'closed' };
+  expect([await first.value, ask('class', '10.0.0.1', true), app.view().incomingRequests]).toEqual([
+    closed,
+    closed,
+    [],
+  ]);
 });

@@ -1,30 +1,28 @@
 /**
- * Local network discovery for the whole app. Groups use it to find their members, can be made visible for a limited time, and then
- * receive invite requests. The onboarding screen lists other people's visible groups.
+ * Local network discovery and invite requests for the whole app. Groups find their members, and can be made visible for a limited
+ * time. The onboarding screen lists other people's visible groups. Requests come from there, or to a peer's own port.
  */
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
 import type { Args } from '../../shared/ipc/requests.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import { TokenBucket } from '../../shared/util/token-bucket.ts';
-import type {
-  InviteRequester,
-  LocalDiscovery,
-  DiscoveringPeer,
-} from '../peer/network/local-discovery.ts';
-import { wallNow } from '../util/clock.ts';
+import type { LocalDiscovery, DiscoveringPeer } from '../peer/network/local-discovery.ts';
+import { monotonicNow, wallNow } from '../util/clock.ts';
 import type { Logger } from '../util/logger.ts';
+import {
+  type InviteRequest,
+  type InviteRequester,
+  type InviteRequestHandler,
+  InviteRequests,
+} from '../peer/network/invite-requests.ts';
+import { askForInvite } from '../peer/admission/ask-for-invite.ts';
+import type { InviteRequestFailure } from '../../shared/invites/invite-request.ts';
 
 /** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;
-/** Invite requests that may be pending at once; further ones are refused. */
-const REQUESTS_MAX = 10;
-/**
- * Rate limit on invite requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
- * thousand attempts.
- */
-const REQUEST_LIMITS = { rate: 20 / 60, capacity: 20 };
+/** After a notification of a group's request, no other follows for this long, unless the user answers. */
+const NOTIFICATION_PAUSE_MS = 60_000;
 
 interface AppDiscoveryDeps {
   readonly logger: Logger;
@@ -35,20 +33,18 @@ interface AppDiscoveryDeps {
    * evident reason.
    */
   readonly startsLate: boolean;
+  /** Whether invite requests are enabled in the settings. */
+  readonly takesRequests: () => boolean;
+  readonly isWindowVisible: () => boolean;
   /** A group's name; undefined if the user is not in it. */
   readonly nameOf: (ref: GroupRef) => string | undefined;
   /** Creates a single-use invite link; null if that is not possible now. */
   readonly inviteTo: (ref: GroupRef) => Promise<string | null>;
-  /** An invite request has arrived; `name` is the requester's. */
+  /** Notifies of an invite request; `name` is the requester's. */
   readonly onInviteRequest: (ref: GroupRef, name: string) => void;
   /** A member has accepted this user's request, which was made under `name`. */
   readonly onInvited: (link: string, name: string) => void;
   readonly onChanged: () => void;
-}
-
-interface PendingInviteRequest {
-  readonly view: NearbyView['incomingRequest'];
-  readonly answer: (isAccepted: boolean) => void;
 }
 
 export class AppDiscovery {
@@ -56,25 +52,41 @@ export class AppDiscovery {
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  /** The incoming invite requests that await the user's decision, by id, the oldest first. */
-  readonly #inviteRequests = new Map<number, PendingInviteRequest>();
+  readonly #requests: InviteRequests<GroupRef>;
+  readonly #notifiedAt = new Map<GroupRef, number>();
+  /** The group whose invite dialog is open. */
+  #invitingTo: GroupRef | null = null;
   #outgoingRequest: NearbyView['outgoingRequest'] = null;
   #abort = new AbortController();
   #discovery: LocalDiscovery | null = null;
   #isNeeded: boolean;
   /** The user is searching for visible groups. */
   #isSearching = false;
-  #lastId = 0;
-  readonly #requestLimit = new TokenBucket(REQUEST_LIMITS, performance.now());
 
   constructor(deps: AppDiscoveryDeps) {
     this.#deps = deps;
     this.#isNeeded = !deps.startsLate;
+    this.#requests = new InviteRequests(
+      {
+        audienceOf: (ref) => {
+          if (!deps.takesRequests()) return 'nobody';
+          return ref === this.#invitingTo && deps.isWindowVisible() ? 'anywhere' : 'local';
+        },
+        inviteTo: deps.inviteTo,
+        onAdded: (request) => this.#onRequestAdded(request),
+        onRemoved: () => deps.onChanged(),
+      },
+      monotonicNow,
+    );
   }
 
-  /** Starts or stops discovery according to the settings. */
+  /** Starts or stops discovery and requests according to the settings. */
   applySettings(): void {
     const { onChanged, isWanted, logger } = this.#deps;
+    if (!this.#deps.takesRequests()) {
+      for (const { id } of this.#requests.pending) this.#requests.settle(id, 'closed');
+      this.hideAll();
+    }
     const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#discovery !== null)) return;
     if (this.#discovery === null) {
@@ -121,19 +133,18 @@ export class AppDiscovery {
   }
 
   view(): NearbyView {
-    const [first] = this.#inviteRequests.values();
     const groups = this.#discovery?.groups() ?? [];
     return {
       groups: groups.map(({ id, name }) => ({ id, name: sanitizeLine(name) })),
       search: this.#searchState,
       outgoingRequest: this.#outgoingRequest,
       advertised: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
-      incomingRequest: first?.view ?? null,
+      incomingRequests: this.#requests.pending,
     };
   }
 
   async advertiseNearby({ group, isOn }: Args<'advertiseNearby'>): Promise<null> {
-    if (isOn) await this.#advertise(group);
+    if (isOn && this.#deps.takesRequests()) await this.#advertise(group);
     else this.#hide(group);
     return null;
   }
@@ -143,7 +154,9 @@ export class AppDiscovery {
     const discovery = this.#discovery;
     const name = this.#deps.nameOf(ref);
     if (discovery === null || name === undefined || this.#visible.has(ref)) return;
-    const hide = await discovery.show(name, (requester) => this.#awaitDecision(ref, requester));
+    const hide = await discovery.show(name, (requester) =>
+      this.handleInviteRequest(ref, requester),
+    );
     // During the wait, discovery was turned off, or a concurrent call (a double click) has made the group visible.
     if (this.#discovery !== discovery || this.#visible.has(ref)) {
       hide();
@@ -171,25 +184,27 @@ export class AppDiscovery {
     for (const ref of this.#visible.keys()) this.#hide(ref);
   }
 
-  answerInviteRequest({ request, isAccepted }: Args<'answerInviteRequest'>): null {
-    this.#inviteRequests.get(request)?.answer(isAccepted);
+  setInviting({ to }: Args<'setInviting'>): null {
+    this.#invitingTo = to;
     return null;
   }
 
-  async #awaitDecision(ref: GroupRef, requester: InviteRequester): Promise<string | null> {
-    const isFull = this.#inviteRequests.size >= REQUESTS_MAX;
-    if (isFull || !this.#requestLimit.tryTake(1, performance.now())) return null;
-    const id = ++this.#lastId;
-    const view = { id, group: ref, name: sanitizeLine(requester.name), number: requester.number };
-    this.#deps.onInviteRequest(ref, view.name);
-    const isAccepted = await new Promise<boolean>((answer) => {
-      this.#inviteRequests.set(id, { view, answer });
-      void requester.gone.then(() => answer(false));
-      this.#deps.onChanged();
-    });
-    this.#inviteRequests.delete(id);
+  handleInviteRequest(ref: GroupRef, requester: InviteRequester): ReturnType<InviteRequestHandler> {
+    return this.#requests.handle(ref, requester);
+  }
+
+  answerInviteRequests({ requests, isAccepted }: Args<'answerInviteRequests'>): null {
+    for (const id of requests) this.#requests.settle(id, isAccepted ? 'admitted' : 'declined');
+    this.#notifiedAt.clear();
+    return null;
+  }
+
+  #onRequestAdded({ group, name }: InviteRequest<GroupRef>): void {
     this.#deps.onChanged();
-    return isAccepted ? this.#deps.inviteTo(ref) : null;
+    const now = monotonicNow();
+    if (now - (this.#notifiedAt.get(group) ?? -Infinity) < NOTIFICATION_PAUSE_MS) return;
+    this.#notifiedAt.set(group, now);
+    this.#deps.onInviteRequest(group, name);
   }
 
   /** Replaces this user's invite request with one to a visible group, or with none. Its progress appears in {@link view}. */
@@ -203,20 +218,24 @@ export class AppDiscovery {
     const { signal } = this.#abort;
     const target = this.#discovery?.groups().find((group) => group.id === id);
     if (target === undefined) return;
-    const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
+    const report = (state: 'waiting' | InviteRequestFailure, number = ''): void => {
       if (signal.aborted) return;
       this.#outgoingRequest = { id, name: sanitizeLine(target.name), number, state };
       this.#deps.onChanged();
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
-    const answer = await network.requestInvite(target.place, name, { shown, signal });
+    const answer = await askForInvite([target.place], name, {
+      isVisibleGroup: true,
+      shown,
+      signal,
+    });
     if (signal.aborted) return;
     if (answer.ok) {
       this.#cancelRequest();
       this.#deps.onInvited(answer.value, name);
     } else {
-      if (answer.error === 'no-answer') this.#discovery?.forget(id);
+      if (answer.error === 'unreachable') this.#discovery?.forget(id);
       report(answer.error);
     }
   }

@@ -141,10 +141,11 @@ export class Notifier {
     this.onMessage({ ...notifiable, isMention: true, wasSentWhileOffline: false });
   }
 
-  /** Notifies of an invite request from the local network. */
+  /** Notifies of an invite request. */
   onInviteRequest(ref: GroupRef, title: string, name: string): void {
     if (this.#deps.isFocused()) return;
-    const shownName = this.#deps.settings().notificationPreviews ? name : t.common.somebody;
+    const shownName =
+      this.#deps.settings().notificationPreviews && name.trim() !== '' ? name : t.common.somebody;
     this.#showNotice(ref, title, t.nearby.wantsIn(shownName, sanitizeLine(title)));
   }
 

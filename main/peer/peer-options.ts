@@ -37,6 +37,7 @@ import type { AttachEndpoint } from './network/pages/group-endpoint.ts';
 import type { Transport } from './network/transport.ts';
 import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
 import type { LogStoreOpener } from './storage/log-store.ts';
+import type { InviteRequestHandler } from './network/invite-requests.ts';
 
 export interface PeerOptions {
   /** The data folder; created if it is missing. */
@@ -54,17 +55,16 @@ export interface PeerOptions {
    * address.
    */
   readonly usesNatTraversal?: boolean | null;
-  /**
-   * Listen on loopback only until the first invite is made, so that the system's firewall prompt comes when the user
-   * knows why.
-   */
-  readonly loopbackUntilInvite?: boolean;
+  /** Gets the invite requests that reach this peer's port. Without it they are refused. */
+  readonly onInviteRequest?: InviteRequestHandler | undefined;
   /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
   readonly bootstrap?: readonly string[];
   /** `[ID:]HOST:PORT` each. */
   readonly seeds: readonly string[];
   /** An invite link: with it, or with a code and a seed, a peer joins a group. */
   readonly inviteLink: string | null;
+  /** `inviteLink` answers an invite request, so it must not lead into a direct chat. */
+  readonly isInviteRequested?: boolean;
   /** A device link, in place of `inviteLink`: this peer joins as another device of the link's maker. */
   readonly deviceLink?: string | null;
   /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
@@ -178,13 +178,13 @@ export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];
   readonly parsedLink: ParsedInviteLink | null;
+  readonly isInviteRequested: boolean;
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
   readonly features: Features;
 }
 
 export const DEFAULT_HOST = '127.0.0.1';
-export const DEFAULT_PORT = 6001;
 
 /** Fails with BAD_OPTION. */
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
@@ -213,6 +213,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
     config: config.value,
     seeds: [...options.seeds, ...(parsedLink?.value.seeds ?? [])],
     parsedLink: parsedLink?.value ?? null,
+    isInviteRequested: options.isInviteRequested === true,
     code,
     dial,
     features: options.features ?? OWN_FEATURES,

@@ -2,7 +2,7 @@
 import { combineTransports } from '../peer/network/combined-transport.ts';
 import type { Network } from '../peer/platform/network.ts';
 import { openMdnsDiscovery } from './mdns/discovery.ts';
-import { requestInvite } from './mdns/invite-request.ts';
+import { requestInvite } from './network/request-invite.ts';
 import { DhtTransport } from './network/dht-transport.ts';
 import { openPortCommand } from './network/firewall.ts';
 import { nextFreePort } from './network/free-port.ts';

@@ -203,7 +203,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'invite-here': () => {
     const nearby = {
       ...NOBODY_NEARBY,
-      incomingRequest: { id: 1, group: 'here', name: 'Edda', number: '4711' },
+      incomingRequests: [{ id: 1, group: 'here', name: 'Edda', number: '4711' }],
     };
     return over(
       { kind: 'invite' },
@@ -558,6 +558,16 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       state: 'waiting',
     } as const;
     return { app: { ...firstView(), nearby: { ...NEAR, outgoingRequest } } };
+  },
+  'nearby-class': () => {
+    const names = ['Edda', 'Ben', 'Maximiliane von Hohenberg', 'Cleo', 'Yusuf'];
+    const incomingRequests = Array.from({ length: 30 }, (_, id) => ({
+      id,
+      group: 'here',
+      name: names[id % names.length] ?? '',
+      number: String(1_000 + id * 271),
+    }));
+    return { app: appView({ nearby: { ...NOBODY_NEARBY, incomingRequests } }) };
   },
   'start-form': () => ({ app: firstView(), clicks: { names: [t.start.start.door] } }),
   'address-form': () => ({ app: firstView(), clicks: { names: [t.start.address.door] } }),

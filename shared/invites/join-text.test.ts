@@ -1,5 +1,5 @@
 /** What a text is taken for. main/peer/keys/invite.test.ts has the ways in which a link gets mangled. */
-import { isInviteLink, parseJoinText } from './join-text.ts';
+import { isInviteLink, parseJoinText, typedAddress } from './join-text.ts';
 import { pairingLinkOf } from './link.ts';
 import { expect, test } from 'vitest';
 
@@ -34,4 +34,18 @@ test.each(['', 'Lockstep: the club', '#start', 'https://a.example/?a=1&invite=2'
 test('a click on a wrapped invitation stays in the app, and one on a search for the scheme does not', () => {
   expect(isInviteLink(`https://a.example/?u=${encodeURIComponent(invite)}`)).toBe(true);
   expect(isInviteLink('https://a.example/?q=lockstep://join')).toBe(false);
+});
+
+test.each([
+  [' 192.168.1.20 ', '192.168.1.20:6001'],
+  ['192 . 168 . 1 . 20 6002', '192.168.1.20:6002'],
+  ['1:ada.local:6002', '1:ada.local:6002'],
+  ['1:10.0.0.1', '1:10.0.0.1:6001'],
+  ['ada-laptop', 'ada-laptop:6001'],
+  ['fd00::1', '[fd00::1]:6001'],
+  ['[fd00::1]', '[fd00::1]:6001'],
+  ['[fd00::1]:7', '[fd00::1]:7'],
+  ['not an address', null],
+])('the typed address “%s” is %s', (typed, address) => {
+  expect(typedAddress(typed)).toBe(address);
 });

@@ -10,6 +10,8 @@ export type JoinText<Link = InviteLinkFields> =
   | { readonly kind: 'address'; readonly address: string }
   | { readonly kind: 'none' };
 
+export const DEFAULT_PORT = 6001;
+
 export const NO_INVITE_LINK = 'an invite link begins with lockstep://join';
 
 /** Captures an address, without the quotes or the end of a sentence around it. */
@@ -57,6 +59,15 @@ export function inviteIn(text: string): InviteLinkFields | null {
 export function plainAddress(text: string): string {
   const found = parseJoinText(text);
   return found.kind === 'address' ? found.address : text;
+}
+
+/** What the user has typed as an address, as `[ID:]HOST:PORT`; null if it is none. A space may stand before the port, and IPv6 needs no brackets without one. */
+export function typedAddress(text: string): string | null {
+  const typed = normaliseTyping(text).replace(/ (?=\d+$)/, ':');
+  const isIPv6 =
+    /^[\da-f:]+$/i.test(typed) && (typed.includes('::') || typed.split(':').length === 8);
+  const host = isIPv6 ? `[${typed}]` : typed.replace(/[.,/]$/, '');
+  return (ADDRESS.exec(typed) ?? ADDRESS.exec(`${host}:${DEFAULT_PORT}`))?.[1] ?? null;
 }
 
 /** Whether the text has a link of any kind, which may be damaged. */

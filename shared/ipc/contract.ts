@@ -28,6 +28,7 @@ import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
 import type { draftTarget, joinForm, requestedProfile, settings, startForm } from './schemas.ts';
 import type { LeaderChange } from '../view/leader-change.ts';
+import type { InviteRequestFailure } from '../invites/invite-request.ts';
 
 export type * from '../view/query-results.ts';
 
@@ -191,17 +192,19 @@ export interface NearbyView {
     readonly id: string;
     readonly name: string;
     readonly number: string;
-    readonly state: 'waiting' | 'refused' | 'no-answer';
+    readonly state: 'waiting' | InviteRequestFailure;
   } | null;
   /** The groups that this app advertises, and until when, milliseconds since 1970. */
   readonly advertised: readonly { readonly group: GroupRef; readonly until: number }[];
-  /** An incoming invite request for an advertised group. */
-  readonly incomingRequest: {
-    readonly id: number;
-    readonly group: GroupRef;
-    readonly name: string;
-    readonly number: string;
-  } | null;
+  /** The invite requests to all groups that await the user's decision, oldest first. */
+  readonly incomingRequests: readonly IncomingRequest[];
+}
+
+export interface IncomingRequest {
+  readonly id: number;
+  readonly group: GroupRef;
+  readonly name: string;
+  readonly number: string;
 }
 
 export const NOBODY_NEARBY: NearbyView = {
@@ -209,7 +212,7 @@ export const NOBODY_NEARBY: NearbyView = {
   search: null,
   outgoingRequest: null,
   advertised: [],
-  incomingRequest: null,
+  incomingRequests: [],
 };
 
 /** App-wide state, independent of the selected group. */
@@ -323,6 +326,8 @@ export type GroupPhase =
         readonly people?: InvitePeople;
       };
       readonly hint: string | null;
+      /** A member's screen shows the user's invite request, with this number. */
+      readonly requestNumber?: string;
       /** Why dialling that address failed; absent until a failure is known. */
       readonly joinFailure?: JoinFailureCause;
       /** `hint` is about this computer or its network, so no member can fix it. */
@@ -499,6 +504,7 @@ export const DEFAULT_SETTINGS: Settings = {
   readReceipts: true,
   shareProtocol: false,
   nearby: true,
+  inviteRequests: true,
   spelling: true,
   linkPreviews: false,
   keepRunning: true,

@@ -66,6 +66,7 @@ import {
   topic,
 } from './schemas.ts';
 import * as v from 'valibot';
+import { PENDING_REQUESTS_MAX } from '../invites/invite-request.ts';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -533,8 +534,16 @@ export const NEARBY_REQUESTS = {
   askToJoinNearby: appRequest({ id: v.nullable(shortString), name: shortString }, noResult),
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: appRequest({}, noResult),
-  /** Accepts or rejects an invite request. */
-  answerInviteRequest: appRequest({ request: positiveInteger, isAccepted: v.boolean() }, noResult),
+  /** Accepts or declines those of these invite requests that are still pending. */
+  answerInviteRequests: appRequest(
+    {
+      requests: v.pipe(v.array(positiveInteger), v.maxLength(PENDING_REQUESTS_MAX)),
+      isAccepted: v.boolean(),
+    },
+    noResult,
+  ),
+  /** Names the group whose invite dialog is open. It takes requests from any network meanwhile. */
+  setInviting: appRequest({ to: v.nullable(shortString) }, noResult),
 };
 
 /** The system requests about backup files: main/app/backup/backup-requests.ts. One backup or restore runs at a time. */

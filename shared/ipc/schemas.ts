@@ -141,6 +141,8 @@ export const settings = v.strictObject({
   shareProtocol: v.boolean(),
   /** Local discovery: finds members and advertised groups on the local network, and can be found there. */
   nearby: v.boolean(),
+  /** Shows the invite requests of people who ask to join. */
+  inviteRequests: v.optional(v.boolean(), true),
   /** Spell checking in the composer. */
   spelling: v.boolean(),
   /** Offers a link preview when the user types a link. The site is contacted only after a click. */

@@ -56,6 +56,7 @@ async function checkLines(chunks: FuzzInput): Promise<void> {
     peer: () => peer,
     quit: () => void quits++,
     fork: () => false,
+    inviteRequests: { pending: [], settle: () => false },
   });
   const peer = fakePeer(shown);
   const refuse = (message: string): void =>

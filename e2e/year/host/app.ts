@@ -182,7 +182,8 @@ export class App {
       discovery: {
         view: () => NOBODY_NEARBY,
         advertiseNearby: nothing,
-        answerInviteRequest: nothing,
+        setInviting: nothing,
+        answerInviteRequests: nothing,
         askToJoinNearby: nothing,
         searchNearby: nothing,
       },

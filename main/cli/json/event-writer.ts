@@ -12,7 +12,7 @@ import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { badCommand } from '../../peer/command-errors.ts';
 import type { BufferedStdout } from '../output.ts';
-import type { HeadlessActions, ShownEvent } from '../user-interface.ts';
+import type { HeadlessActions, InviteRequestEvent, ShownEvent } from '../user-interface.ts';
 import { AcceptedRefs } from './accepted-refs.ts';
 import { entryFields, payloadFields, topicField } from '../../export/entry-fields.ts';
 import { safeJson } from '../../export/json-writer.ts';
@@ -105,6 +105,13 @@ export class JsonEventWriter {
     this.#output.longLine(() => historyLine(peer, { from, limit, correlationId }));
   }
 
+  showInviteRequest(event: InviteRequestEvent): void {
+    if (event.kind === 'asking') return this.reply('asking', { number: event.number }, undefined);
+    const { id: request, name, number } = event.request;
+    if (event.kind === 'asks') this.reply('asks', { request, name, number }, undefined);
+    else this.reply('ask-ended', { request, outcome: event.outcome }, undefined);
+  }
+
   showTraceEvents(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
@@ -142,8 +149,11 @@ async function* historyLine(
   yield `]${cut}${refField(correlationId)}}\n`;
 }
 
-function errorLine({ code, message, reason }: PeerError, correlationId?: CorrelationId): string {
-  return `${JSON.stringify({ event: 'error', code, message, reason }).slice(0, -1)}${refField(correlationId)}}`;
+function errorLine(
+  { code, message, reason, requestFailure: outcome }: PeerError,
+  correlationId?: CorrelationId,
+): string {
+  return `${JSON.stringify({ event: 'error', code, message, reason, outcome }).slice(0, -1)}${refField(correlationId)}}`;
 }
 
 function lineOf(event: Exclude<ShownEvent, { kind: 'durable' }>): string {

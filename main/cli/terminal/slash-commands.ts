@@ -35,6 +35,7 @@ import { shellPath } from './shell-path.ts';
 import { peerLines, printable, statusLines } from './status-lines.ts';
 import { HISTORY_SHOWN, type TerminalTranscript } from './transcript.ts';
 import type { FileState } from '../../../shared/status/peer.ts';
+import { answerInviteRequests } from './invite-requests.ts';
 
 /** Most entries that one `/history` prints. */
 const HISTORY_MAX = 10_000;
@@ -63,6 +64,7 @@ ${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on with
   /quit              leaves the group for now and ends`;
 
 export const HELP = `${PIPE_HELP}
+  /admit [NUMBER|all]  lets in a person who asks to join; /decline refuses them
   /leave NAME        makes that member an admin, then leaves for good
   /log [N]           like /history, with every entry: elections, voters, invites`;
 
@@ -96,6 +98,10 @@ export class SlashCommands {
     ...MEMBERSHIP_COMMANDS,
     ...DEVICE_COMMANDS,
     '/status': (peer) => asNotices([...statusLines(peer.status()), ...mailboxLines(peer.status())]),
+    '/admit': (_, argument, name) =>
+      answerInviteRequests(this.#headless.inviteRequests, argument, name),
+    '/decline': (_, argument, name) =>
+      answerInviteRequests(this.#headless.inviteRequests, argument, name),
     '/mailbox': runMailboxCommand,
     '/peers': (peer) => asNotices(peerLines(peer.status())),
     '/history': (_, argument, name) => this.#history(argument, name),

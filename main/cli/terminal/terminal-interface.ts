@@ -4,7 +4,12 @@
  */
 import type { PeerError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { HeadlessInterface, HeadlessActions, ShownEvent } from '../user-interface.ts';
+import type {
+  HeadlessInterface,
+  HeadlessActions,
+  InviteRequestEvent,
+  ShownEvent,
+} from '../user-interface.ts';
 import { errorLine } from './command.ts';
 import { TerminalListsAndTopics } from './lists-and-topics.ts';
 import { MailboxNotices } from './mailbox.ts';
@@ -14,6 +19,7 @@ import { leaderLine, StatusNotices } from './status-notices.ts';
 import type { TerminalInput } from './terminal-input.ts';
 import { TerminalTranscript } from './transcript.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { inviteRequestLine } from './invite-requests.ts';
 
 export class TerminalInterface implements HeadlessInterface {
   readonly #print: (line: string) => void;
@@ -87,6 +93,10 @@ export class TerminalInterface implements HeadlessInterface {
 
   showFinal(entries: readonly Entry[]): void {
     this.#transcript.printFinal(entries);
+  }
+
+  showInviteRequest(event: InviteRequestEvent): void {
+    this.#print(inviteRequestLine(event));
   }
 
   showError(error: PeerError): void {

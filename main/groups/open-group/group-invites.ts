@@ -5,7 +5,6 @@ import { clubSiteOf } from '../../../shared/mailbox/club-server.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { ResponseTo, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
-import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
@@ -52,12 +51,9 @@ export class GroupInvites {
     return { ...invite, link: invitationPageUrl(site, invite.link) };
   }
 
-  /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
-  async makeSingleUseLink(): Promise<string | null> {
-    const terms = { uses: 1, until: wallNow() + DAY_MS };
-    const { membership } = await this.#deps.peerHandle.whenRunning();
-    const made = await membership.makeInvite(terms);
-    return made.ok ? made.value.link : null;
+  /** The link that answers an invite request; null if none can be made now. */
+  async requestedLink(): Promise<string | null> {
+    return (await this.#deps.peerHandle.whenRunning()).membership.requestedLink();
   }
 
   /** An invite link with which the user can rejoin as a new member. */

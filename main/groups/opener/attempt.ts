@@ -33,6 +33,8 @@ const DEPART_MAX_MS = STOP_MAX_MS + 30_000;
 export class OpeningAttempt {
   readonly params: OpenParams;
   readonly joinProgress: JoinProgress;
+  /** Cancels the attempt's invite request. */
+  readonly asking = new AbortController();
   #stage: AttemptStage = { kind: 'starting', ready: null };
   #started: Promise<unknown> = Promise.resolve();
   #fatalError: PeerError | null = null;

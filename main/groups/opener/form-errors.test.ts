@@ -30,7 +30,7 @@ function brokenLink(link: string): PeerError {
 test.each([
   [fatal('PORT_IN_USE'), bySeed, 'port', '6001'],
   [fatal('ID_TAKEN'), bySeed, 'id', 'number 5'],
-  [fatal('NOT_INVITED'), bySeed, 'code', 'has not been in that group'],
+  [{ ...fatal('NOT_INVITED'), requestFailure: 'older-app' }, bySeed, 'seed', 'too old'],
   [fatal('NOT_INVITED'), byCode, 'code', 'code is wrong'],
   [fatal('INVITE_USED'), byCode, 'code', 'joined with this code'],
   [fatal('INVITE_USED'), byInvite, 'inviteLink', 'as it is for'],
@@ -77,7 +77,7 @@ test.each([
   [{ ...fatal('BAD_OPTION'), ...nameError('x'.repeat(65)) }, bySeed, null, 'too long. Choose'],
   [{ ...fatal('BAD_OPTION'), ...nameError('a\tb') }, bySeed, null, 'nobody can read'],
   [fatal('DISK'), bySeed, null, 'can’t store any more. Make room'],
-  [fatal('NOT_INVITED'), known, null, 'code'],
+  [fatal('NOT_INVITED'), known, null, 'use a link'],
 ] as const)('%o with %o is shown at %s and says %s', (error, asked, field, words) => {
   const { message, ...rest } = formErrorFor(error, ada, asked, null);
   expect(rest).toEqual({ field, code: error.code });

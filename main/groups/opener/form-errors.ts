@@ -4,7 +4,7 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, FormField, PeerProfile } from '../../../shared/ipc/contract.ts';
-import type { PeerError } from '../../../shared/model.ts';
+import { meansInvalidInvite, type PeerError } from '../../../shared/model.ts';
 import { fatalErrorText, reasonText, versionErrorText } from '../error-text.ts';
 
 /** The form input that the error text depends on. */
@@ -38,6 +38,8 @@ function fieldAndText(
   { byInvite, withCode }: FormContext,
 ): readonly [FormField, string] {
   const targetField = byInvite ? 'inviteLink' : 'seed';
+  if (!byInvite && !withCode && meansInvalidInvite(error.code))
+    return ['seed', t.nearby.failed[error.requestFailure ?? 'invalid']];
   switch (error.code) {
     case 'PORT_IN_USE':
       return ['port', t.form.portInUse(port)];
@@ -50,8 +52,7 @@ function fieldAndText(
     case 'INVITE_REVOKED':
       return byInvite ? ['inviteLink', t.form.inviteRevoked] : ['code', t.form.codeWrong];
     case 'NOT_INVITED':
-      if (byInvite) return ['inviteLink', t.form.inviteOutdated];
-      return ['code', withCode ? t.form.codeWrong : t.form.codeUnknown];
+      return byInvite ? ['inviteLink', t.form.inviteOutdated] : ['code', t.form.codeWrong];
     case 'VERSION':
       return [targetField, versionErrorText(error)];
     case 'BAD_OPTION':

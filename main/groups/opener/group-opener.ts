@@ -1,11 +1,19 @@
 /**
  * Opens, reopens and stops one group's peer, and sets the session's phase (opening, joining, open, ended). It retries
- * under a new id after an id collision or a rollback. It drops the peer events of every attempt but the newest.
+ * under a new id after an id collision or a rollback, and asks for an invite if an address alone is refused.
+ * It drops the peer events of every attempt but the newest.
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
-import type { PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
+import {
+  meansInvalidInvite,
+  type PeerError,
+  type PeerId,
+  type PeerKey,
+  type PersonKey,
+  type Seq,
+} from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -28,6 +36,9 @@ import type { PeerHandleOpener, PeerHandle } from '../peer-handle/peer-handle.ts
 import type { OpenerState, SessionContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
+import { askForInvite, inviteRequestError } from '../../peer/admission/ask-for-invite.ts';
+import { parseAddressList } from '../../util/addresses.ts';
+import type { AppDiscovery } from '../discovery.ts';
 
 /** A running peer that has its group's identity, from its disk or from a handshake. */
 export interface PeerWithGroup {
@@ -43,6 +54,8 @@ export interface PeerWithGroup {
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerHandleOpener;
   readonly logger: Logger;
+  /** Absent if this host takes no invite requests. */
+  readonly inviteRequests?: Pick<AppDiscovery, 'handleInviteRequest'> | undefined;
   readonly earlyMessages: EarlyMessages;
   /** Creates the `OpenGroup`, which lives as long as the opening attempt. */
   readonly createOpenGroup: (ready: PeerWithGroup) => OpenGroup;
@@ -187,6 +200,7 @@ export class GroupOpener implements OpenerState {
   async #endAttempt(mode?: StopMode): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
+    attempt?.asking.abort();
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
@@ -214,8 +228,9 @@ export class GroupOpener implements OpenerState {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { options, profile, target } = attempt.params;
-    const { amendStatus, earlyMessages, logger, openPeerHandle, readMark } = this.#deps;
+    const { options, profile, requestedLink, target } = attempt.params;
+    const { amendStatus, earlyMessages, inviteRequests, logger, openPeerHandle, readMark } =
+      this.#deps;
     const { ref, settingsStore } = this.#context;
     const data = settingsStore.folderOf(ref);
     const opened = await openPeerHandle(
@@ -224,6 +239,9 @@ export class GroupOpener implements OpenerState {
         ...profile,
         ...options,
         ...peerOptionsOf(target),
+        ...(requestedLink !== undefined && { inviteLink: requestedLink, isInviteRequested: true }),
+        onInviteRequest:
+          inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
         readMark,
         staysOpenIfExcluded: true,
@@ -335,7 +353,40 @@ export class GroupOpener implements OpenerState {
     if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
     if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
-    return this.#fail(attempt, error);
+    if (!meansInvalidInvite(error.code) || !this.#mayAsk(attempt))
+      return this.#fail(attempt, error);
+    this.#setPhase(attempt.joinProgress.phase);
+    this.#askAndRetry(attempt).catch((bug: unknown) => this.#fail(attempt, reportBug(bug)));
+    return Promise.resolve(ok(null));
+  }
+
+  /** Whether the user has given nothing but an address, and has not asked there yet. */
+  #mayAsk({ knowsGroup, params: { requestedLink, target } }: OpeningAttempt): boolean {
+    const isNew = !knowsGroup && this.#context.groupSettings === null;
+    const isAddressAlone =
+      target.kind === 'address' && target.code === null && target.seeds.length > 0;
+    return isNew && isAddressAlone && requestedLink === undefined;
+  }
+
+  async #askAndRetry(attempt: OpeningAttempt): Promise<void> {
+    const { asking, joinProgress, params } = attempt;
+    const { profile, target } = params;
+    await attempt.close();
+    const answer = await askForInvite(target.seeds.flatMap(parseAddressList), profile.name ?? '', {
+      signal: asking.signal,
+      shown: (requestNumber) =>
+        this.#setPhase({
+          kind: 'joining',
+          joinLabel: joinProgress.phase.joinLabel,
+          hint: null,
+          requestNumber,
+        }),
+    });
+    if (!this.#isCurrent(attempt)) return;
+    // Port 0 means the stored port, or a free one if that was taken during the wait.
+    if (answer.ok)
+      await this.open({ ...params, profile: { ...profile, port: 0 }, requestedLink: answer.value });
+    else await this.#fail(attempt, inviteRequestError(answer.error));
   }
 
   /**

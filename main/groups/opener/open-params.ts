@@ -18,6 +18,8 @@ export interface OpenParams {
   };
   /** The user typed the id, so a collision is a form error and not a reason to retry. */
   readonly isIdUserTyped: boolean;
+  /** The link with which a member has answered the user's invite request. */
+  readonly requestedLink?: string;
   /** Passed to the peer as they are. */
   readonly options?: Pick<PeerOptions, 'fork' | 'groupName' | 'isDirect' | 'usesNatTraversal'>;
 }

@@ -41,6 +41,7 @@ import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from '
 
 export interface GroupSessionDeps extends SessionContextDeps {
   readonly openPeerHandle: PeerHandleOpener;
+  readonly inviteRequests?: GroupOpenerDeps['inviteRequests'];
   readonly views: Pick<ViewClient, 'open'>;
   readonly logger: Logger;
   /** The URL of the site: the user's setting, else `clubSite`, else the build's; null if there is none. */
@@ -107,6 +108,7 @@ export class GroupSession {
       logger,
       onOpenFailed,
       openPeerHandle,
+      inviteRequests: deps.inviteRequests,
       earlyMessages: this.earlyMessages,
       amendStatus: (status) => this.directChat.amendStatus(status),
       readMark: () => this.readTracker.receipts.readMark,

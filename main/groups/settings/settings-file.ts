@@ -35,6 +35,7 @@ const STRICTEST_PRIVACY: Partial<Settings> = {
   readReceipts: false,
   shareProtocol: false,
   nearby: false,
+  inviteRequests: false,
   linkPreviews: false,
 };
 

@@ -81,7 +81,8 @@ export function openSession(
     discovery: {
       view: () => NOBODY_NEARBY,
       advertiseNearby: () => null,
-      answerInviteRequest: () => null,
+      setInviting: () => null,
+      answerInviteRequests: () => null,
       askToJoinNearby: () => null,
       searchNearby: () => null,
     },

@@ -174,10 +174,19 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.showForm({ inviteLink, ...(older && { name: older.name }) });
   }
 
-  /**
-   * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
-   * Both have explained what joining implies.
-   */
+  /** Joins the visible group that has answered the user's invite request. The link is short-lived, so the join is not stored. */
+  async joinWithRequestedInvite(requestedLink: string, name: string): Promise<void> {
+    const target = joinTargetOf({ inviteLink: requestedLink });
+    if (await this.#showGroupOf(target)) return;
+    // An unfinished join to that group must be renewed, or the user could be admitted twice.
+    if (joinsTo(this.#deps.settingsStore, target).length > 0)
+      return this.joinWithName(requestedLink, name);
+    const params = joinParams({ ...this.#view.proposed, name }, target);
+    const joined = await this.#open({ ...params, requestedLink });
+    if (!joined.ok) this.showForm({ name }, joined.error);
+  }
+
+  /** Joins without the form, for a user who has agreed on the site's invitation page, which explains what joining implies. */
   async joinWithName(inviteLink: string, name: string): Promise<void> {
     if (name === '') {
       if (!(await this.#showGroupOf(joinTargetOf({ inviteLink }))))

@@ -9,7 +9,7 @@ import {
   inviteSignedBytes,
 } from '../../../shared/record/membership.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { groupOf, type GroupRoots, isInvitedGroup } from '../keys/group-id.ts';
+import { groupOf, type GroupRoots, isDirectChatRoots, isInvitedGroup } from '../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../keys/identity.ts';
 import { type InviteToCheck, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import type { StoredInvite, InviteStore } from '../keys/invite-store.ts';
@@ -24,6 +24,8 @@ export interface JoinSecrets {
   readonly parsedLink: ParsedInviteLink | null;
   /** In the form of `parseJoinCode`. */
   readonly code: string | null;
+  /** See `PeerOptions.isInviteRequested`. */
+  readonly isInviteRequested?: boolean;
 }
 
 const NOT_A_MEMBER: Refusal = {
@@ -97,6 +99,7 @@ export class InviteCredentials {
 
   /** A join code names no group. An invite names the group id at its creation, and the group may have forked since. */
   #isInvitedGroup(roots: GroupRoots, knock: Uint8Array): boolean {
+    if (this.#given.isInviteRequested === true && isDirectChatRoots(roots)) return false;
     return (
       this.#codeKeys !== null ||
       isInvitedGroup(groupOf(roots), knock, this.#given.parsedLink?.origin)

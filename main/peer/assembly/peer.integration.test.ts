@@ -16,7 +16,7 @@ import { openLocalStore } from '../storage/testing/local-store.ts';
 import { temporaryFolder, valueOf } from '../testing/peers.ts';
 import { openPeer, type Peer } from './peer.ts';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -66,16 +66,6 @@ async function inviteBy(peer: Peer): Promise<string> {
 }
 
 /** Whether something listens there. */
-function answers(host: string, port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({ host, port });
-    socket.once('error', () => resolve(false));
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve(true);
-    });
-  });
-}
 
 /** Binds the port briefly, 0 meaning any, and returns it; null if that fails. */
 function canListen(port: number): Promise<number | null> {
@@ -89,41 +79,6 @@ function canListen(port: number): Promise<number | null> {
     });
   });
 }
-
-test.runIf(process.platform === 'linux')(
-  'a peer that opens late listens for its own computer until somebody is invited',
-  async () => {
-    const folder = temporaryFolder();
-    // On Linux every address that begins like this belongs to the computer itself.
-    const options = { ...optionsOn({ folder }), host: '127.0.0.2', loopbackUntilInvite: true };
-    const open = async (): Promise<{ peer: Peer; port: number; place: string }> => {
-      const events: PeerEvent[] = [];
-      const opened = await openPeer(options, (event) => void events.push(event));
-      const ready = await vi.waitFor(() => {
-        return must(
-          events.find((event) => event.kind === 'ready'),
-          'it is ready',
-        );
-      });
-      return {
-        peer: must(opened.ok ? opened.value : null, 'it opens'),
-        port: ready.port,
-        place: ready.host,
-      };
-    };
-    const first = await open();
-    expect(first.place).toBe('127.0.0.2');
-    expect(
-      await Promise.all([answers('127.0.0.1', first.port), answers('127.0.0.2', first.port)]),
-    ).toEqual([true, false]);
-    expect(await inviteBy(first.peer)).toContain(`127.0.0.2:${first.port}`);
-    expect(await answers('127.0.0.2', first.port)).toBe(true);
-    await first.peer.close();
-    const second = await open();
-    expect(await answers('127.0.0.2', second.port)).toBe(true);
-    await second.peer.close();
-  },
-);
 
 test('what the store has made durable is accepted, also when it fails right after', async () => {
   const events: PeerEvent[] = [];

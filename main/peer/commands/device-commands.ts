@@ -27,7 +27,7 @@ export const DEVICE_LINK_MS = 10 * 60_000;
 
 export interface DeviceCommandsDeps extends Pick<
   ServiceParts,
-  'group' | 'identity' | 'network' | 'outbox' | 'runner' | 'status'
+  'group' | 'identity' | 'outbox' | 'runner' | 'status'
 > {
   readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
 }
@@ -70,11 +70,10 @@ export class DeviceCommands {
   async makeInvite(
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
-    const { group, membership, network, outbox, status } = this.#deps;
+    const { group, membership, outbox, status } = this.#deps;
     if (!group.roster.isAuthorised(group.self)) return err(STILL_JOINING);
     const olderAppsError = errorForOlderApps(status.current().members);
     if (olderAppsError !== null) return err(olderAppsError);
-    await network.listenBeyondLoopback();
     const defaults =
       terms.kind === 'link'
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }

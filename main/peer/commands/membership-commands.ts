@@ -51,6 +51,9 @@ import {
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
+/** The lifetime of an invite that answers a request. The guest uses it at once. */
+const REQUESTED_INVITE_MS = 10 * 60_000;
+
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
   message: 'This peer is still joining. Wait until it has the history.',
@@ -99,9 +102,8 @@ export class MembershipCommands {
 
   /** Resolves once the invite's record is durable, or with the rejection. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
-    const { clockMonitor, group, identity, network, outbox } = this.#deps;
+    const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
-    await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
     if (!(await outbox.sendWithoutEvent(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
@@ -119,6 +121,17 @@ export class MembershipCommands {
     return this.inviteLinkOf(
       bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 1 })),
     );
+  }
+
+  /**
+   * The single-use link that answers an invite request; null if this peer can't invite. Like a join code, it is not recorded in the
+   * log until it is used.
+   */
+  requestedLink(): string | null {
+    const { group, identity } = this.#deps;
+    if (!group.mayInvite) return null;
+    const invite = createInvite(identity, { until: wallNow() + REQUESTED_INVITE_MS, uses: 1 });
+    return this.inviteLinkOf(bearerInviteOf(identity, invite));
   }
 
   /** All members' invites for other people, oldest first. */
@@ -165,7 +178,6 @@ export class MembershipCommands {
   async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
-    await network.listenBeyondLoopback();
     const { knownGroup } = group;
     const { listening } = network;
     if (knownGroup === null || listening === null)

@@ -10,13 +10,14 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { wallNow } from '../../util/clock.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
-import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from '../peer-options.ts';
+import { badOption, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import {
   type FolderMetadata,
   type LogStore,
   type StoredState,
   readAllEntries,
 } from '../storage/log-store.ts';
+import { DEFAULT_PORT } from '../../../shared/invites/join-text.ts';
 
 /** The stored port of a peer that has never listened. */
 export const NO_PORT = 0;

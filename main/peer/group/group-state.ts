@@ -133,6 +133,12 @@ export class GroupState {
     return this.roster.admins.has(this.self);
   }
 
+  /** Whether this peer is a member of a group that others can join. */
+  get mayInvite(): boolean {
+    const { roster, self } = this;
+    return !roster.direct && roster.isAuthorised(self) && !roster.departed.has(self);
+  }
+
   /** Whether a committed voter set has bound this peer's current id to its key. */
   get isOwnIdCommitted(): boolean {
     return this.#deps.runner.isBoundTo(this.self, this.#deps.metadata.current.selfId);

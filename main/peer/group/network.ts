@@ -5,8 +5,7 @@ import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { NatTraversalState } from '../../../shared/status/peer.ts';
-import { must } from '../../../shared/util/assert.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
@@ -14,7 +13,7 @@ import type { ListenAddress, Transport } from '../network/transport.ts';
 import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../network/webrtc/signalling.ts';
 import { withWebRtc } from '../network/webrtc/webrtc-transport.ts';
-import { DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import type { PeerOptions } from '../peer-options.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { CatchUpGate } from './catch-up-gate.ts';
 import type { ConnectionAuthoriser } from './connection-authoriser.ts';
@@ -56,9 +55,6 @@ export class PeerNetwork {
   #connections: ConnectionManager | null = null;
   #listening: ListenAddress | null = null;
   #natTraversal: NatTraversalState;
-  /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
-  #isLoopbackOnly = false;
-  #relistening: Promise<void> = Promise.resolve();
   #stopDiscovery = (): void => undefined;
 
   constructor(deps: PeerNetworkDeps) {
@@ -122,44 +118,9 @@ export class PeerNetwork {
 
   /** Starts listening. If the options ask for port 0 and the data folder's stored port is taken, falls back to a free port. */
   async listen(): Promise<Result<null, PeerError>> {
-    const { group, metadata, options } = this.#deps;
-    const { admittedDevices, invites } = group.roster;
-    const isAlone = admittedDevices.size === 1 && invites.size === 0;
-    this.#isLoopbackOnly =
-      options.loopbackUntilInvite === true && isAlone && !metadata.current.usesNatTraversal;
-    return this.#listenWithFallback(options.port === 0);
-  }
-
-  /** Moves from loopback to the configured interface, if the peer has deferred that. */
-  async listenBeyondLoopback(): Promise<void> {
-    if (this.#isLoopbackOnly) {
-      this.#isLoopbackOnly = false;
-      this.#relistening = this.#relisten();
-    }
-    await this.#relistening;
-  }
-
-  /** Reopens the listener on the configured interface. It may fall back to any free port, because no invite contains the port yet. */
-  async #relisten(): Promise<void> {
-    const { group, lifecycle, metadata } = this.#deps;
-    const previous = this.#connections;
-    this.#connections = null;
-    await previous?.close();
-    const listening = await this.#listenWithFallback(true);
-    if (!listening.ok) {
-      lifecycle.fail(listening.error);
-      return;
-    }
-    const { address, port } = must(this.#listening, 'the peer is listening');
-    await metadata.update({ port });
-    this.#onAddressChanged(address);
-    this.discover(must(group.knownGroup, 'the group is known before an invite is made').id, port);
-  }
-
-  async #listenWithFallback(mayUseOtherPort: boolean): Promise<Result<null, PeerError>> {
     const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
-    const mayFallBack = mayUseOtherPort && port !== 0;
+    const mayFallBack = this.#deps.options.port === 0 && port !== 0;
     if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
     return this.#listenOn(0);
   }
@@ -169,7 +130,6 @@ export class PeerNetwork {
     const listening = await connections.listen();
     if (!listening.ok) return listening;
     this.#connections = connections;
-    // Report the configured host, even while this peer listens only on loopback.
     this.#listening = { ...listening.value, host: this.#deps.metadata.current.host };
     return ok(null);
   }
@@ -177,7 +137,6 @@ export class PeerNetwork {
   /** Looks for members in the local network by mDNS, and announces this peer unless `port` is null. */
   discover(groupId: Uint8Array, port: number | null): void {
     this.#stopDiscovery();
-    if (this.#isLoopbackOnly) return;
     const { nearby } = this.#deps.options;
     const found = (address: string): void => this.#connections?.addSeed(address);
     this.#stopDiscovery = nearby?.seek({ groupId, port, found }) ?? ((): void => undefined);
@@ -213,10 +172,14 @@ export class PeerNetwork {
         leader: () => runner.replica?.leader ?? null,
         patienceMs: (id) => runner.replica?.patienceMs(id) ?? 0,
         excusedSilenceMs: (id) => runner.replica?.excusedSilenceMs(id) ?? 0,
-        host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
+        host,
         port,
         dialOverrides: checkedOptions.dial,
         pages: options.pages,
+        onInviteRequest: (requester) =>
+          group.mayInvite && options.onInviteRequest !== undefined
+            ? options.onInviteRequest(requester)
+            : err('closed'),
         handlers: this.#handlers(),
         features: this.isLearner ? asLearner(features) : features,
         frames: this.#deps.events().frames,

@@ -158,6 +158,7 @@ export class ConnectionManager {
     const { onHostMissing } = this.#deps.handlers;
     const listening = await this.#transport.listen(at, {
       ...this.#inbound,
+      onInviteRequest: this.#deps.onInviteRequest,
       onDhtReachability: (isFound, missing) => this.#onDhtReachability(isFound, missing),
       onAddressChanged: (address) => this.#onAddressChanged(address),
       failed: (why) => this.#deps.logger.error('listener-failed', { why }),

@@ -192,6 +192,7 @@ export interface ConnectionManagerDeps {
   readonly dialOverrides: ReadonlyMap<PeerId, string>;
   /** The page server, through which browsers connect. */
   readonly pages?: AttachEndpoint | undefined;
+  readonly onInviteRequest?: TransportOwner['onInviteRequest'];
   readonly handlers: ConnectionHandlers;
   /** The features that this peer announces in its HELLO. */
   readonly features: Features;

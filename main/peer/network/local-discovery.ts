@@ -3,6 +3,7 @@
  * can ask to join. On Node it uses mDNS.
  */
 import type { Address } from '../../util/addresses.ts';
+import type { InviteRequestHandler } from './invite-requests.ts';
 
 /** A peer of this process that looks for other members of its group. */
 export interface DiscoveringPeer {
@@ -22,15 +23,6 @@ export interface VisibleGroup {
   readonly place: Address;
 }
 
-/** A person who asks to join a visible group. */
-export interface InviteRequester {
-  readonly name: string;
-  /** The short authentication string: four digits, which both screens show. */
-  readonly number: string;
-  /** Resolves when the request's connection has closed. */
-  readonly gone: Promise<void>;
-}
-
 export interface LocalDiscovery {
   /** Lets a peer and other members of its group find each other, until the returned function is called. */
   readonly seek: (seeker: DiscoveringPeer) => () => void;
@@ -38,13 +30,7 @@ export interface LocalDiscovery {
   readonly groups: () => readonly VisibleGroup[];
   /** Drops a visible group that no longer answers. */
   readonly forget: (id: string) => void;
-  /**
-   * Announces a group's name, until the returned function is called. `decide` resolves with an invite link, or with null to
-   * refuse the request.
-   */
-  readonly show: (
-    name: string,
-    decide: (requester: InviteRequester) => Promise<string | null>,
-  ) => Promise<() => void>;
+  /** Announces a group's name and takes invite requests, until the returned function is called. */
+  readonly show: (name: string, onInviteRequest: InviteRequestHandler) => Promise<() => void>;
   readonly close: () => void;
 }

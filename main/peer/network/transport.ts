@@ -7,6 +7,7 @@ import type { Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { ByteStream, SystemError } from './byte-stream.ts';
 import type { LimiterSlot } from './connection-limiter.ts';
+import type { InviteRequestHandler } from './invite-requests.ts';
 
 /** Length of {@link Channel.binding}, bytes. */
 export const BINDING_BYTES = 32;
@@ -55,6 +56,8 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
    */
   readonly enter: (from: string, close: () => void) => LimiterSlot | null;
   readonly accepted: (channel: Channel<Stream>, slot: LimiterSlot) => void;
+  /** Without it, every invite request is refused as `closed`. */
+  readonly onInviteRequest?: InviteRequestHandler | undefined;
   /**
    * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `loadError`:
    * why the DHT library could not be loaded.

@@ -6,6 +6,7 @@ import type { Logger } from '../../util/logger.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { Transport } from '../network/transport.ts';
 import type { OpenTunnel } from '../network/tunnel.ts';
+import type { InviteRequestFailure } from '../../../shared/invites/invite-request.ts';
 
 /** What a peer needs to be found through the DHT. */
 export interface DhtOptions {
@@ -15,6 +16,14 @@ export interface DhtOptions {
   readonly bootstrap: readonly string[] | null;
   /** The group's id; null until this peer knows it. */
   readonly groupId: () => Uint8Array | null;
+}
+
+export interface InviteRequestOptions {
+  /** Gets the number that both screens show. */
+  readonly shown: (number: string) => void;
+  readonly signal: AbortSignal;
+  /** The port is that of a visible group. It takes nothing but requests, so it needs no ALPN, which older apps lack. */
+  readonly isVisibleGroup?: boolean;
 }
 
 export interface Network {
@@ -39,12 +48,12 @@ export interface Network {
   ) => Promise<number>;
   /** Starts local discovery. `changed` is called when the list of visible groups has changed. */
   readonly openLocalDiscovery: (logger: Logger, changed?: () => void) => LocalDiscovery;
-  /** Sends a join request to a visible group, and resolves with an invite link. `shown` gets the number that both screens show. */
+  /** Sends an invite request, and resolves with the unchecked link of the answer. */
   readonly requestInvite: (
     place: Address,
     name: string,
-    options: { readonly shown: (number: string) => void; readonly signal: AbortSignal },
-  ) => Promise<Result<string, 'no-answer' | 'refused'>>;
+    options: InviteRequestOptions,
+  ) => Promise<Result<string, InviteRequestFailure>>;
 }
 
 export declare const network: Network;

@@ -87,7 +87,6 @@ export class Diagnostics {
 
   /** Runs all probes. It takes a few seconds. */
   async test(): Promise<readonly Finding[]> {
-    await this.#deps.network.listenBeyondLoopback();
     const { natTraversal, role } = this.#deps.status.current();
     const unconnected = role === 'joining' ? this.#seedHosts() : this.#unconnectedMembers();
     const [inbound, ...outbound] = await Promise.all([

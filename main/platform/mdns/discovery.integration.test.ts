@@ -2,14 +2,13 @@
  * What local discovery reveals to members, and what it hides from others. The first tests use a fake network with
  * chosen addresses; the last ones use loopback.
  */
-import type { Duplex } from 'node:stream';
+import { once } from 'node:events';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../shared/util/assert.ts';
 import { createLogger } from '../logger.ts';
-import { secureRandomBytes } from '../../peer/keys/identity.ts';
-import type { Channel } from '../../peer/network/transport.ts';
-import { TlsTransport } from '../network/tls-transport.ts';
-import { requestInvite } from './invite-request.ts';
+import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
+import { createTlsServer, TlsTransport } from '../network/tls-transport.ts';
+import { requestInvite } from '../network/request-invite.ts';
 import { MdnsDiscovery } from './discovery.ts';
 import { FakeMulticastNetwork } from './testing/fake-network.ts';
 import {
@@ -17,6 +16,8 @@ import {
   decodeDiscoveryMessages,
   encodeDiscoveryMessage,
 } from './service-records.ts';
+import { err, ok } from '../../../shared/util/result.ts';
+import { createCertificate } from '../network/certificate.ts';
 
 const logger = createLogger({ level: 'silent' });
 const opened: MdnsDiscovery[] = [];
@@ -122,7 +123,7 @@ function hex(bytes: Uint8Array, at: number): string {
 }
 
 describe('a visible group', () => {
-  const decide = (): Promise<null> => Promise.resolve(null);
+  const decide = () => err('closed');
   const namesSeenBy = (nearby: MdnsDiscovery): string[] => nearby.groups().map(({ name }) => name);
 
   test('is still seen when another group of the same member has closed, and in another network', async () => {
@@ -180,7 +181,9 @@ describe('on loopback', () => {
     const asked: { name: string; number: string }[] = [];
     const { hide, place } = await showTo(stranger, member, (requester) => {
       asked.push(requester);
-      return Promise.resolve(requester.name === 'Cleo' ? 'lockstep://join?x' : null);
+      return ok(
+        Promise.resolve(requester.name === 'Cleo' ? ok('lockstep://join?x') : err('declined')),
+      );
     });
     const numbers: string[] = [];
     const ask = (name: string) => {
@@ -189,7 +192,7 @@ describe('on loopback', () => {
       return requestInvite(place, name, { shown, signal });
     };
     expect(await ask('Cleo')).toEqual({ ok: true, value: 'lockstep://join?x' });
-    expect(await ask('Mallory')).toEqual({ ok: false, error: 'refused' });
+    expect(await ask('Mallory')).toEqual({ ok: false, error: 'declined' });
     expect(asked.map(({ name }) => name)).toEqual(['Cleo', 'Mallory']);
     expect(asked.map(({ number }) => number)).toEqual(numbers);
     hide();
@@ -201,9 +204,9 @@ describe('on loopback', () => {
   test('the requester learns the number only once the member’s screen shows it', async () => {
     const [member, stranger] = [open(), open()];
     const asked: string[] = [];
-    const { place } = await showTo(stranger, member, ({ name }) => {
+    const { place } = await showTo(stranger, member, ({ gone, name }) => {
       asked.push(name);
-      return new Promise(() => undefined);
+      return ok(gone.then(() => err('unanswered')));
     });
     const dialled = await new TlsTransport().dial(place);
     if (!dialled.ok) throw new Error(dialled.error.why);
@@ -235,24 +238,32 @@ async function showTo(
   return { hide, place };
 }
 
-test('a member whose nonce does not match its commitment is rejected', async () => {
-  const carrier = new TlsTransport();
-  const host = {
-    enter: () => ({ release: () => undefined }),
-    accepted: ({ stream }: Channel<Duplex>) => {
-      stream.write(`${JSON.stringify({ fixed: '00'.repeat(32) })}\n`);
-      stream.once('data', () => stream.write(`${JSON.stringify({ part: '00'.repeat(16) })}\n`));
-    },
-    onDhtReachability: () => undefined,
-    onAddressChanged: () => undefined,
-    failed: () => undefined,
-  };
-  const listening = await carrier.listen({ host: '127.0.0.1', port: 0 }, host);
-  if (!listening.ok) throw listening.error;
+/** Asks at a port like that of an older app's visible group, which has no ALPN. It commits to `fixed`, and answers with `last`. */
+async function askOlderApp(fixed: string, last: object) {
+  const server = createTlsServer(createCertificate()).on('secureConnection', (stream) => {
+    stream.on('error', () => undefined).write(`${JSON.stringify({ fixed })}\n`);
+    stream.once('data', () =>
+      stream.end(`${JSON.stringify({ part: '00'.repeat(16) })}\n${JSON.stringify(last)}\n`),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
   const shown = vi.fn<(number: string) => void>();
   const { signal } = new AbortController();
-  const answer = await requestInvite(listening.value, 'Cleo', { shown, signal });
-  expect(answer).toEqual({ ok: false, error: 'no-answer' });
-  expect(shown).not.toHaveBeenCalled();
-  await carrier.close();
+  const answer = await requestInvite({ host: '127.0.0.1', port: server.address().port }, 'Cleo', {
+    isVisibleGroup: true,
+    shown,
+    signal,
+  });
+  await once(server.close(), 'close');
+  return [answer, shown.mock.calls.length];
+}
+
+test('an older app’s visible group invites or declines', async () => {
+  const fixed = Buffer.from(sha256(new Uint8Array(16))).toString('hex');
+  expect(await askOlderApp(fixed, { link: 'x' })).toEqual([ok('x'), 1]);
+  expect(await askOlderApp(fixed, {})).toEqual([err('declined'), 1]);
+});
+
+test('a member whose nonce does not match its commitment is rejected', async () => {
+  expect(await askOlderApp('00'.repeat(32), { link: 'x' })).toEqual([err('unreachable'), 0]);
 });

@@ -8,14 +8,13 @@ import { hexOf } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import type {
-  InviteRequester,
   LocalDiscovery,
   DiscoveringPeer,
   VisibleGroup,
 } from '../../peer/network/local-discovery.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../util/logger.ts';
-import { answerInviteRequest } from './invite-request.ts';
+import { answerInviteRequest } from '../network/invite-request.ts';
 import { MemberBeacons } from './member-beacons.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 import { type MulticastSocket, type MulticastListener, MdnsSocket } from './mdns-socket.ts';
@@ -25,6 +24,9 @@ import {
   type DiscoveryMessage,
   encodeDiscoveryMessage,
 } from './service-records.ts';
+import type { InviteRequestHandler } from '../../peer/network/invite-requests.ts';
+import { originOf } from '../network/subnets.ts';
+import { bareHost } from '../../util/addresses.ts';
 
 /** Longest name of a visible group, UTF-8 bytes. Version 0.1 ignores a group whose name has more than 200 characters. */
 const NAME_BYTES_MAX = 200;
@@ -99,17 +101,19 @@ export class MdnsDiscovery implements LocalDiscovery {
     this.#discovered.delete(id);
   }
 
-  async show(
-    name: string,
-    decide: (requester: InviteRequester) => Promise<string | null>,
-  ): Promise<() => void> {
+  async show(name: string, onInviteRequest: InviteRequestHandler): Promise<() => void> {
     const transport = new TlsTransport();
     const limiter = new ConnectionLimiter(() => performance.now());
     const listening = await transport.listen(
       { host: '0.0.0.0', port: 0 },
       {
         enter: (from, close) => limiter.enter(from, close),
-        accepted: (channel) => void answerInviteRequest(channel, decide),
+        onInviteRequest,
+        // An older app asks without ALPN.
+        accepted: (channel) => {
+          const host = bareHost(channel.address.replace(/:\d+$/, ''));
+          void answerInviteRequest(channel, originOf(host), onInviteRequest);
+        },
         onDhtReachability: () => undefined,
         onAddressChanged: () => undefined,
         failed: (why) => this.#options.logger.warn('nearby-failed', { why }),

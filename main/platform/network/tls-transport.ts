@@ -34,6 +34,8 @@ import type { LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import { CONNECT_MS, READ_AHEAD_BYTES, CRYPTO_HANDSHAKE_MS } from '../../peer/network/limits.ts';
 import { TcpListener } from './listener.ts';
 import { watchNetwork } from './network-watch.ts';
+import { answerInviteRequest, INVITE_REQUEST_PROTOCOL } from './invite-request.ts';
+import { originOf } from './subnets.ts';
 
 /** The only version that peers accept. */
 export const TLS = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3' } as const;
@@ -49,7 +51,10 @@ export class TlsTransport implements Transport<Duplex> {
   readonly #dialling = new Set<Socket>();
   /** The open sockets of both directions: dialled and accepted. */
   readonly #open = new Set<Socket>();
+  /** The accepted sockets that carry an invite request. No connection owns them. */
+  readonly #inviteRequests = new Set<Socket>();
   #listener: TcpListener | null = null;
+  #isClosed = false;
   #unwatch = (): void => undefined;
 
   /** `connectMs`: the TCP connect timeout. */
@@ -83,7 +88,7 @@ export class TlsTransport implements Transport<Duplex> {
    * exchange.
    */
   #createAcceptHandler(owner: TransportOwner<Duplex>): (socket: Socket) => void {
-    const secure = createTlsServer(createCertificate());
+    const secure = createTlsServer(createCertificate(), [INVITE_REQUEST_PROTOCOL]);
     /** The limiter slots by remote `host:port`. */
     const slots = new Map<string, LimiterSlot>();
     secure.on('secureConnection', (socket) => {
@@ -91,6 +96,7 @@ export class TlsTransport implements Transport<Duplex> {
       const from = remoteAddressOf(socket);
       const slot = slots.get(from);
       if (slot === undefined) socket.destroy();
+      else if (socket.alpnProtocol === INVITE_REQUEST_PROTOCOL) this.#answer(socket, owner);
       else owner.accepted(tlsChannel(socket, from), slot);
     });
     secure.on('tlsClientError', (_error, socket) => socket.destroy());
@@ -109,6 +115,21 @@ export class TlsTransport implements Transport<Duplex> {
       });
       withMinimalReadAhead(() => secure.emit('connection', socket));
     };
+  }
+
+  /** The socket never authenticates, so it keeps its limiter slot until it closes. */
+  #answer(
+    socket: TLSSocket,
+    { onInviteRequest = () => err('closed') }: TransportOwner<Duplex>,
+  ): void {
+    if (this.#isClosed) {
+      socket.destroy();
+      return;
+    }
+    this.#inviteRequests.add(socket);
+    socket.once('close', () => this.#inviteRequests.delete(socket));
+    const channel = tlsChannel(socket, remoteAddressOf(socket));
+    void answerInviteRequest(channel, originOf(socket.remoteAddress ?? ''), onInviteRequest);
   }
 
   /**
@@ -131,6 +152,15 @@ export class TlsTransport implements Transport<Duplex> {
     _linked?: readonly Address[],
     patienceMs = 0,
   ): Promise<Result<Channel<Duplex>, DialFailure>> {
+    return this.dialOffering(to, [], patienceMs);
+  }
+
+  /** Like `dial`, and offers these ALPN names. */
+  dialOffering(
+    to: Address,
+    protocols: readonly string[],
+    patienceMs = 0,
+  ): Promise<Result<Channel<TLSSocket>, DialFailure>> {
     if (dhtKeyOf(to) !== null) return Promise.resolve(err(DHT_ONLY));
     return new Promise((resolve) => {
       const socket = connectTcp({ ...to, noDelay: true });
@@ -140,7 +170,7 @@ export class TlsTransport implements Transport<Duplex> {
         () => socket.destroy(),
         this.#connectMs + Math.min(patienceMs, CONNECT_MS),
       );
-      const settle = (outcome: Result<Channel<Duplex>, DialFailure>): void => {
+      const settle = (outcome: Result<Channel<TLSSocket>, DialFailure>): void => {
         clearTimeout(timer);
         this.#dialling.delete(socket);
         resolve(outcome);
@@ -154,7 +184,7 @@ export class TlsTransport implements Transport<Duplex> {
         isConnected = true;
         clearTimeout(timer);
         timer = setTimeout(() => socket.destroy(), CRYPTO_HANDSHAKE_MS + patienceMs);
-        const secure = beginTls(socket);
+        const secure = beginTls(socket, protocols);
         secure.on('error', failed);
         secure.once('secureConnect', () => {
           this.#trackOpen(secure);
@@ -168,7 +198,8 @@ export class TlsTransport implements Transport<Duplex> {
 
   async close(): Promise<void> {
     this.#unwatch();
-    for (const socket of this.#dialling) socket.destroy();
+    this.#isClosed = true;
+    for (const socket of [...this.#dialling, ...this.#inviteRequests]) socket.destroy();
     await this.#listener?.close();
   }
 }
@@ -188,19 +219,37 @@ export function withMinimalReadAhead<Made>(make: () => Made): Made {
 }
 
 /** The server side of TLS. It listens on no port: its caller emits a `connection` for each open stream. */
-export function createTlsServer(certificate: Certificate): Server {
-  return createServer({ ...TLS, ...certificate, handshakeTimeout: CRYPTO_HANDSHAKE_MS });
+export function createTlsServer(
+  certificate: Certificate,
+  protocols: readonly string[] = [],
+): Server {
+  return createServer({
+    ...TLS,
+    ...certificate,
+    ...alpnOf(protocols),
+    handshakeTimeout: CRYPTO_HANDSHAKE_MS,
+  });
 }
 
 /** Shared by all dials, because a context costs as much as a key exchange. */
 let clientContext: SecureContext | undefined;
 
 /** Starts the client side of TLS over an open stream, without SNI, which would reveal the host name. */
-export function beginTls(socket: Duplex): TLSSocket {
+export function beginTls(socket: Duplex, protocols: readonly string[] = []): TLSSocket {
   const secureContext = (clientContext ??= createSecureContext(TLS));
   return withMinimalReadAhead(() =>
-    connect({ socket, secureContext, rejectUnauthorized: false, servername: '' }),
+    connect({
+      socket,
+      secureContext,
+      ...alpnOf(protocols),
+      rejectUnauthorized: false,
+      servername: '',
+    }),
   );
+}
+
+function alpnOf(protocols: readonly string[]): { readonly ALPNProtocols?: string[] } {
+  return protocols.length === 0 ? {} : { ALPNProtocols: [...protocols] };
 }
 
 /** The channel binding of a session whose handshake is complete (RFC 5705). */
@@ -208,7 +257,7 @@ export function bindingOf(socket: TLSSocket): Uint8Array {
   return socket.exportKeyingMaterial(BINDING_BYTES, BINDING_LABEL, Buffer.alloc(0));
 }
 
-function tlsChannel(socket: TLSSocket, address: string): Channel<Duplex> {
+function tlsChannel(socket: TLSSocket, address: string): Channel<TLSSocket> {
   return { stream: socket, binding: bindingOf(socket), address, route: () => ({ kind: 'direct' }) };
 }
 

@@ -1,5 +1,5 @@
 /** Tests of LAN discovery, invite requests and connection diagnostics. */
-import { act, cleanup, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
@@ -66,13 +66,38 @@ test('if the OS needs permission for discovery, a button starts it', async () =>
   expect(asked(fake, 'searchNearby')).toEqual([{}]);
 });
 
-test('an invite request shows its verification number, and a click admits the user', async () => {
-  const request = { id: 3, group: 'here', name: 'Cleo', number: '4711' };
-  const fake = show({ app: appView({ nearby: { ...NOBODY_NEARBY, incomingRequest: request } }) });
-  const words = await screen.findByText(/^Cleo would like to join/);
-  expect(words.closest('[role=alert]')?.textContent).toContain('4711');
-  await press('Let them in');
-  expect(asked(fake, 'answerInviteRequest')).toEqual([{ request: 3, isAccepted: true }]);
+async function pressWhenArmed(name: string, parent = document.body): Promise<void> {
+  const button = await within(parent).findByRole<HTMLButtonElement>('button', { name });
+  await expect.poll(() => button.disabled).toBe(false);
+  fireEvent.click(button);
+}
+
+test('under the pointer the requests stand still, and “Let all in” takes those on screen', async () => {
+  const withRequests = (...ids: number[]) =>
+    appView({
+      nearby: {
+        ...NOBODY_NEARBY,
+        incomingRequests: ids.map((id) => ({
+          id,
+          group: 'other',
+          name: `<b>${id}`,
+          number: `471${id}`,
+        })),
+      },
+    });
+  const fake = show({ app: withRequests(1, 2, 3) });
+  const list = await screen.findByRole('region', { name: 'Requests to join' });
+  await userEvent.hover(list);
+  act(() => fake.change(withRequests(2, 3, 4)));
+  await screen.findByText('Show 1 more');
+  expect(list.textContent).toMatch(/4711<b>1.*4712.*4713(?!.*4714)/);
+  await pressWhenArmed('Let all in');
+  await pressWhenArmed('Show 1 more');
+  await pressWhenArmed('Decline', within(list).getAllByRole('listitem')[2]);
+  expect(asked(fake, 'answerInviteRequests')).toEqual([
+    { requests: [2, 3], isAccepted: true },
+    { requests: [4], isAccepted: false },
+  ]);
 });
 
 test('an invite request appears inside the open dialog, which then reports the join', async () => {
@@ -80,15 +105,18 @@ test('an invite request appears inside the open dialog, which then reports the j
   await press('Invite');
   const request = { id: 3, group: 'here', name: 'Edda', number: '4711' };
   act(() =>
-    fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, incomingRequest: request } }),
+    fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, incomingRequests: [request] } }),
   );
   const dialog = await screen.findByRole('dialog', { name: 'Invite people' });
-  await userEvent.click(within(dialog).getByRole('button', { name: 'Let them in' }));
-  expect(asked(fake, 'answerInviteRequest')).toEqual([{ request: 3, isAccepted: true }]);
+  await pressWhenArmed('Let in', dialog);
+  expect(asked(fake, 'answerInviteRequests')).toEqual([{ requests: [3], isAccepted: true }]);
   expect(document.activeElement).toBe(dialog);
   const members = [1, 2, 3, 5].map((id) => ({ ...member(id), voter: true }));
   act(() => fake.emit('status-changed', status({ members })));
   await within(dialog).findByText('Edda has joined');
+  expect(asked(fake, 'setInviting')).toEqual([{ to: 'here' }]);
+  cleanup();
+  expect(asked(fake, 'setInviting').at(-1)).toEqual({ to: null });
 });
 
 test('a copied invitation says that it works only in this Wi-Fi', async () => {

@@ -1,15 +1,12 @@
-/** LAN discovery: the start card's list of nearby groups, and the notice for incoming invite requests. */
-import { Radio, UserPlus } from 'lucide-react';
-import { createPortal } from 'react-dom';
+/** LAN discovery: the start card's list of nearby groups, and the switch that makes a group visible. */
+import { Radio } from 'lucide-react';
 import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { groupTitle } from '../../store/selectors.ts';
 import { Button } from '../../ui/button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { useTopDialog } from '../../ui/top-dialog.ts';
 import { PrivacyHint } from './privacy-hint.tsx';
-import { Banner } from '../../ui/banner.tsx';
 import './nearby.css';
 
 /** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */
@@ -85,13 +82,13 @@ function InviteRequestStatus(props: {
   const { request, onEnd } = props;
   return (
     <div className="nearby nearby-asked" role="status">
-      <p>
-        <strong>{request.name}</strong> {t.nearby[request.state]}
-      </p>
-      {request.state === 'waiting' && request.number !== '' && (
-        <p>
-          {t.nearby.sameNumber} <strong className="nearby-number">{request.number}</strong>
-        </p>
+      <strong>
+        <bdi>{request.name}</bdi>
+      </strong>
+      {request.state === 'waiting' ? (
+        <RequestNumber number={request.number} />
+      ) : (
+        <p>{t.nearby.failed[request.state]}</p>
       )}
       <Button look={request.state === 'waiting' ? 'quiet' : 'plain'} onClick={onEnd}>
         {request.state === 'waiting' ? t.common.cancel : t.common.close}
@@ -100,53 +97,35 @@ function InviteRequestStatus(props: {
   );
 }
 
+/** What a guest sees while a member decides. `number` is empty until the member's screen shows the request. */
+export function RequestNumber({ number }: { readonly number: string }) {
+  return (
+    <>
+      <p>{t.nearby.waiting}</p>
+      {number !== '' && (
+        <p>
+          {t.nearby.sameNumber} <strong className="nearby-number">{number}</strong>
+        </p>
+      )}
+    </>
+  );
+}
+
 /** Makes the selected group discoverable on the LAN for a limited time, so that others can request to join. */
 export function DiscoverableToggle() {
   const { advertiseNearby } = useActions();
   const { nearby, selected, settings } = useChat((state) => state.app);
   const title = useChat(groupTitle);
+  const isPossible = settings.nearby && settings.inviteRequests;
+  const switchedOff = settings.nearby ? t.settings.inviteRequests : t.settings.nearby;
   const isShown = nearby.advertised.some(({ group }) => group === selected);
   return (
     <ToggleField
       label={t.nearby.visible}
-      hint={settings.nearby ? t.nearby.visibleHint(title) : t.nearby.visibleOff}
+      hint={isPossible ? t.nearby.visibleHint(title) : t.nearby.visibleOff(switchedOff)}
       checked={isShown}
-      disabled={!settings.nearby}
+      disabled={!isPossible}
       onChange={(isOn) => void advertiseNearby({ isOn })}
     />
-  );
-}
-
-/**
- * Notice for an incoming invite request. It renders inside the topmost modal dialog, since everything outside is inert.
- */
-export function InviteRequestNotice() {
-  const { answerInviteRequest } = useActions();
-  const request = useChat((state) => state.app.nearby.incomingRequest);
-  const groups = useChat((state) => state.app.groups);
-  const dialog = useTopDialog();
-  if (request === null) return null;
-  const group = groups.find(({ ref }) => ref === request.group)?.name ?? '';
-  const name = request.name.trim() || t.common.somebody;
-  const answer = (isAccepted: boolean): void => {
-    // The focused button is about to unmount.
-    dialog?.focus();
-    void answerInviteRequest({ request: request.id, isAccepted });
-  };
-  const notice = (
-    <div className="notice notice-prompt" role="alert">
-      <UserPlus size={20} aria-hidden />
-      <p>
-        <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare}
-      </p>
-      <strong className="request-number">{request.number}</strong>
-      <Button look="primary" onClick={() => answer(true)}>
-        {t.nearby.letIn}
-      </Button>
-      <Button onClick={() => answer(false)}>{t.nearby.no}</Button>
-    </div>
-  );
-  return (
-    <Banner kind="invite-request">{dialog === null ? notice : createPortal(notice, dialog)}</Banner>
   );
 }

@@ -32,6 +32,7 @@ import { RestoreOffer } from './restore-offer.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
 import { useToday } from '../../hooks/use-today.ts';
+import { RequestNumber } from '../invite/nearby.tsx';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
   const { phase, sides } = props;
@@ -158,6 +159,14 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
+  if (phase.requestNumber !== undefined) {
+    return (
+      <div className="plain-card-words" role="status">
+        <h2>{t.nearby.asked}</h2>
+        <RequestNumber number={phase.requestNumber} />
+      </div>
+    );
+  }
   if (phase.isForbidden === true) {
     return (
       <AdviceHeading sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
@@ -262,6 +271,7 @@ function adviceFor(phase: JoiningPhase): string {
   if (isLocalProblem === true) return hint ?? '';
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
+  if (phase.invited === undefined) return t.nearby.nobodyAt(joinLabel);
   return t.joining.needed[addressScopeOf([joinLabel])](inviterIn(phase));
 }
 

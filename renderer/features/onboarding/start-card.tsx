@@ -11,6 +11,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { flushSync } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
 import { meansInvalidInvite } from '../../../shared/model.ts';
@@ -36,6 +37,7 @@ import {
   type StartFormValues,
   type StartMode,
 } from './start-form.ts';
+import { PrivacyHint } from '../invite/privacy-hint.tsx';
 import '../shell/start-card.css';
 
 interface StartCardProps {
@@ -49,7 +51,7 @@ interface StartCardProps {
 const ADDRESS = '192.168.1.20:6001';
 const CODE = 'K7QF-M2XA-9RTBC';
 
-const START_MODES: readonly StartMode[] = ['invite', 'start', 'address'];
+const START_MODES: readonly StartMode[] = ['invite', 'address', 'start'];
 
 /** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
@@ -110,6 +112,7 @@ export function StartCard(props: StartCardProps) {
             />
             {error !== null && meansInvalidInvite(error.code) && <RestoreOffer />}
             {listens && invite && <ReachHint invite={invite} />}
+            {mode === 'address' && <PrivacyHint words={t.nearby.elsewhere} />}
             <SubmitButton busy={attempt.busy} mode={mode} groupName={groupName} />
             {!listens && invite && <LocalPageHint link={form.inviteLink.trim()} invite={invite} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
@@ -181,13 +184,21 @@ function ModeFields(fields: ComponentProps<typeof InvitationField>) {
         />
       )}
       {form.mode === 'invite' && <InvitationField {...fields} />}
-      {form.mode === 'address' && <AddressFields {...fields} />}
+      {form.mode === 'address' && (
+        <Field
+          label={t.start.memberAddress}
+          mono
+          placeholder={ADDRESS}
+          {...bindField(fields, 'seed')}
+        />
+      )}
       <Field label={t.start.name} {...bindField(fields, 'name')} />
+      {form.mode === 'address' && <CodeField {...fields} />}
     </>
   );
 }
 
-/** Links to the other modes. Joining by address is for the few users who were given one. */
+/** Links to the other modes. */
 function OtherModes(props: {
   readonly mode: StartMode | null;
   readonly onChoose: (mode: StartMode) => void;
@@ -202,7 +213,8 @@ function OtherModes(props: {
   const isShown = (other: StartMode): boolean =>
     isPossible[other] &&
     other !== props.mode &&
-    (other === 'address' ? !isInvited : props.mode !== null);
+    props.mode !== null &&
+    !(other === 'address' && isInvited);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
@@ -212,7 +224,7 @@ function OtherModes(props: {
         <button
           key={other}
           type="button"
-          className={other === 'invite' ? 'button' : 'quiet-button start-door'}
+          className={other !== 'start' ? 'button' : 'quiet-button start-door'}
           onClick={() => props.onChoose(other)}
         >
           {t.start[other].door}
@@ -247,24 +259,25 @@ function ModeLink(props: ComponentProps<'button'>) {
   return <Button look="quiet" className="start-door" {...props} />;
 }
 
-function AddressFields(fields: FieldsProps) {
+/** Behind a button, because an address is enough. */
+function CodeField(fields: FieldsProps) {
+  const code = bindField(fields, 'code');
+  const [isShown, setShown] = useState(code.value !== '' || code.error !== undefined);
+  const root = useRef<HTMLDivElement>(null);
+  const show = (): void => {
+    flushSync(() => setShown(true));
+    root.current?.querySelector('input')?.focus();
+  };
   return (
-    <>
-      <Field
-        label={t.start.memberAddress}
-        mono
-        placeholder={ADDRESS}
-        hint={t.start.addressHint}
-        {...bindField(fields, 'seed')}
-      />
-      <Field
-        label={t.start.code}
-        mono
-        placeholder={CODE}
-        hint={t.start.codeHint}
-        {...bindField(fields, 'code')}
-      />
-    </>
+    <div ref={root}>
+      {isShown ? (
+        <Field label={t.start.code} mono placeholder={CODE} hint={t.start.codeHint} {...code} />
+      ) : (
+        <Button look="link" onClick={show}>
+          {t.start.haveCode}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
-/** The first question for a user without groups: join with an invite, or create a group. */
-import { MailOpen, Users } from 'lucide-react';
+/** The first question for a user without groups: join with an invite or an address, or create a group. */
+import { MailOpen, Network, Users } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -12,10 +12,11 @@ import { bindField, type FieldsProps, inviteLinkOr } from './start-form.ts';
 
 const CHOICES = [
   { mode: 'invite', Icon: MailOpen },
+  { mode: 'address', Icon: Network },
   { mode: 'start', Icon: Users },
 ] as const;
 
-/** Two equally sized choices, with discovered nearby groups above and the button to search for them below. */
+/** Equally sized choices, with discovered nearby groups above and the button to search for them below. */
 export function StartChoice(
   props: FieldsProps & Pick<ComponentProps<typeof NearbyGroups>, 'onRefuse'>,
 ) {
@@ -24,7 +25,7 @@ export function StartChoice(
     ({ app }) => app.nearby.groups.length > 0 || app.nearby.outgoingRequest !== null,
   );
   const isAsking = useChat(({ app }) => app.nearby.outgoingRequest?.state === 'waiting');
-  const { discovers } = useCapabilities();
+  const { discovers, listens } = useCapabilities();
   usePastedInvite((inviteLink) => change({ mode: 'invite', inviteLink }));
   return (
     <div className="start-form">
@@ -35,7 +36,7 @@ export function StartChoice(
         </form>
       )}
       {!isAsking &&
-        CHOICES.map(({ Icon, mode }) => (
+        CHOICES.filter(({ mode }) => listens || mode !== 'address').map(({ Icon, mode }) => (
           <Button key={mode} className="start-choice" onClick={() => change({ mode })}>
             <Icon size={24} aria-hidden />
             {t.start[mode].door}

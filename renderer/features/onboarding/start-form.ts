@@ -14,7 +14,7 @@ import type {
 import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { hasLink, parseJoinText } from '../../../shared/invites/join-text.ts';
+import { hasLink, typedAddress } from '../../../shared/invites/join-text.ts';
 
 /** Join by invite link, create a group, or join by address. */
 export type StartMode = 'invite' | 'start' | 'address';
@@ -126,9 +126,8 @@ export function parseJoinForm(form: StartFormValues): Result<JoinForm, FormError
     return ok({ ...identity.value, seed: '', inviteLink, code: '' });
   }
   if (form.seed.trim() === '') return refuse('seed', t.form.addressMissing);
-  const typed = parseJoinText(form.seed);
-  if (typed.kind !== 'address') return refuse('seed', t.form.addressWrong);
-  const seed = typed.address;
+  const seed = typedAddress(form.seed);
+  if (seed === null) return refuse('seed', t.form.addressWrong);
   const port = Number(seed.slice(seed.lastIndexOf(':') + 1));
   if (port < 1 || port > 65_535) {
     return refuse('seed', t.form.addressPort);

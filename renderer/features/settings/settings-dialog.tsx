@@ -96,6 +96,11 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.computer}</legend>
           <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
+          <SettingToggle
+            name="inviteRequests"
+            label={t.settings.inviteRequests}
+            hint={t.settings.inviteRequestsHint}
+          />
           <SiteField />
         </fieldset>
       )}

@@ -125,6 +125,9 @@ export const app = {
       'Wer in der Gruppe „Dem Protokoll zusehen“ öffnet, sieht dann, was dein Computer sendet und speichert. Du siehst, wer zusieht.',
     computer: 'Dieser Computer',
     group: 'Diese Gruppe',
+    inviteRequests: 'Beitrittsanfragen erlauben',
+    inviteRequestsHint:
+      'Dafür reicht deine Adresse. Von außerhalb deines Netzes geht es nur, solange „Einladen“ offen ist.',
     nearby: 'Leute im selben Netz finden',
     nearbyHint:
       'Andere in deinem Netz sehen, dass du Lockstep nutzt, aber nicht, in welchen Gruppen du bist.',

@@ -166,17 +166,36 @@ export const invite = {
     elsewhere:
       'Nachrichten sind unterwegs verschlüsselt. Hat die Gruppe Leute anderswo, findet Lockstep sie über HyperDHT, ein öffentliches Netz von Computern. Diese Leute und Computer sehen deine Internetadresse.',
     nameFirst: 'Gib zuerst deinen Namen ein. Die Gruppe sieht ihn und weiß dann, wer fragt.',
-    waiting: 'hat deine Anfrage. Jetzt muss dich jemand von dort hereinlassen.',
-    refused: 'hat dich nicht hereingelassen.',
-    'no-answer': 'antwortet nicht mehr.',
+    asked: 'Deine Anfrage ist angekommen',
+    waiting: 'Jetzt muss dich jemand von dort hereinlassen.',
+    nobodyAt: (address: string) =>
+      `Unter ${address} antwortet niemand. Prüfe die Adresse, ob Lockstep dort offen ist und ob ihr im selben Netz seid.`,
+    failed: {
+      declined: 'Du wurdest nicht hereingelassen. Sprich mit der Person, bevor du wieder anfragst.',
+      unanswered: 'Niemand hat geantwortet. Sag dort Bescheid, und frag noch einmal an.',
+      closed: 'Der Computer dort nimmt von hier keine Anfragen an. Bitte um einen Link oder Code.',
+      busy: 'Dort fragen gerade zu viele an. Versuch es in einer Minute wieder.',
+      unreachable:
+        'Der Computer dort antwortet nicht mehr. Prüfe, ob Lockstep dort offen ist, und frag noch einmal an.',
+      'older-app': 'Das Lockstep dort ist zu alt für Anfragen. Bitte um einen Link oder Code.',
+      invalid:
+        'Die Gruppe hat diesen Computer nicht aufgenommen. Frag noch einmal an, oder nimm einen Link.',
+    },
     sameNumber: 'Nenn ihnen diese Zahl:',
     wantsIn: (name: string, group: string) => `${name} möchte ${group} beitreten.`,
     compare: 'Steht dort diese Zahl auf dem Bildschirm? Dann ist es die richtige Person.',
+    requests: 'Beitrittsanfragen',
+    wantIn: (people: number, group: string) =>
+      `${count(people)} Leute möchten${group === '' ? '' : ` ${group}`} beitreten.`,
+    compareAll: 'Alle sehen ihre Zahl auf dem eigenen Bildschirm.',
+    showMore: (people: number) => `${count(people)} weitere zeigen`,
     letIn: 'Hereinlassen',
-    no: 'Nein',
+    letAllIn: 'Alle hereinlassen',
+    decline: 'Ablehnen',
+    declineAll: 'Alle ablehnen',
     visible: 'Diese Gruppe 15 Minuten lang den Leuten in diesem Netz zeigen',
     visibleHint: (group: string) => `Sie sehen „${group}“ in Lockstep und fragen an.`,
-    visibleOff: 'Du hast in den Einstellungen „Leute im selben Netz finden“ ausgeschaltet.',
+    visibleOff: (setting: string) => `Du hast in den Einstellungen „${setting}“ ausgeschaltet.`,
   },
 
   diagnostics: {

@@ -48,7 +48,7 @@ export const onboarding = {
     },
     address: {
       title: 'Über eine Adresse beitreten',
-      body: 'Dafür liest dir jemand aus der Gruppe eine Adresse und einen Code vor. Beides steht dort in Lockstep unter „Einladen“.',
+      body: 'Wer in der Gruppe ist, sieht die eigene Adresse neben dem Chat und lässt dich herein.',
       button: 'Beitreten',
       door: 'Über eine Adresse beitreten',
     },
@@ -57,10 +57,9 @@ export const onboarding = {
     groupNameExample: 'Wochenende am See',
     name: 'Dein Name',
     memberAddress: 'Adresse',
-    addressHint: 'Gib sie ganz ein, mit den Punkten und dem Doppelpunkt.',
+    haveCode: 'Ich habe einen Code',
     code: 'Code',
-    codeHint:
-      'Er gilt zehn Minuten und für eine Person. Du brauchst keinen, wenn die Gruppe auf demselben Computer offen ist oder dieser Computer schon einmal in ihr war.',
+    codeHint: 'Mit einem Code muss dich niemand hereinlassen.',
     advanced: 'Erweitert',
     id: 'ID',
     idPicked: 'wird für dich gewählt',
@@ -133,8 +132,6 @@ export const onboarding = {
     codeBroken: 'Ein Code hat 13 Buchstaben und Ziffern, zum Beispiel K7QF-M2XA-9RTBC.',
     codeWrong: 'Dieser Code ist falsch oder älter als zehn Minuten. Bitte um einen neuen.',
     codeUsed: 'Mit diesem Code ist schon jemand beigetreten. Bitte um einen neuen.',
-    codeUnknown:
-      'Dieser Computer war noch nicht in der Gruppe. Gib einen Code ein, oder nimm einen Link.',
   },
 
   errors: {

@@ -125,6 +125,9 @@ export const app = {
       'Members who open “Watch the protocol” then see what your computer sends and stores. You see who is watching.',
     computer: 'This computer',
     group: 'This group',
+    inviteRequests: 'People can ask to join',
+    inviteRequestsHint:
+      'They need your address. From outside your network it works only while “Invite” is open.',
     nearby: 'Find people in the same network',
     nearbyHint:
       'Others in your network can see that you use Lockstep, but not which groups you are in.',

@@ -172,17 +172,35 @@ export const invite = {
     elsewhere:
       'Messages travel encrypted. If the group has people elsewhere, Lockstep finds them through HyperDHT, a public network of computers. Those people and computers see your internet address.',
     nameFirst: 'Enter your name first. The group sees it, and knows who asks.',
-    waiting: 'has your request. Waiting for somebody there to let you in.',
-    refused: 'has not let you in.',
-    'no-answer': 'does not answer any more.',
+    asked: 'You have asked to join',
+    waiting: 'Somebody there has to let you in.',
+    nobodyAt: (address: string) =>
+      `Nobody answers at ${address}. Check the address, that Lockstep is open there, and that you are in the same network.`,
+    failed: {
+      declined: 'They have not let you in. Talk to them before you ask again.',
+      unanswered: 'Nobody has answered. Tell them to look at Lockstep, and ask again.',
+      closed: 'That computer takes no requests from here. Ask for a link or a code.',
+      busy: 'Too many people are asking there. Try again in a minute.',
+      unreachable:
+        'That computer does not answer any more. Check that Lockstep is open there, and ask again.',
+      'older-app': 'Their Lockstep is too old for requests. Ask them for a link or a code.',
+      invalid: 'The group has not accepted this computer. Ask again, or use a link.',
+    },
     sameNumber: 'Tell them this number:',
     wantsIn: (name: string, group: string) => `${name} would like to join ${group}.`,
     compare: 'Is this number on their screen? Then it is really them.',
-    letIn: 'Let them in',
-    no: 'No',
+    requests: 'Requests to join',
+    wantIn: (people: number, group: string) =>
+      `${count(people)} people would like to join${group === '' ? '' : ` ${group}`}.`,
+    compareAll: 'Each of them sees their number on their screen.',
+    showMore: (people: number) => `Show ${count(people)} more`,
+    letIn: 'Let in',
+    letAllIn: 'Let all in',
+    decline: 'Decline',
+    declineAll: 'Decline all',
     visible: 'Show this group to people in this network for 15 minutes',
     visibleHint: (group: string) => `They see “${group}” in Lockstep, and ask to join.`,
-    visibleOff: 'You have switched off “Find people in the same network” in the settings.',
+    visibleOff: (setting: string) => `You have switched off “${setting}” in the settings.`,
   },
 
   /** Findings of the connection diagnostics. */

@@ -44,7 +44,7 @@ export const onboarding = {
     },
     address: {
       title: 'Join by address',
-      body: 'For this, somebody in the group reads out an address and a code to you. Their Lockstep shows both under “Invite”.',
+      body: 'Everybody in the group sees their address beside the chat. They let you in with one click.',
       button: 'Join',
       door: 'Join by address',
     },
@@ -53,10 +53,9 @@ export const onboarding = {
     groupNameExample: 'Lake weekend',
     name: 'Your name',
     memberAddress: 'Address',
-    addressHint: 'Type all of it, with the dots and the colon.',
+    haveCode: 'I have a code',
     code: 'Code',
-    codeHint:
-      'It works for ten minutes, and for one person. You need none if the group is open on this same computer, or if this computer has been in it before.',
+    codeHint: 'With a code, nobody has to let you in.',
     advanced: 'Advanced',
     id: 'Id',
     idPicked: 'picked for you',
@@ -125,7 +124,6 @@ export const onboarding = {
     codeBroken: 'A code has 13 letters and digits, like K7QF-M2XA-9RTBC.',
     codeWrong: 'This code is wrong, or older than ten minutes. Ask for a new one.',
     codeUsed: 'Somebody has joined with this code already. Ask for a new one.',
-    codeUnknown: 'This computer has not been in that group. Enter a code, or use a link.',
   },
 
   errors: {

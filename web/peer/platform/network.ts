@@ -36,5 +36,5 @@ export const network: Network = {
   openLocalDiscovery: () => {
     throw new Error('a browser has no local discovery');
   },
-  requestInvite: () => Promise.resolve(err('no-answer')),
+  requestInvite: () => Promise.resolve(err('unreachable')),
 };

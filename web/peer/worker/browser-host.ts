@@ -64,7 +64,8 @@ const noop = (): void => undefined;
 const NO_DISCOVERY = {
   view: () => NOBODY_NEARBY,
   advertiseNearby: () => null,
-  answerInviteRequest: () => null,
+  setInviting: () => null,
+  answerInviteRequests: () => null,
   askToJoinNearby: () => null,
   searchNearby: () => null,
 };

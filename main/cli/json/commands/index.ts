@@ -13,6 +13,7 @@ import { jsonMembershipCommands } from './membership.ts';
 import { jsonMessageCommands } from './messages.ts';
 import { sendCommand } from './send.ts';
 import { jsonLifecycleCommands } from './lifecycle.ts';
+import { admitCommand } from './admit.ts';
 
 /** Built on first use, to keep the schemas out of the start-up time. */
 export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
@@ -28,6 +29,7 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
         ...jsonMailboxCommands(),
         ...jsonGroupInfoCommands(),
         ...jsonDeviceCommands(),
+        admit: admitCommand(),
       }),
     ),
 );

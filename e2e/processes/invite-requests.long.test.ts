@@ -1,0 +1,100 @@
+/** Headless peers that know nothing but an address, each with a home of its own. */
+import { expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
+import { NamespaceNetwork } from './network.ts';
+import { PeerProcess } from './peer-process.ts';
+import { released, RELEASES } from './releases.ts';
+import { TerminalPeer } from './terminal-peer.ts';
+
+function start(id: number, args: readonly string[] = [], program = {}): PeerProcess {
+  const peer = new PeerProcess({
+    args: ['--json', '--id', String(id), '--port', '0', ...args],
+    home: temporaryFolder(),
+    ...program,
+  });
+  onTestFinished(async () => void (await peer.kill()));
+  return peer;
+}
+
+async function seedOf(peer: PeerProcess): Promise<string[]> {
+  return ['--seed', `127.0.0.1:${(await peer.event('ready')).port}`];
+}
+
+async function expectRefused(guest: PeerProcess, outcome?: string): Promise<void> {
+  expect((await guest.ended()).code).toBe(1);
+  expect(
+    guest.events.filter(({ code }) => code === 'NOT_INVITED').map((error) => error.outcome),
+  ).toEqual([outcome]);
+}
+
+test.runIf(process.getuid?.() === 0)(
+  'the README’s commands on three machines: 3 leads, then 2, then 3',
+  async () => {
+    const network = await NamespaceNetwork.open([1, 2, 3]);
+    onTestFinished(() => network.close());
+    const open = (id: number): TerminalPeer =>
+      new TerminalPeer(
+        { columns: 100, wrap: network.wrapOf(id) },
+        ...['--id', String(id), '--host', network.hostOf(id), '--port', `600${id}`],
+        ...(id === 1 ? [] : ['--seed', `1:${network.hostOf(1)}:6001`]),
+      );
+    const [one, two, three] = [open(1), open(2), open(3)];
+    const enter = (line: string): void => {
+      one.type(line);
+      one.press('Enter');
+    };
+    const allFollow = async (id: number, peers: readonly TerminalPeer[]): Promise<void> => {
+      for (const peer of peers) await peer.shows(new RegExp(`peer_${id} leads(?![^]* leads)`));
+    };
+    for (const guest of [two, three]) await guest.shows(/your number: \d{4}/);
+    const number = /your number: (\d{4})/.exec(two.screen())?.[1];
+    await one.shows(`${number} "peer_2" asks to join`);
+    enter('/admit');
+    await one.shows('/admit takes all, or one of');
+    enter(`/admit ${number}`);
+    await allFollow(2, [one, two]);
+    enter('/admit');
+    await allFollow(3, [one, two, three]);
+    enter('Who brings the tent?');
+    await three.shows(/#\d+ peer_1: Who brings the tent/);
+    three.kill();
+    await allFollow(2, [one, two]);
+    three.restart();
+    await allFollow(3, [one, two, three]);
+  },
+);
+
+test('a program asks only with --ask, and a program declines or admits it', async () => {
+  const member = start(1);
+  const seed = await seedOf(member);
+  await expectRefused(start(2, seed));
+  const ask = async (name: string) => {
+    const guest = start(2, [...seed, '--ask', '--name', name]);
+    const { number } = await guest.event('asking');
+    const asks = await member.event('asks', (event) => event.name === name);
+    expect(asks).toEqual({ event: 'asks', request: expect.any(Number), name, number });
+    return { guest, request: asks.request };
+  };
+  const [ben, eve, tom] = await Promise.all(['Ben', 'Eve', 'Tom'].map(ask));
+  await tom.guest.quit();
+  await member.event('ask-ended');
+  expect(await member.ask({ cmd: 'admit', request: tom.request })).toMatchObject({
+    reason: 'unknown-request',
+  });
+  member.send(
+    { cmd: 'admit', request: eve.request, on: false },
+    { cmd: 'admit', request: ben.request },
+  );
+  await expectRefused(eve.guest, 'declined');
+  await ben.guest.statusWhere('leads', ({ leader }) => leader === 2);
+  expect((await ben.guest.quit()).code).toBe(0);
+});
+
+test.each(['--quiet', '--no-requests'])('a peer with %s refuses at once', async (option) => {
+  await expectRefused(start(2, [...(await seedOf(start(1, [option]))), '--ask']), 'closed');
+});
+
+test('a released peer is reported as an older app', async () => {
+  const older = start(1, [], released(RELEASES[0]));
+  await expectRefused(start(2, [...(await seedOf(older)), '--ask']), 'older-app');
+});

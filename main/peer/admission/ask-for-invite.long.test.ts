@@ -1,0 +1,100 @@
+/** Invite requests to the port of a real peer. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { expect, test, vi } from 'vitest';
+import { err } from '../../../shared/util/result.ts';
+import {
+  INVITE_REQUEST_PROTOCOL,
+  sendInviteRequest,
+} from '../../platform/network/invite-request.ts';
+import { beginTls, bindingOf } from '../../platform/network/tls-transport.ts';
+import { parseInvite } from '../keys/invite.ts';
+import { InviteRequests } from '../network/invite-requests.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import { openTestPeer, SILENT, startPeer, until, valueOf } from '../testing/peers.ts';
+import { askForInvite, groupInviteIn } from './ask-for-invite.ts';
+
+const nothing = (): void => undefined;
+
+async function startMember(options: Partial<PeerOptions> = {}) {
+  const list = new InviteRequests<null>(
+    {
+      audienceOf: () => 'local',
+      inviteTo: () => Promise.resolve(peer.membership.requestedLink()),
+      onAdded: nothing,
+      onRemoved: nothing,
+    },
+    () => performance.now(),
+  );
+  const { events, peer } = await startPeer(1_000_000, {
+    ...options,
+    onInviteRequest: (requester) => list.handle(null, requester),
+  });
+  const place = { host: '127.0.0.1', port: events.find(({ kind }) => kind === 'ready').port };
+  const ask = () =>
+    askForInvite([place], 'Ben', { shown: nothing, signal: new AbortController().signal });
+  return { ask, list, peer, place };
+}
+
+test(
+  'thirty guests who are admitted at once all get in, and leave no open invite',
+  { timeout: 150_000 },
+  async () => {
+    const { list, peer, place } = await startMember();
+    const joining = Array.from({ length: 30 }, async (_, at) => {
+      const stream = beginTls(connect({ ...place, localAddress: `127.0.0.${at + 2}` }), [
+        INVITE_REQUEST_PROTOCOL,
+      ]);
+      await once(stream, 'secureConnect');
+      const link = valueOf(
+        await sendInviteRequest({ stream, binding: bindingOf(stream) }, `Guest ${at}`, nothing),
+      );
+      stream.destroy();
+      return openTestPeer(at + 2, { inviteLink: groupInviteIn(link), isInviteRequested: true });
+    });
+    await until(() => expect(list.pending).toHaveLength(30));
+    for (const { id } of list.pending) list.settle(id, 'admitted');
+    const guests = await Promise.all(joining);
+    await vi.waitFor(
+      () =>
+        expect(guests.map((guest) => guest.peer.status().members.length)).toEqual(
+          Array(30).fill(31),
+        ),
+      { timeout: 120_000, interval: 500 },
+    );
+    expect(peer.membership.invites().filter(({ used, uses }) => used !== uses)).toEqual([]);
+  },
+);
+
+test('an unused answer is listed nowhere and expires, and a closing peer ends its requests', async () => {
+  const { ask, list, peer } = await startMember();
+  const { invite } = valueOf(parseInvite(peer.membership.requestedLink())).bearerInvite;
+  expect([invite.uses, invite.until > 0, peer.membership.invites()]).toEqual([1, true, []]);
+  const answer = ask();
+  await until(() => expect(list.pending).toHaveLength(1));
+  await peer.close();
+  expect(await answer).toEqual(err('unreachable'));
+  await until(() => expect(list.pending).toEqual([]));
+});
+
+test('a chat of two takes no request, and an answer leads into none', async () => {
+  const { ask, peer } = await startMember({ isDirect: true });
+  expect(await ask()).toEqual(err('closed'));
+  const warn = vi.fn<(event: string, fields: object) => void>();
+  const guest = await openTestPeer(2, {
+    inviteLink: peer.membership.rejoinLink(),
+    isInviteRequested: true,
+    logger: { ...SILENT, warn, info: warn },
+  });
+  await until(() => expect(JSON.stringify(warn.mock.calls)).toContain('no proof of membership'));
+  expect(guest.events.map(({ kind }) => kind)).not.toContain('ready');
+});
+
+test.each(['link', 'recovery'] as const)(
+  'a %s invite is no answer, also in disguise',
+  async (kind) => {
+    const { peer } = await startMember();
+    const { link } = await until(async () => valueOf(await peer.devices.makeInvite({ kind })));
+    expect([link, link.replace('//device', '//join')].map(groupInviteIn)).toEqual([null, null]);
+  },
+);

@@ -1,0 +1,54 @@
+/** Classifies IP addresses by the network that they are in. */
+import { BlockList, isIP } from 'node:net';
+import { networkInterfaces } from 'node:os';
+
+/** Private, link-local and VPN (shared) address ranges. */
+const PRIVATE = [
+  '10.0.0.0/8',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+  '169.254.0.0/16',
+  '100.64.0.0/10',
+  'fc00::/7',
+  'fe80::/10',
+];
+
+export function isPrivateHost(host: string): boolean {
+  return isIn(subnets(PRIVATE), host);
+}
+
+/** Loopback counts too. */
+export function isInOwnSubnet(host: string): boolean {
+  return isIn(ownNetworks(), host);
+}
+
+/** Where a socket's remote address is, without its zone or the prefix of a mapped IPv4 address. */
+export function originOf(remoteAddress: string): {
+  readonly host: string;
+  readonly isLocal: boolean;
+} {
+  const host = remoteAddress.replace(/^::ffff:(?=\d+\.)/i, '').replace(/%.*$/, '');
+  return { host, isLocal: isPrivateHost(host) || isInOwnSubnet(host) };
+}
+
+function ownNetworks(): BlockList {
+  const addresses = Object.values(networkInterfaces()).flatMap((infos) => infos ?? []);
+  return subnets(addresses.flatMap(({ cidr }) => (cidr === null ? [] : [cidr])));
+}
+
+function subnets(cidrs: readonly string[]): BlockList {
+  const list = new BlockList();
+  for (const cidr of cidrs) {
+    const [network = '', bits] = cidr.split('/');
+    list.addSubnet(network, Number(bits), typeOf(network));
+  }
+  return list;
+}
+
+function isIn(list: BlockList, host: string): boolean {
+  return isIP(host) !== 0 && list.check(host, typeOf(host));
+}
+
+function typeOf(host: string): 'ipv4' | 'ipv6' {
+  return isIP(host) === 6 ? 'ipv6' : 'ipv4';
+}
