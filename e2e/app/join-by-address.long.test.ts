@@ -12,7 +12,7 @@ import { FOUNDER_ID } from '../../main/peer/data-folder/ids.ts';
 const press = (app: AppDriver, name: string): Promise<void> =>
   app.page.getByRole('button', { name, exact: true }).click();
 
-test.runIf(process.getuid?.() === 0)(
+test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
   'three apps join by an address alone, chat, and outlive their leader',
   async () => {
     const network = await NamespaceNetwork.open([1, 2, 3]);

@@ -59,6 +59,7 @@ test('an error appears at the field that causes it', async () => {
   await expect.poll(() => errorAt(address)).toContain(t.form.addressWrong);
 
   await address.fill(seed);
+  await app.page.getByRole('button', { name: t.start.haveCode }).click();
   await code.fill(Buffer.alloc(32, 7).toString('base64url'));
   await join.click();
   await expect.poll(() => errorAt(code)).not.toBe('');

@@ -27,7 +27,7 @@ async function expectRefused(guest: PeerProcess, outcome?: string): Promise<void
   ).toEqual([outcome]);
 }
 
-test.runIf(process.getuid?.() === 0)(
+test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
   'the README’s commands on three machines: 3 leads, then 2, then 3',
   async () => {
     const network = await NamespaceNetwork.open([1, 2, 3]);

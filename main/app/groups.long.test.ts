@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { GroupRef, PeerProfile, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { JoinFailureCause, SendOutcome } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
@@ -17,7 +17,7 @@ import {
 import { encodeDeletion } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { encodeTopicAssignment } from '../../shared/record/topic.ts';
-import { ok } from '../../shared/util/result.ts';
+import { err, ok } from '../../shared/util/result.ts';
 import type { Correction } from '../../shared/view/changes.ts';
 import { markFolderForDeletion } from '../groups/group-folders.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
@@ -32,11 +32,13 @@ import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
 import { runStartupAction } from './startup-action.ts';
+import { network } from '../platform/network.ts';
 
 const logger = createLogger({ level: 'silent' });
 const ada: PeerProfile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
 const beginning = { ...ada, groupName: 'Lab' };
 const form = { ...ada, seed: '127.0.0.1:6009', inviteLink: '', code: '' };
+const withCode = { ...form, code: 'K7QF-M2XA-9RTBC' };
 const record: GroupSettings = {
   ...ada,
   ref: 'known',
@@ -447,8 +449,11 @@ describe('joining', () => {
         groupName: 'Lake',
         bearerInvite: ticketBy(founder),
       };
-      await controller.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
-      expect(fakePeer.options).toMatchObject({ name: 'Cleo' });
+      await controller.startScreen.joinWithRequestedInvite(
+        formatInvite({ ...to, seeds: [seed] }),
+        'Cleo',
+      );
+      expect(fakePeer.options).toMatchObject({ isInviteRequested: true, name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
   );
@@ -555,12 +560,39 @@ describe('joining', () => {
     fakePeer.startupEvents = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
-    expect(await controller.startScreen.joinGroup(form)).toMatchObject({
+    expect(await controller.startScreen.joinGroup(withCode)).toMatchObject({
       error: { code: 'NOT_INVITED' },
     });
     expect(controller.view()).toMatchObject({ selected: null, groups: [] });
     expect(fakePeer.closed).toBe(1);
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
+  });
+
+  test.each(['declined', 'cancelled'])('a %s invite request leaves nothing behind', async (how) => {
+    const answer = Promise.withResolvers();
+    const request = vi
+      .spyOn(network, 'requestInvite')
+      .mockImplementation((_place, _name, { shown, signal }) => {
+        shown('4711');
+        signal.addEventListener('abort', () => answer.resolve(err('unreachable')));
+        return answer.promise;
+      });
+    onTestFinished(() => request.mockRestore());
+    await controller.startScreen.joinGroup(form);
+    fakePeer.fail('NOT_INVITED');
+    await showWhenAvailable({ kind: 'joining', requestNumber: '4711' });
+    if (how === 'declined') answer.resolve(err('declined'));
+    else await controller.startScreen.cancelJoin({ group: selected() });
+    await answer.promise;
+    await showWhenAvailable({
+      kind: 'start',
+      error: how === 'declined' ? { field: 'seed' } : null,
+    });
+    expect([
+      existsSync(fakePeer.options?.data ?? ''),
+      settingsStore.joins(),
+      controller.view().groups,
+    ]).toEqual([false, [], []]);
   });
 
   test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
@@ -747,7 +779,7 @@ describe('joining', () => {
     ['ID_TAKEN', 'id'],
     ['VERSION', 'seed'],
   ] as const)('%s returns to the form, at the field %s', async (code, field) => {
-    await controller.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(withCode);
     fakePeer.fail(code);
     await showWhenAvailable({ kind: 'start', error: { code, field }, proposed: ada });
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
@@ -756,11 +788,11 @@ describe('joining', () => {
 
   test('a failure while another group is selected shows on the card, and then in the form', async () => {
     const ref = await openGroup();
-    await controller.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(withCode);
     const failing = selected();
     controller.select(ref);
     fakePeer.fail('NOT_INVITED');
-    const problem = expect.stringContaining('has not been in that group');
+    const problem = expect.stringContaining('code is wrong');
     await vi.waitFor(() =>
       expect(controller.view().groups).toContainEqual(
         expect.objectContaining({ ref: failing, problem }),

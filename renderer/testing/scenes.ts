@@ -126,7 +126,7 @@ const five = {
 /** An invited user whose seed address is unreachable. */
 function joining(
   joinFailure: JoinFailureCause,
-  more: Pick<JoiningPhase, 'invited' | 'isFull'> = {},
+  more: Pick<JoiningPhase, 'invited' | 'isFull' | 'hint' | 'requestNumber'> = {},
 ): Scene {
   const target = '192.168.1.20:6001';
   const hint = t.errors.joinFailures[joinFailure](target);
@@ -583,6 +583,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
   }),
   joining: () => joining('silent'),
+  'nearby-asked-by-address': () => joining('silent', { hint: null, requestNumber: '4711' }),
   'joining-invited': () => waitingFor('Ben'),
   'joining-written': () => ({
     ...waitingFor('Ben', {
