@@ -90,7 +90,7 @@ test('a program asks only with --ask, and a program declines or admits it', asyn
   expect((await ben.guest.quit()).code).toBe(0);
 });
 
-test.each(['--quiet', '--no-requests'])('a peer with %s refuses at once', async (option) => {
+test.each(['--quiet', '--refuse-requests'])('a peer with %s refuses at once', async (option) => {
   await expectRefused(start(2, [...(await seedOf(start(1, [option]))), '--ask']), 'closed');
 });
 

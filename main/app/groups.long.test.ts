@@ -647,7 +647,7 @@ describe('joining', () => {
   });
 
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
-    await controller.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(withCode);
     if (how === 'cancelled') await controller.startScreen.cancelJoin({ group: selected() });
     else fakePeer.fail('INVITE_USED');
     await restart();

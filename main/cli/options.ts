@@ -26,7 +26,7 @@ export interface CommandLine {
   readonly quiet: boolean;
   /** Ask for an invite if the seeds refuse this peer. Absent: only at a terminal. */
   readonly asks?: boolean;
-  /** `--no-requests`. */
+  /** `--refuse-requests`. */
   readonly refusesRequests?: true;
   /** Report whether each final message is signed by its author. */
   readonly verify: boolean;
@@ -100,7 +100,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --seed [ID:]HOST:PORT  a peer to join through; may be repeated
   --ask                without an invite, asks the member at the seed to be let in. At a
                        terminal that is the default; --no-ask ends instead
-  --no-requests        refuses everybody who asks to be let in
+  --refuse-requests    refuses everybody who asks to be let in
   --invite LINK        join with a link that a member gave you. Links are secret, and others
                        on this computer can see options for a moment: LOCKSTEP_INVITE
                        in the environment does the same
@@ -142,7 +142,7 @@ export const OPTIONS = {
   'no-mailbox': { type: 'boolean' },
   seed: { type: 'string', multiple: true },
   ask: { type: 'boolean' },
-  requests: { type: 'boolean' },
+  'refuse-requests': { type: 'boolean' },
   invite: { type: 'string' },
   'device-link': { type: 'string' },
   code: { type: 'string' },
@@ -249,7 +249,7 @@ function parseOrThrow(
     findsNearby: values.nearby === true,
     quiet: values.quiet === true,
     ...(values.ask !== undefined && { asks: values.ask }),
-    ...(values.requests === false && { refusesRequests: true }),
+    ...(values['refuse-requests'] === true && { refusesRequests: true }),
     verify: values.verify === true,
     emitsTraceEvents: values.facts === true,
     id,

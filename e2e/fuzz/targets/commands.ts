@@ -16,6 +16,7 @@ import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fu
 import { mutatedInputs } from '../mutate.ts';
 
 const valid = [
+  inputOf('{"cmd":"admit","request":1,"on":false,"ref":2}\n'),
   inputOf('{"cmd":"send","text":"hi","ref":7}\n', '{"cmd":"status"}\n'),
   inputOf('{"cmd":"history","from":1,"limit":2,"ref":{"a":[1,null,"ö"]}}\n', '{"cmd":"quit"}\r\n'),
   inputOf('{"cmd":"name-self","name":"Ada"}\n', '{"cmd":"name-group","name":"Lake","ref":1}\n'),

@@ -11,8 +11,11 @@ import { beginTls, bindingOf } from '../../platform/network/tls-transport.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { InviteRequests } from '../network/invite-requests.ts';
 import type { PeerOptions } from '../peer-options.ts';
-import { openTestPeer, SILENT, startPeer, until, valueOf } from '../testing/peers.ts';
+import { openTestPeer, NO_INVITES, startPeer, until, valueOf } from '../testing/peers.ts';
 import { askForInvite, groupInviteIn } from './ask-for-invite.ts';
+import { createGroup } from '../keys/group-id.ts';
+import { founder } from '../keys/testing/groups.ts';
+import { InviteCredentials } from './invite-credentials.ts';
 
 const nothing = (): void => undefined;
 
@@ -77,17 +80,30 @@ test('an unused answer is listed nowhere and expires, and a closing peer ends it
   await until(() => expect(list.pending).toEqual([]));
 });
 
-test('a chat of two takes no request, and an answer leads into none', async () => {
-  const { ask, peer } = await startMember({ isDirect: true });
+test('a chat of two takes no request', async () => {
+  const { ask } = await startMember({ isDirect: true });
   expect(await ask()).toEqual(err('closed'));
-  const warn = vi.fn<(event: string, fields: object) => void>();
-  const guest = await openTestPeer(2, {
-    inviteLink: peer.membership.rejoinLink(),
-    isInviteRequested: true,
-    logger: { ...SILENT, warn, info: warn },
-  });
-  await until(() => expect(JSON.stringify(warn.mock.calls)).toContain('no proof of membership'));
-  expect(guest.events.map(({ kind }) => kind)).not.toContain('ready');
+});
+
+test('an answer leads into a group, and never into a chat of two', () => {
+  const isAccepted = (isDirect: boolean): boolean => {
+    const { id: groupId, roots } = createGroup(founder.publicKey, isDirect);
+    const guest = new InviteCredentials(
+      founder,
+      { parsedLink: { groupId }, code: null, isInviteRequested: true },
+      NO_INVITES,
+    );
+    const credentials = { kind: 'member', roots, seq: 1, inviteChain: [] };
+    return (
+      guest.authorise({
+        credentials,
+        groupId,
+        knock: groupId,
+        peer: { key: founder.publicKey },
+      }) === null
+    );
+  };
+  expect([isAccepted(false), isAccepted(true)]).toEqual([true, false]);
 });
 
 test.each(['link', 'recovery'] as const)(

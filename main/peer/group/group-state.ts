@@ -135,8 +135,9 @@ export class GroupState {
 
   /** Whether this peer is a member of a group that others can join. */
   get mayInvite(): boolean {
-    const { roster, self } = this;
-    return !roster.direct && roster.isAuthorised(self) && !roster.departed.has(self);
+    const { knownGroup, roster, self } = this;
+    if (knownGroup === null || isDirectChatRoots(knownGroup.roots)) return false;
+    return roster.isAuthorised(self) && !roster.departed.has(self);
   }
 
   /** Whether a committed voter set has bound this peer's current id to its key. */

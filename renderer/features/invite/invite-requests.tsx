@@ -135,13 +135,13 @@ function Answers(props: {
   };
   const common = { disabled: ids.length === 0, 'aria-describedby': describedBy };
   return (
-    <>
+    <div className="request-answers">
       <Button {...common} look={look} onClick={() => answer(true)}>
         {isForAll ? t.nearby.letAllIn : t.nearby.letIn}
       </Button>
       <Button {...common} onClick={() => answer(false)}>
         {isForAll ? t.nearby.declineAll : t.nearby.decline}
       </Button>
-    </>
+    </div>
   );
 }

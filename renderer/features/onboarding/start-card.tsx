@@ -110,7 +110,7 @@ export function StartCard(props: StartCardProps) {
               isPrefilled={isPrefilled}
               isSummaryInHeading={isSummaryInHeading}
             />
-            {error !== null && meansInvalidInvite(error.code) && <RestoreOffer />}
+            {offersRestore(error) && <RestoreOffer />}
             {listens && invite && <ReachHint invite={invite} />}
             {mode === 'address' && <PrivacyHint words={t.nearby.elsewhere} />}
             <SubmitButton busy={attempt.busy} mode={mode} groupName={groupName} />
@@ -133,6 +133,11 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
   const isInGroup = useChat((state) => state.app.groups.length > 0);
   const form = { ...defaultStartForm(start, isInGroup), ...typed };
   return useCapabilities().startsGroups ? form : { ...form, mode: 'invite' };
+}
+
+/** A returning member may have tried an old invite. The error of a refused request has its own next step. */
+function offersRestore(error: FormError | null): boolean {
+  return error !== null && error.field !== 'seed' && meansInvalidInvite(error.code);
 }
 
 /** The card's heading. */

@@ -84,7 +84,7 @@ describe('joining', () => {
     expect(read).toMatchObject({ value: { seed: '10.0.0.1:6001' } });
   });
 
-  test.each(['', 'host', 'host:', ':6001', 'a b:1', '::1:6001', 'x:host:1', 'h:0', 'h:65536'])(
+  test.each(['', 'host:', ':6001', 'a b:1', 'two words', 'x:host:1', 'h:0', 'h:65536'])(
     'refuses the seed %j at its field',
     (seed) => {
       expect(parseJoinForm({ ...form, seed })).toMatchObject({

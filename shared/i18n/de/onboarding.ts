@@ -48,7 +48,7 @@ export const onboarding = {
     },
     address: {
       title: 'Über eine Adresse beitreten',
-      body: 'Wer in der Gruppe ist, sieht die eigene Adresse neben dem Chat und lässt dich herein.',
+      body: 'Alle in der Gruppe sehen ihre Adresse neben dem Chat. Frag sie danach.',
       button: 'Beitreten',
       door: 'Über eine Adresse beitreten',
     },
