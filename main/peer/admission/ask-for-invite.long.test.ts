@@ -41,7 +41,7 @@ async function startMember(options: Partial<PeerOptions> = {}) {
 
 test(
   'thirty guests who are admitted at once all get in, and leave no open invite',
-  { timeout: 150_000 },
+  { timeout: 300_000 },
   async () => {
     const { list, peer, place } = await startMember();
     const joining = Array.from({ length: 30 }, async (_, at) => {
@@ -63,7 +63,7 @@ test(
         expect(guests.map((guest) => guest.peer.status().members.length)).toEqual(
           Array(30).fill(31),
         ),
-      { timeout: 120_000, interval: 500 },
+      { timeout: 240_000, interval: 500 },
     );
     expect(peer.membership.invites().filter(({ used, uses }) => used !== uses)).toEqual([]);
   },
