@@ -351,12 +351,8 @@ function openGroups(
   const quota = new DiskQuota(() => settingsStore.settings().diskQuotaGb * GIGABYTE);
   const pages: WebClientHosting = openPages(settingsStore, () => manager);
   const mailServerProvider = mailServerProviderFor(line, settingsStore.folder);
-  const hostServices = {
-    nearby: discovery,
-    quota,
-    mailbox: mailServerProvider,
-    webRtc: openWebRtc(),
-  };
+  const webRtc = openWebRtc();
+  const hostServices = { nearby: discovery, quota, mailbox: mailServerProvider, webRtc };
   const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
   const { openPeerHandle } = suspendable;
   const site = (clubSite: string | null): string | null =>

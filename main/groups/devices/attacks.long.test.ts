@@ -110,7 +110,7 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   await until(() => expect(icon.devices.isUntrusted(icon.group('Plant').ref)).toBe(true));
 
   await ben.join(
-    (await thief.group('Plant').openGroup.invites.makeSingleUseLink()) ?? '',
+    (await thief.group('Plant').openGroup.invites.requestedLink()) ?? '',
     'Plant',
     'Ben',
   );

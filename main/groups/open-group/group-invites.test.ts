@@ -29,7 +29,6 @@ test('invites for the renderer point to the current site; those passed between a
     expect(open?.invites.getInvites()).toMatchObject([{ link }]);
     const made = await open?.invites.makeInvite({ uses: 1, until: 0 });
     expect(made).toMatchObject({ ok: true, value: { link } });
-    expect(await open?.invites.makeSingleUseLink()).toBe('lockstep://x');
     site = 'https://b.example';
     expect(open?.invites.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
   } finally {

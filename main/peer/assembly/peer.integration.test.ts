@@ -5,7 +5,6 @@
 import type { PeerError } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { must } from '../../../shared/util/assert.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { InviteStore } from '../keys/invite-store.ts';

@@ -23,7 +23,7 @@ test('only current members are probed', async () => {
     (part, id) => ({ id, name: `${id}`, address: `127.0.0.1:${6000 + id}`, ...part }),
   );
   await new Diagnostics({
-    network: { listenBeyondLoopback: () => {}, listening: null },
+    network: { listening: null },
     status: { current: () => ({ id: 0, members, peers: [] }) },
   }).test();
   expect(probe.mock.calls.map(([{ port }]) => port)).toEqual([6001]);

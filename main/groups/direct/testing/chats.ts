@@ -6,6 +6,7 @@ import type { Peer } from '../../../peer/assembly/peer.ts';
 import { until, valueOf } from '../../../peer/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 import { expect } from 'vitest';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 
 export function peerIn(app: TestApp, group: string): Peer {
   return must(app.group(group).peerHandle, 'a peer').newestInstance;
@@ -28,11 +29,13 @@ export async function meet(
   );
   await host.untilSettled(groupName);
   for (const guest of guests) {
-    const invite = await must(
-      host.group(groupName).openGroup,
-      'it is open',
-    ).invites.makeSingleUseLink();
-    await guest.join(invite ?? '', groupName, guest.name);
+    const { membership } = await must(host.group(groupName).peerHandle, 'it is open').whenRunning();
+    const invite = await membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
+    await guest.join(
+      must(invite.ok ? invite.value.link : null, 'it has a link'),
+      groupName,
+      guest.name,
+    );
   }
   await until(() => {
     const { commit } = host.status(groupName);
