@@ -9,13 +9,21 @@ import { twoRelays } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
 
 /** Events that the session below does not provoke, or not every time. */
-const RARE_EVENTS = ['progress', 'gone-on', 'warning', 'admin-invite', 'needs-admin'];
+const RARE_EVENTS = [
+  'progress',
+  'gone-on',
+  'warning',
+  'admin-invite',
+  'needs-admin',
+  ...['asks', 'admit', 'ask-ended', 'asking'],
+];
 
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
   final: ['retired', 'reduces', 'movedUp'],
   history: ['cut'],
+  error: ['outcome'],
 };
 
 function read(file: string): string {

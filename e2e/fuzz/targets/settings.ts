@@ -60,6 +60,7 @@ const chosen = {
   showReading: false,
   shareProtocol: true,
   nearby: true,
+  inviteRequests: false,
   spelling: true,
   linkPreviews: true,
   keepRunning: false,

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
+test('invites for the renderer point to the current site', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const fakePeer = new FakePeer();
