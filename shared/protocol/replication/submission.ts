@@ -9,7 +9,7 @@ import { afterWrites, emit, send, sendSubmit, unaskedBytesMax, write } from '../
 import { isOverdue, patienceMs } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { type ReplicaState, leaderRoute } from '../state.ts';
-import type { Message, MessageId } from '../types.ts';
+import type { Message, MessageId, PeerId } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { writable } from '../writable.ts';
 import { attachMailed } from './mailed-messages.ts';
