@@ -1,6 +1,7 @@
 /** Headless peers that know nothing but an address, each with a home of its own. */
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
+import { clockAhead } from './clock-skew.ts';
 import { NamespaceNetwork } from './network.ts';
 import { PeerProcess } from './peer-process.ts';
 import { released, RELEASES } from './releases.ts';
@@ -88,6 +89,21 @@ test('a program asks only with --ask, and a program declines or admits it', asyn
   await expectRefused(eve.guest, 'declined');
   await ben.guest.statusWhere('leads', ({ leader }) => leader === 2);
   expect((await ben.guest.quit()).code).toBe(0);
+});
+
+test('a member whose clock is an hour behind the leader’s lets a guest in', async () => {
+  const member = start(1, [], { env: clockAhead(-3_600_000) });
+  const seed = await seedOf(member);
+  for (const id of [3, 2]) {
+    const guest = start(id, [...seed, '--ask']);
+    const { request } = await member.event('asks', ({ name }) => name === `peer_${id}`);
+    member.send({ cmd: 'admit', request });
+    for (const peer of [guest, member])
+      await peer.statusWhere(
+        'it votes',
+        ({ leader, voters }) => leader === 3 && voters.includes(id),
+      );
+  }
 });
 
 test.each(['--quiet', '--refuse-requests'])('a peer with %s refuses at once', async (option) => {

@@ -52,7 +52,7 @@ export interface HeadlessInterface {
 export interface HeadlessActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
-  readonly inviteRequests: Pick<InviteRequests<null>, 'pending' | 'settle'>;
+  readonly inviteRequests: Pick<InviteRequests<null>, 'hasJustLostOne' | 'pending' | 'settle'>;
   /** Stops the peer with `Peer.stop`, and ends the process. */
   readonly quit: (mode?: StopMode) => void;
   /** Makes the process exit with a non-zero code when it ends. */

@@ -69,7 +69,7 @@ export class AppDiscovery {
     this.#requests = new InviteRequests(
       {
         audienceOf: (ref) => {
-          if (!deps.takesRequests()) return 'nobody';
+          if (!deps.takesRequests() || deps.nameOf(ref) === undefined) return 'nobody';
           return ref === this.#invitingTo && deps.isWindowVisible() ? 'anywhere' : 'local';
         },
         inviteTo: deps.inviteTo,

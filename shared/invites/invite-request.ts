@@ -5,7 +5,7 @@ export const PENDING_REQUESTS_MAX = 64;
 
 /**
  * What a member's peer answers. `unanswered`: the request has expired. `closed`: this peer takes no requests, or none from that
- * network. `busy`: too many requests, or no invite can be made right now.
+ * network. `busy`: too many requests.
  */
 export const INVITE_REFUSALS = ['declined', 'unanswered', 'closed', 'busy'] as const;
 

@@ -30,7 +30,8 @@ export function answerInviteRequests(
   const chosen = pending.filter((request) =>
     ['', 'all', request.number, describe(request)].includes(argument),
   );
-  if (argument !== 'all' && chosen.length !== 1)
+  const isUnambiguous = chosen.length === 1 && (argument !== '' || !requests.hasJustLostOne);
+  if (argument !== 'all' && !isUnambiguous)
     return usageError(`${command} takes all, or one of: ${pending.map(describe).join(', ')}`);
   for (const { id } of chosen) requests.settle(id, command === '/admit' ? 'admitted' : 'declined');
   return [];

@@ -48,6 +48,7 @@ import {
   type BearerInvite,
   bearerInviteOf,
 } from '../keys/invite.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -128,9 +129,12 @@ export class MembershipCommands {
    * log until it is used.
    */
   requestedLink(): string | null {
-    const { group, identity } = this.#deps;
+    const { clockMonitor, group, identity } = this.#deps;
     if (!group.mayInvite) return null;
-    const invite = createInvite(identity, { until: wallNow() + REQUESTED_INVITE_MS, uses: 1 });
+    // Each member judges the expiry by its own clock.
+    clockMonitor.check();
+    const until = wallNow() + Math.min(clockMonitor.fastestAheadMs, DAY_MS) + REQUESTED_INVITE_MS;
+    const invite = createInvite(identity, { until, uses: 1 });
     return this.inviteLinkOf(bearerInviteOf(identity, invite));
   }
 

@@ -15,6 +15,9 @@ const PENDING_PER_SOURCE_MAX = 4;
 const RATE = { rate: 20 / 60, capacity: 100 };
 const RATE_PER_SOURCE = { rate: 4 / 60, capacity: 10 };
 
+/** How long a user may take to notice that a request has ended, milliseconds. */
+const NOTICING_MS = 30_000;
+
 /** A person who asks to join. Nothing about them is authenticated. */
 export interface InviteRequester {
   readonly name: string;
@@ -69,6 +72,7 @@ export class InviteRequests<Group> {
   readonly #rate: TokenBucket;
   readonly #rateBySource = new KeyedTokenBuckets<string>(RATE_PER_SOURCE);
   #lastId = 0;
+  #withdrawnAt = -Infinity;
 
   /** `now`: a monotonic clock, milliseconds. */
   constructor(owner: InviteRequestsOwner<Group>, now: () => number) {
@@ -80,6 +84,11 @@ export class InviteRequests<Group> {
   /** Oldest first. */
   get pending(): readonly InviteRequest<Group>[] {
     return [...this.#pending.values()].map(({ request }) => request);
+  }
+
+  /** A request has just ended unanswered, so “the only request” may not be the one that the user means. */
+  get hasJustLostOne(): boolean {
+    return this.#now() - this.#withdrawnAt < NOTICING_MS;
   }
 
   handle(group: Group, requester: InviteRequester): ReturnType<InviteRequestHandler> {
@@ -102,7 +111,7 @@ export class InviteRequests<Group> {
         clearTimeout(timer);
         if (outcome !== 'admitted') return err(outcome);
         const link = await this.#owner.inviteTo(group);
-        return link === null ? err('busy') : ok(link);
+        return link === null ? err('closed') : ok(link);
       }),
     );
   }
@@ -112,6 +121,7 @@ export class InviteRequests<Group> {
     const pending = this.#pending.get(id);
     if (pending === undefined) return false;
     this.#pending.delete(id);
+    if (outcome === 'unanswered') this.#withdrawnAt = this.#now();
     pending.settle(outcome);
     this.#owner.onRemoved(pending.request, outcome);
     return true;

@@ -25,6 +25,11 @@ export class ClockMonitor {
     return this.#skew.all(this.#deps.group.self, wallNow());
   }
 
+  /** How far the fastest connected voter's clock is ahead of this computer's, milliseconds; 0 if none is. */
+  get fastestAheadMs(): number {
+    return Math.max(0, Math.round(this.#skew.fastest()?.aheadMs ?? 0));
+  }
+
   /** Sends this computer's time to one peer, or to all. */
   sendTime(to?: PeerId): void {
     this.#deps.network.sendEphemeral({ kind: 'clock', at: wallNow() }, to);

@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
 import './nearby.css';
 
-/** A new banner takes no click for this long: that click was meant for what it covers. */
+/** After any change the list takes no answer for this long: that answer was meant for what stood there before. */
 const ARMING_MS = 500;
 
 /** Renders inside the topmost modal dialog, since everything outside is inert. */
@@ -43,13 +43,14 @@ function useReportInviting(): void {
 function Requests({ pending }: { readonly pending: readonly IncomingRequest[] }) {
   const groups = useChat((state) => state.app.groups);
   const [held, setHeld] = useState<readonly IncomingRequest[] | null>(null);
-  const [isArmed, setArmed] = useState(false);
-  useEffect(() => {
-    if (isArmed) return undefined;
-    const timer = setTimeout(() => setArmed(true), ARMING_MS);
-    return () => clearTimeout(timer);
-  }, [isArmed]);
   const shown = held ?? pending;
+  const shownIds = shown.map(({ id }) => id).join();
+  const [armedIds, setArmedIds] = useState('');
+  const isArmed = armedIds === shownIds;
+  useEffect(() => {
+    const timer = setTimeout(() => setArmedIds(shownIds), ARMING_MS);
+    return () => clearTimeout(timer);
+  }, [shownIds]);
   const [first] = shown;
   if (first === undefined) return null;
   const pendingAmong = (requests: readonly IncomingRequest[]): number[] =>
@@ -60,10 +61,6 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
     groups.find(({ ref }) => ref === group)?.name ?? '';
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
-  const showAll = (): void => {
-    setHeld(pending);
-    setArmed(false);
-  };
   return (
     <section
       className="notice notice-prompt requests"
@@ -107,7 +104,7 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
         </>
       )}
       {hiddenCount > 0 && (
-        <Button className="requests-more" onClick={showAll}>
+        <Button className="requests-more" onClick={() => setHeld(pending)}>
           {t.nearby.showMore(hiddenCount)}
         </Button>
       )}

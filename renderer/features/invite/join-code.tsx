@@ -38,6 +38,7 @@ export function JoinByAddress() {
 }
 
 function AddressDisplay({ address }: { readonly address: string }) {
+  const takesRequests = useChat(({ app }) => app.settings.inviteRequests);
   return (
     <>
       <dl className="to-read join-address">
@@ -47,7 +48,7 @@ function AddressDisplay({ address }: { readonly address: string }) {
           <CopyAddressButton address={address} />
         </dd>
       </dl>
-      <p>{t.code.asking(addressScopeOf([address]))}</p>
+      {takesRequests && <p>{t.code.asking(addressScopeOf([address]))}</p>}
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** Tests of LAN discovery, invite requests and connection diagnostics. */
-import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
@@ -98,6 +98,14 @@ test('under the pointer the requests stand still, and “Let all in” takes tho
     { requests: [2, 3], isAccepted: true },
     { requests: [4], isAccepted: false },
   ]);
+
+  // Without a pointer, as with a keyboard, a request that slips in is not answered unseen.
+  await userEvent.unhover(list);
+  act(() => fake.change(withRequests(2, 3, 4, 5)));
+  const button = within(list).getByRole('button', { name: 'Let all in' });
+  await waitFor(() =>
+    expect([list.textContent.includes('4715'), button.disabled]).toEqual([true, true]),
+  );
 });
 
 test('an invite request appears inside the open dialog, which then reports the join', async () => {
