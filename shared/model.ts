@@ -3,7 +3,6 @@
  * hashes and keys are hex strings. The protocol core has its own richer types (protocol/types.ts).
  */
 import type { Result } from './util/result.ts';
-import type { InviteRequestFailure } from './invites/invite-request.ts';
 
 /** A peer's id in its group, 1 … 2^31-1. A higher id has priority in elections. */
 export type PeerId = number;
@@ -412,7 +411,13 @@ export interface PeerError {
   /** Why the address in the message could not be used. */
   readonly joinFailure?: JoinFailureCause;
   /** How this peer's invite request has ended. */
-  readonly requestFailure?: InviteRequestFailure;
+  readonly requestFailure?:
+    | 'declined'
+    | 'unanswered'
+    | 'closed'
+    | 'busy'
+    | 'unreachable'
+    | 'older-app';
   /** On a version mismatch, which side needs an update. */
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */

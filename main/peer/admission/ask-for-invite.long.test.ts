@@ -41,7 +41,7 @@ async function startMember(options: Partial<PeerOptions> = {}) {
 
 test(
   'thirty guests who are admitted at once all get in, and leave no open invite',
-  { timeout: 300_000 },
+  { timeout: 150_000 },
   async () => {
     const { list, peer, place } = await startMember();
     const joining = Array.from({ length: 30 }, async (_, at) => {
@@ -53,19 +53,25 @@ test(
         await sendInviteRequest({ stream, binding: bindingOf(stream) }, `Guest ${at}`, nothing),
       );
       stream.destroy();
-      return openTestPeer(at + 2, { inviteLink: groupInviteIn(link), isInviteRequested: true });
+      const guest = await openTestPeer(at + 2, {
+        inviteLink: groupInviteIn(link),
+        isInviteRequested: true,
+      });
+      await vi.waitFor(
+        () => expect(guest.events.map(({ kind }) => kind)).toContain('ready'),
+        120_000,
+      );
+      // One thread can't carry the 465 connections of the whole class.
+      await guest.peer.close();
     });
     await until(() => expect(list.pending).toHaveLength(30));
     for (const { id } of list.pending) list.settle(id, 'admitted');
-    const guests = await Promise.all(joining);
-    await vi.waitFor(
-      () =>
-        expect(guests.map((guest) => guest.peer.status().members.length)).toEqual(
-          Array(30).fill(31),
-        ),
-      { timeout: 240_000, interval: 500 },
+    await Promise.all(joining);
+    await until(() =>
+      expect(peer.membership.invites().map(({ used, uses }) => [used, uses])).toEqual(
+        Array.from({ length: 30 }, () => [1, 1]),
+      ),
     );
-    expect(peer.membership.invites().filter(({ used, uses }) => used !== uses)).toEqual([]);
   },
 );
 
