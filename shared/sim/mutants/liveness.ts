@@ -16,7 +16,7 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     scheduleBudget: 2_000,
-    seed: 158,
+    seed: 710,
   },
   {
     name: 'no-preparing-above',
@@ -30,7 +30,7 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     scheduleBudget: 2_000,
-    seed: 236,
+    seed: 389,
   },
   {
     name: 'provisional-leader-is-a-reason-to-refuse',

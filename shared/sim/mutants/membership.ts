@@ -138,7 +138,7 @@ export const membershipMutants: readonly Mutant[] = [
       },
     ],
     scheduleBudget: 100,
-    seed: 69,
+    seed: 136,
   },
   {
     name: 'unlinked-newcomer-left-alone',
