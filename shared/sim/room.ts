@@ -175,7 +175,8 @@ class Room extends Simulation {
     this.#shaper.isLimited = false;
     if (history > 0) this.#phase('history', () => this.#burst(history, HISTORY_TEXT_BYTES));
     this.#shaper.isLimited = true;
-    this.#phase('settle', () => this.#rest(isBrief ? 1_000 : 15_000));
+    // Longer than the sparsest heartbeat interval, so that each peer knows the role of each other.
+    this.#phase('settle', () => this.#rest(isBrief ? 9_000 : 15_000));
     if (!isBrief) {
       this.#phase('rest', () => this.#rest(10_000));
       this.#phase('chat', () => this.#chat(history));
