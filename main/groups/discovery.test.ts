@@ -16,7 +16,7 @@ function discovery(startsLate: boolean, given = {}): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
   const around = {
-    nameOf: nothing,
+    nameOf: (ref) => ref,
     onInviteRequest: nothing,
     onInvited: nothing,
     onChanged: nothing,

@@ -19,7 +19,7 @@ test('no text calls the user’s device a computer', () => {
 });
 
 test('German articles and pronouns follow the noun', () => {
-  expect([de.status.title, de.files.free, de.people.leadsHint]).toEqual([
+  expect([de.settings.computer, de.files.free, de.people.leadsHint]).toEqual([
     'Dieses Gerät',
     'Von diesem Gerät entfernen',
     'Dieses Gerät ordnet die Nachrichten. Ist es weg, übernimmt das von selbst ein anderes.',
