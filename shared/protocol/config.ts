@@ -24,6 +24,8 @@ export interface ProtocolConfig {
   readonly widenedForMs: number;
   /** Election delay per connected voter with a higher id, milliseconds; longer than a LAN round trip. */
   readonly rankWaitMs: number;
+  /** The most to which that delay grows on a slow network or in a large group, milliseconds (T5). */
+  readonly rankWaitMaxMs: number;
   /** Pre-vote timeout: how long a candidate waits for replies to its ELECTION, milliseconds. */
   readonly preVoteMs: number;
   /** How long a candidate waits for promises, and a peer that gave one for the COORDINATOR, milliseconds. */
@@ -101,6 +103,7 @@ export const defaultConfig: ProtocolConfig = {
   floorIntervals: 3,
   widenedForMs: 300_000,
   rankWaitMs: 20,
+  rankWaitMaxMs: 7_500,
   preVoteMs: 150,
   prepareMs: 500,
   syncMs: 1_500,
@@ -181,6 +184,7 @@ export function validateConfig(config: ProtocolConfig): Result<ProtocolConfig, s
       config.prepareMs >= config.preVoteMs,
       'prepareMs must be at least preVoteMs: a promise needs a disk',
     ],
+    [config.rankWaitMaxMs >= config.rankWaitMs, 'rankWaitMaxMs must be at least rankWaitMs'],
     [config.yieldMaxMs >= config.yieldMs, 'yieldMaxMs must be at least yieldMs'],
     [config.evictMaxMs >= config.evictAfterMs, 'evictMaxMs must be at least evictAfterMs'],
     [

@@ -13,9 +13,10 @@ import { type SimOptions, drawOptions } from './options.ts';
 import { Simulation } from './simulation.ts';
 import { Violation } from './violation.ts';
 
-/** Inter-city latencies, so that the arrows in a sequence diagram slant. Everything else is as in the app. */
+/** Inter-city latencies, so that the arrows in a sequence diagram slant. */
 const PLAYGROUND_OPTIONS: Partial<SimOptions> = {
-  config: defaultConfig,
+  // Peers campaign as soon as in a LAN, so that lower ones do too, and the lessons show Bully's ANSWER.
+  config: { ...defaultConfig, rankWaitMaxMs: defaultConfig.rankWaitMs },
   mixed: false,
   delayMs: [22, 14],
   spike: 0,

@@ -48,10 +48,11 @@ export function isCampaignDue({ candidacy, now }: ReplicaState): boolean {
 export function scheduleCampaign(s: ReplicaState, above: number): void {
   const candidacy = s.candidacy as Candidacy;
   if (candidacy.campaignAt !== null && above >= candidacy.higherPeerCount) return;
-  const { rankWaitMs } = s.config;
+  const { rankWaitMs, rankWaitMaxMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
   // Where an ELECTION takes longer to arrive, each such step lets twice as many peers campaign (T5).
-  const slowerMs = (electionStepMs(s, rankWaitMs) - rankWaitMs) * Math.log2(1 + above);
+  const stepMs = Math.min(electionStepMs(s, rankWaitMs), rankWaitMaxMs);
+  const slowerMs = (stepMs - rankWaitMs) * Math.log2(1 + above);
   const dueAt = s.now + above * rankWaitMs + slowerMs + jitter;
   candidacy.campaignAt = Math.min(candidacy.campaignAt ?? dueAt, dueAt);
   candidacy.higherPeerCount = above;
