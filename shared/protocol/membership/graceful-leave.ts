@@ -2,6 +2,7 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
+import { must } from '../../util/assert.ts';
 import { emit, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
@@ -50,12 +51,14 @@ function mayGo(s: ReplicaState): boolean {
   if (droppedBy !== null) return isKnownAsFinal(s, droppedBy);
   if (!hasHandedOver(s)) return false;
   if (!isSelfVoter(s)) return !mayStillBecomeVoter(s) && !isVoteNeeded(s);
-  const voters = newestVoterSet(s)?.voters.length ?? 0;
+  const voterSet = must(newestVoterSet(s), 'this peer is a voter');
+  const voters = voterSet.voters.length;
   // Without a quorum nothing commits, so waiting is pointless. An established leader implies a quorum.
   const canDecide = s.role.kind === 'following' || hearsQuorum(s);
   if (canDecide && strandsJoiningPeers(s)) return false;
   if (voters < VOTERS_KEPT) return areOthersAllLeaving(s);
   if (!canDecide) return true;
+  if (!isKnownAsFinal(s, voterSet)) return false;
   const isAllFinal = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
   // A leader stays until its successor is elected, because the election may need its promise.
   return (
@@ -70,8 +73,9 @@ function mayGo(s: ReplicaState): boolean {
 function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
   const knows = (voter: PeerInfo): boolean =>
     hasKeyOf(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
+  const others = voters.filter(({ id }) => id !== s.self.id);
   return (
-    isQuorum(voters, knows) || voters.every((voter) => knows(voter) || !isVoterConnected(s, voter))
+    isQuorum(voters, knows) || others.every((voter) => knows(voter) || !isVoterConnected(s, voter))
   );
 }
 

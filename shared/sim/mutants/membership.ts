@@ -245,4 +245,18 @@ export const membershipMutants: readonly Mutant[] = [
     ],
     scheduleBudget: null,
   },
+  {
+    name: 'kept-voter-exits-early',
+    breaks:
+      'A leaving voter that stays one of three waits until the others know that set as final (E23).',
+    script: 'membership/third-voter-waits-to-leave.txt',
+    edits: [
+      {
+        file: 'membership/graceful-leave.ts',
+        find: 'if (!isKnownAsFinal(s, voterSet)) return false;',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
 ];
