@@ -11,7 +11,7 @@ const DELAY_MS_MAX = 2_500;
 
 /** After this many round trips in a row without queueing, the peak was a single outage, and is dropped. */
 const CALM = { samples: 8, queueingMs: 20 };
-/** Pauses of this process that end within this time of each other recur, milliseconds. */
+/** Pauses or outages that end within this time of each other recur, milliseconds. */
 const RECURRING_MS = 5_000;
 
 /** Many bytes that were sent in one turn. */
@@ -34,7 +34,7 @@ export class DelayEstimate {
   confirmedAt = -Infinity;
   /** The arrival of the last heartbeat, less its round trip: replies that the peer had sent by then are here. */
   heardUpTo = -Infinity;
-  /** How long the last heartbeat waited for this process to resume. Its echo counts that as held. */
+  /** How long the last heartbeat waited for a pause or an outage to end. Its echo counts that as held. */
   unreadMs = 0;
   #minMs = Infinity;
   #sampleMs = 0;
@@ -68,7 +68,7 @@ export class DelayEstimate {
     this.#sampledAt = now;
   }
 
-  /** A round trip that spans a pause of this process says nothing about the network (E12). Recurring pauses are overload, and count. */
+  /** A round trip that spans a pause of this process (E12), or an outage that led to suspicion, says nothing about queues. Recurring ones are overload, and count. */
   onResumed(now: number): void {
     if (now - this.#resumedAt > RECURRING_MS) this.#awakeSince = now;
     this.#resumedAt = now;

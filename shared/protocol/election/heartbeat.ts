@@ -149,6 +149,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
   if (wasHearing !== peer.hearsUs) markStatusDirty(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
+  if (peer.suspected) peer.delay.onResumed(s.now);
   if (heartbeat.echo !== null) peer.delay.onEcho(s.now, heartbeat.echo);
   if (s.hasDiverged || peer.diverged) return;
   learnLeader(s, peer, heartbeat);

@@ -129,4 +129,17 @@ export const paceMutants: readonly Mutant[] = [
     edits: [{ file: 'replication/submission.ts', find: ' && !isInTransit', replace: '' }],
     scheduleBudget: null,
   },
+  {
+    name: 'outage-taken-for-delay',
+    breaks: 'A single outage does not raise the patience (T1).',
+    script: 'pace/one-outage-is-no-delay.txt',
+    edits: [
+      {
+        file: 'election/heartbeat.ts',
+        find: 'if (peer.suspected) peer.delay.onResumed(s.now);',
+        replace: '',
+      },
+    ],
+    scheduleBudget: null,
+  },
 ];
