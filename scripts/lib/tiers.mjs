@@ -109,7 +109,7 @@ async function runVitest(suite, args) {
         LOCKSTEP_SUITE: suite,
         LOCKSTEP_FILE_TIMES: times,
       },
-      limitMs: 40 * minuteMs,
+      limitMs: 50 * minuteMs,
     });
     return await readOutcome(report, times, code);
   } finally {
