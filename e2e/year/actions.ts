@@ -9,11 +9,21 @@ import { assertNever, must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
-import type { Action } from './events.ts';
+import type { Action, Crash } from './events.ts';
 import type { App } from './host/app.ts';
+import { advance } from './host/clock.ts';
 import { leave, showsRemoval } from './people.ts';
-import { isVoter } from './screen.ts';
-import { close, closeAll, MEETING_SECONDS, open, stay, VISIT_SECONDS, waitFor } from './visits.ts';
+import { isVoter, textsOf } from './screen.ts';
+import {
+  close,
+  closeAll,
+  kill,
+  MEETING_SECONDS,
+  open,
+  stay,
+  VISIT_SECONDS,
+  waitFor,
+} from './visits.ts';
 
 /** A device whose app is open. */
 interface Visit {
@@ -25,6 +35,8 @@ interface Visit {
 export async function act(club: Club, action: Action, seconds = VISIT_SECONDS): Promise<void> {
   const device = club.device(action.on);
   device.pushed.length = 0;
+  club.server?.pushed.splice(0);
+  for (const name of action.beside ?? []) open(club.device(name));
   const app = open(device);
   await stay(club, seconds);
   if (action.kind !== 'visit' && !showsRemoval(device.screen)) {
@@ -35,13 +47,25 @@ export async function act(club: Club, action: Action, seconds = VISIT_SECONDS): 
   if (device.owner.standing === 'removed' && device.pushed.length > 0)
     club.report(`removal: ${device.name} still rings`);
   if (action.kind !== 'ring') return;
+  const pushed = new Set([...device.pushed, ...(club.server?.pushed ?? [])]);
   for (const { name, owner, pushTarget } of club.active)
-    if (
-      owner !== device.owner &&
-      pushTarget !== null &&
-      !device.pushed.includes(pushTarget.endpoint)
-    )
+    if (owner !== device.owner && pushTarget !== null && !pushed.has(pushTarget.endpoint))
       club.report(`ringing: ${device.name} does not ring ${name}`);
+}
+
+export async function crashDuringVisit(
+  club: Club,
+  { after, device: name, ms }: Crash,
+): Promise<void> {
+  const device = club.device(name);
+  const app = open(device);
+  if (after === 'write') {
+    await stay(club);
+    await write({ app, club, device });
+    club.texts.at(-1)?.dueAt.clear();
+  }
+  await advance(ms);
+  await kill(club, device);
 }
 
 function perform(visit: Visit, action: Action): Promise<void> {
@@ -56,6 +80,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
       return write(visit);
     case 'write-much':
       return writeMuch(visit);
+    case 'delete':
+      return deleteText(visit);
     case 'go-on':
       return goOn(visit);
     case 'send-file':
@@ -80,6 +106,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
       return retireSelf(visit, club.device(action.device));
     case 'make-admin':
       return makeAdmin(visit, action.who);
+    case 'dismiss':
+      return dismiss(visit, action.who);
     case 'remove':
       return remove(visit, action.who);
     case 'chat':
@@ -100,6 +128,8 @@ export function giveUp(club: Club, device: Device, kind: 'planned' | 'lost'): vo
   if (device.stage !== 'gone' && isVoter(device))
     club.vacancy = { kind, owner: device.owner, takenBy: null };
   device.stage = 'gone';
+  if (kind === 'lost' && !club.hasActiveAdmin)
+    club.vacancy ??= { kind, owner: device.owner, takenBy: null };
 }
 
 /** A retirement also ends the device's invites. */
@@ -147,22 +177,36 @@ function newText({ club, device }: Visit): string {
     (person) => person.standing === 'removed' && removed.some(({ key }) => key === person.key),
   );
   const settled = club.active.filter(({ stage }) => stage === 'settled');
-  const dueAt = new Set(device.stage === 'settled' ? settled : []);
+  const dueAt = new Set(device.stage === 'settled' && club.isMailReliable ? settled : []);
   device.owner.wroteAt = Date.now();
-  club.texts.push({ text, from: device, dueAt, secretFrom, wasSent: false });
+  club.texts.push({
+    text,
+    from: device,
+    dueAt,
+    secretFrom,
+    wasSent: false,
+    at: Date.now(),
+    mayBeLost: false,
+    deletion: null,
+  });
   return text;
 }
 
 async function found(visit: Visit): Promise<void> {
   const { app, club, device } = visit;
   const { proposed } = (await app.ask('getApp', {})).start;
-  accepted(
-    await app.ask('startGroup', { ...proposed, name: device.owner.name, groupName: 'Club' }),
-  );
+  if (club.server === null) {
+    accepted(
+      await app.ask('startGroup', { ...proposed, name: device.owner.name, groupName: 'Club' }),
+    );
+  } else {
+    club.inviteLink = club.server.adminLink;
+    await join(visit, null);
+  }
   device.owner.isAdmin = true;
   await stay(club);
   const group = groupOf(device);
-  accepted(await app.ask('chooseRelays', { group, customUrls: null }));
+  if (club.server === null) accepted(await app.ask('chooseRelays', { group, customUrls: null }));
   const options = [1, 2].map((seats) => ({ label: `Car ${seats}`, seats }));
   const text = newText(visit);
   club.list = accepted(
@@ -194,6 +238,19 @@ async function moveEvent({ app, club, device }: Visit): Promise<void> {
 async function write(visit: Visit): Promise<void> {
   const group = groupOf(visit.device);
   accepted(await visit.app.ask('sendText', { group, text: newText(visit), replyTo: null }));
+}
+
+async function deleteText({ app, club, device }: Visit): Promise<void> {
+  for (const { content, id: message } of textsOf(device.screen).toReversed()) {
+    const written = club.texts.find(({ from, text }) => from === device && text === content.text);
+    const isPlain = message !== club.list && !club.files.some(({ text }) => text === content.text);
+    if (written?.deletion !== null || !isPlain) continue;
+    written.deletion = accepted(
+      await app.ask('deleteMessage', { group: groupOf(device), message }),
+    );
+    written.dueAt.clear();
+    return;
+  }
 }
 
 async function writeMuch({ app, club, device }: Visit): Promise<void> {
@@ -306,6 +363,19 @@ async function makeAdmin({ app, club, device }: Visit, name: string): Promise<vo
     await app.ask('setAdmin', { group: groupOf(device), who: keyOf(club, name), isAdmin: true }),
   );
   club.person(name).isAdmin = true;
+  club.person(name).appointedBy = device.owner;
+}
+
+async function dismiss({ app, club, device }: Visit, name: string): Promise<void> {
+  accepted(
+    await app.ask('setAdmin', { group: groupOf(device), who: keyOf(club, name), isAdmin: false }),
+  );
+  club.person(name).isAdmin = false;
+  // A dismissal may overtake a move.
+  if (
+    device.screen?.conversation.pending.some(({ payload }) => payload.kind === 'schedule') === true
+  )
+    club.eventStart = null;
 }
 
 async function remove({ app, club, device }: Visit, name: string): Promise<void> {

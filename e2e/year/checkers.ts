@@ -5,6 +5,8 @@ import { readersOf } from '../../renderer/store/conversation/holders.ts';
 import { memberPictureOf } from '../../renderer/store/group-info.ts';
 import { authorName } from '../../renderer/store/selectors.ts';
 import type { PersonKey } from '../../shared/model.ts';
+import { hasTypedIds } from '../../shared/names.ts';
+import { personsOf } from '../../shared/persons.ts';
 import { seatedIn, waitingListOf } from '../../shared/view/seats.ts';
 import type { Club, Device } from './club.ts';
 import { showsRemoval, warningsOf } from './people.ts';
@@ -16,6 +18,8 @@ type Violations = Generator<string, void>;
 export function* checkAlways(club: Club, device: Device): Violations {
   const { name, numbers, owner, screen, seen } = device;
   if (screen?.phase.kind !== 'open') return;
+  if (device.isRepairing) numbers.clear();
+  if (screen.status?.diverged === false) device.isRepairing = false;
   const seqs = new Map([...numbers].map(([seq, id]) => [id, seq]));
   for (const { id, seq } of rowsOf(screen)) {
     if (seq === null) continue;
@@ -26,6 +30,20 @@ export function* checkAlways(club: Club, device: Device): Violations {
   for (const { secretFrom, text } of club.texts)
     if (secretFrom.includes(owner) && seen.has(text)) yield `removal: ${name} shows “${text}”`;
   yield* checkTicks(club, device, screen);
+  yield* checkNothingReturns(device, screen);
+}
+
+function* checkNothingReturns({ name, shownAsGone }: Device, screen: ChatState): Violations {
+  for (const { content, id } of rowsOf(screen)) {
+    if (content.kind === 'erased') shownAsGone.add(id);
+    if (content.kind === 'text' && shownAsGone.has(id))
+      yield `deletion: ${name} shows “${content.text}” again`;
+  }
+  for (const person of personsOf(screen.status?.members ?? [])) {
+    if (person.excluded === true && person.retired !== true) shownAsGone.add(person.key);
+    if (person.excluded !== true && shownAsGone.has(person.key))
+      yield `removal: ${name} shows ${person.name} as a member again`;
+  }
 }
 
 function* checkTicks(club: Club, { name, owner }: Device, screen: ChatState): Violations {
@@ -33,14 +51,17 @@ function* checkTicks(club: Club, { name, owner }: Device, screen: ChatState): Vi
   for (const row of textsOf(screen)) {
     const written = club.texts.find(({ text }) => text === row.content.text);
     const tick = deliveryOf(screen, row)?.kind ?? 'sending';
-    if (written === undefined || tick === 'sending' || tick === 'refused') continue;
+    if (written?.deletion !== null || tick === 'sending' || tick === 'refused') continue;
     written.wasSent = true;
     const holders = others
       .filter(({ seen }) => seen.has(written.text))
       .map((other) => other.owner.key);
+    const isHeldUnseen =
+      club.server?.held.has(row.id) === true || others.some(({ hasCrashed }) => hasCrashed);
     const isTrue =
       tick === 'sent' ||
-      (holders.length > 0 && readersOf(screen, row).every((who) => holders.includes(who)));
+      ((holders.length > 0 || isHeldUnseen) &&
+        readersOf(screen, row).every((who) => holders.includes(who)));
     if (!isTrue) yield `ticks: ${name} wrongly shows “${written.text}” as ${tick}`;
   }
 }
@@ -48,6 +69,7 @@ function* checkTicks(club: Club, { name, owner }: Device, screen: ChatState): Vi
 /** What must hold at the end of a visit. */
 export function* checkVisit(club: Club, device: Device): Violations {
   const { name, owner, screen, seen } = device;
+  if (!club.isMailReliable) return;
   if (owner.standing === 'removed' && !showsRemoval(screen)) yield `removal: ${name} is not told`;
   if (!club.active.includes(device)) return;
   const fork = club.vacancy?.takenBy?.screen?.status?.groupId;
@@ -62,6 +84,7 @@ export function* checkVisit(club: Club, device: Device): Violations {
 export function* checkSettled(club: Club): Violations {
   let first: { readonly name: string; readonly lines: readonly string[] } | undefined;
   if (!club.hasActiveAdmin) yield 'admins: there is none';
+  yield* checkServer(club);
   for (const device of club.active) {
     const { name, screen } = device;
     if (screen?.phase.kind !== 'open' || screen.status === null) {
@@ -76,11 +99,20 @@ export function* checkSettled(club: Club): Violations {
     if (at >= 0)
       yield `agreement: ${name} shows “${lines[at]}”, ${first.name} “${first.lines[at]}”`;
     for (const warning of warningsOf(screen)) yield `healthy: ${name} warns: ${warning}`;
+    if (hasTypedIds(screen.status)) yield `mode: ${name} shows peer ids and elections`;
     yield* checkPeople(club, name, screen);
     yield* checkEvent(club, name, screen);
     yield* checkTexts(club, device);
     yield* checkPictures(club, device, screen);
   }
+}
+
+function* checkServer({ active, server }: Club): Violations {
+  if (server === null) return;
+  const { status } = server;
+  if (status?.established !== true || status.stale === true) yield 'server: it gives no numbers';
+  for (const { name, screen } of active)
+    if ((screen?.status?.commit ?? 0) > (status?.commit ?? 0)) yield `server: it is behind ${name}`;
 }
 
 function* checkPeople(club: Club, name: string, screen: ChatState): Violations {
@@ -138,11 +170,13 @@ function* checkPictures(club: Club, { loaded, name }: Device, { status }: ChatSt
 function* checkTexts(club: Club, device: Device): Violations {
   const { loaded, name, screen, seen } = device;
   const shown = textsOf(screen).map(({ content }) => content);
-  for (const { from, text, wasSent } of club.texts) {
+  for (const { deletion, from, mayBeLost, text, wasSent } of club.texts) {
     const count = shown.filter((content) => content.text === text).length;
     // A removal may overtake a text.
     const isOwed = from.owner.standing !== 'removed' && (wasSent || from.stage !== 'gone');
-    if (count > 1 || (count === 0 && isOwed)) yield `texts: ${name} shows “${text}” ${count} times`;
+    const least = isOwed && !mayBeLost && deletion === null ? 1 : 0;
+    const most = isOwed && deletion !== null && !club.mayBeVoid.has(deletion) ? 0 : 1;
+    if (count < least || count > most) yield `texts: ${name} shows “${text}” ${count} times`;
   }
   for (const { mayBeForged, text } of shown)
     if (

@@ -6,10 +6,14 @@ import type { ChatState } from '../../renderer/store/chat-state.ts';
 import type { NewRecoveryFile } from '../../shared/ipc/recovery.ts';
 import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
 import type { PushTarget } from '../../shared/push/subscription.ts';
+import { RETENTION_MS } from '../../shared/mailbox/state.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { DeviceName } from './events.ts';
 import type { App, Machine } from './host/app.ts';
-import { elapsedMs } from './host/clock.ts';
+import { elapsedMs, fastForward, skip } from './host/clock.ts';
+import { relayAt, RELAYS, SERVER_RELAY } from './host/relays.ts';
+import { Server, SERVER_NAME } from './host/server.ts';
+import { Restores } from './restores.ts';
 
 /** The days until a takeover is offered to an admin, and to any member if no admin is active. */
 export const STALL_DAYS = { admin: 7, member: 30 };
@@ -19,6 +23,7 @@ export interface Person {
   key: PersonKey | null;
   standing: 'member' | 'left' | 'removed';
   isAdmin: boolean;
+  appointedBy: Person | null;
   /** The time of the last text, milliseconds since 1970. */
   wroteAt: number;
   recoveryFile: (NewRecoveryFile & { readonly madeOn: Device }) | null;
@@ -37,8 +42,16 @@ export interface Device extends Machine {
   readonly seen: Set<string>;
   /** The texts whose files it has loaded, and the ids of the pictures. */
   readonly loaded: Set<string>;
-  /** The final rows that it has shown since its user last agreed to a fork. */
+  /** The final rows that it has shown since its user last agreed to a fork, or to the group's order. */
   readonly numbers: Map<Seq, MessageId>;
+  /** The ids of the messages that it has shown as deleted, and the keys of the people shown as removed. */
+  readonly shownAsGone: Set<string>;
+  /** The end of its last whole visit while a relay was up, milliseconds since 1970. */
+  visitedAt: number;
+  /** It has crashed since, so it may hold texts that it has not shown. */
+  hasCrashed: boolean;
+  /** Its user has chosen the group's order, and the window still shows the divergence. */
+  isRepairing: boolean;
 }
 
 interface Text {
@@ -49,6 +62,12 @@ interface Text {
   /** The people whom the author's window showed as removed. */
   readonly secretFrom: readonly Person[];
   wasSent: boolean;
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  /** Its only copy may have gone with a restore. */
+  mayBeLost: boolean;
+  /** The record that deletes it. */
+  deletion: MessageId | null;
 }
 
 /** A text in a chat of two, or the caption of a file, with the devices that must get it. */
@@ -65,7 +84,7 @@ interface Picture {
   readonly of: Person | null;
 }
 
-/** A voter has gone, and the club has not settled since. */
+/** A voter or the last admin has gone, and the club has not settled since. */
 interface Vacancy {
   readonly kind: 'planned' | 'lost';
   readonly owner: Person;
@@ -97,6 +116,10 @@ export class Club {
   vacancy: Vacancy | null = null;
   /** The devices whose users may be asked once to follow a fork. */
   readonly mayAskToFollow = new Set<Device>();
+  readonly restores = new Restores();
+  server: Server | null = null;
+  /** The relays that were down or have lost mail since the club last settled. */
+  readonly failedRelays = new Set<string>();
   readonly #folder: string;
   readonly #isLogged: boolean;
 
@@ -127,6 +150,29 @@ export class Club {
     );
   }
 
+  get #relays(): readonly string[] {
+    return this.server === null ? RELAYS : [SERVER_RELAY];
+  }
+
+  get hasRelayUp(): boolean {
+    return this.#relays.some((url) => !relayAt(url).isGone);
+  }
+
+  get isMailReliable(): boolean {
+    return this.#relays.some((url) => !this.failedRelays.has(url));
+  }
+
+  startServer(): Promise<void> {
+    this.server ??= new Server(join(this.#folder, SERVER_NAME), this.#loggerOf(SERVER_NAME));
+    return this.server.start();
+  }
+
+  /** Lets time pass while all apps are closed. */
+  async pass(ms: number): Promise<void> {
+    await (this.server?.isUp === true ? fastForward(ms) : skip(ms));
+    for (const { at, dueAt } of this.texts) if (Date.now() - at >= RETENTION_MS) dueAt.clear();
+  }
+
   /** Creates the person at the first mention. */
   person(name: string): Person {
     const person = this.people.get(name) ?? {
@@ -134,6 +180,7 @@ export class Club {
       key: null,
       standing: 'member',
       isAdmin: false,
+      appointedBy: null,
       wroteAt: 0,
       recoveryFile: null,
     };
@@ -149,6 +196,7 @@ export class Club {
     const device: Device = {
       name,
       kind,
+      isServed: kind === 'phone' && this.server !== null,
       owner: this.person(name.slice(0, name.indexOf('.'))),
       folder: join(this.#folder, name),
       host: `192.0.2.${this.devices.size + 1}`,
@@ -161,6 +209,10 @@ export class Club {
       seen: new Set(),
       loaded: new Set(),
       numbers: new Map(),
+      shownAsGone: new Set(),
+      visitedAt: 0,
+      hasCrashed: false,
+      isRepairing: false,
     };
     mkdirSync(device.folder);
     this.devices.set(name, device);

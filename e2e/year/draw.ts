@@ -1,8 +1,8 @@
-/** Draws a year's events from a seed: life events, each amid everyday ones and followed by rounds of visits. */
+/** Draws a year's events from a seed: life events, each amid everyday ones and faults, and followed by rounds of visits. */
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Random } from '../../shared/util/random.ts';
 import type { Club, Device } from './club.ts';
-import { type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
+import { type Action, type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
 import { elapsedMs } from './host/clock.ts';
 import { isVoter, textsOf } from './screen.ts';
 
@@ -38,7 +38,9 @@ interface Draw {
 /** Ends early at a violation. */
 export function* drawYear(club: Club, random: Random): Events {
   const phones = NAMES.slice(1, random.between(3, 6)).map((name): DeviceName => `${name}.phone`);
-  yield* founding(random.chance(0.5) ? 'Ada.phone' : 'Ada.laptop', ...phones);
+  const hasServer = random.chance(0.3);
+  if (hasServer) yield { kind: 'server', does: 'start' };
+  yield* founding(hasServer || random.chance(0.5) ? 'Ada.phone' : 'Ada.laptop', ...phones);
   for (const { name } of club.active)
     if (random.chance(0.4)) yield { kind: 'save-recovery-file', on: name };
   yield SETTLE;
@@ -46,7 +48,10 @@ export function* drawYear(club: Club, random: Random): Events {
     const share = Math.max(1, Math.floor((365 - elapsedMs() / DAY_MS) / left));
     yield { kind: 'pass', days: left === 1 ? share : random.between(1, share) };
     if (random.chance(0.7)) yield everyday(club, random);
+    if (random.chance(0.3)) yield* fault(club, random);
     yield* lifeEvent(club, random);
+    if (random.chance(0.3)) yield* fault(club, random);
+    if (random.chance(0.15)) yield* blackout(club, random);
     yield everyday(club, random);
     yield SETTLE;
     if (club.violations.size > 0 || !random.chance(0.3)) continue;
@@ -69,15 +74,59 @@ function* lastRemoval({ active }: Club): Events {
   yield SETTLE;
 }
 
-function everyday(club: Club, random: Random): YearEvent {
-  const {
-    name: on,
-    owner,
-    screen,
-  } = random.pick(club.active.filter((device) => device.screen?.phase.kind === 'open'));
+function usable(club: Club): readonly Device[] {
+  return club.active.filter(({ screen }) => screen?.phase.kind === 'open');
+}
+
+/** Now and then a laptop is open meanwhile. */
+function everyday(club: Club, random: Random, devices = usable(club)): Action {
+  const device = random.pick(devices);
+  const laptop = usable(club).find((other) => other.kind === 'laptop' && other !== device);
+  const action = everydayAction(club, random, device);
+  return laptop !== undefined && random.chance(0.3) ? { ...action, beside: [laptop.name] } : action;
+}
+
+/** Leaves a relay up, since a dialog may need one. */
+function* fault(club: Club, random: Random): Events {
+  if (random.chance(0.5)) {
+    const after = random.pick(['start', 'write'] as const);
+    const ms = random.between(1, random.pick([10, 100, 2_000]));
+    yield { kind: 'crash', device: random.pick(usable(club)).name, after, ms };
+  } else if (club.server === null) {
+    yield { kind: 'relay', index: 0, does: random.pick(['stop', 'lose-mail'] as const) };
+  } else {
+    yield { kind: 'server', does: 'crash' };
+    yield { kind: 'server', does: 'start' };
+  }
+}
+
+/** No relay is up for days. */
+function* blackout(club: Club, random: Random): Events {
+  if (club.server === null)
+    for (const index of [0, 1] as const) yield { kind: 'relay', index, does: 'stop' };
+  else yield { kind: 'server', does: random.pick(['stop', 'crash'] as const) };
+  yield everyday(club, random);
+  yield { kind: 'pass', days: random.between(1, 5) };
+}
+
+function* lostMail({ club, device }: Draw): Events {
+  if (club.server !== null) return;
+  yield { kind: 'write', on: device.name };
+  for (const index of [0, 1] as const) yield { kind: 'relay', index, does: 'lose-mail' };
+}
+
+function everydayAction(club: Club, random: Random, { name: on, owner, screen }: Device): Action {
   const hasEvent = textsOf(screen).some(({ id }) => id === club.list);
   if (owner.isAdmin && hasEvent && random.chance(0.3)) return { kind: 'move-event', on };
-  const kind = random.pick(['write', 'write', 'pick', 'pick', 'send-file', 'set-picture'] as const);
+  const kind = random.pick([
+    'write',
+    'write',
+    'pick',
+    'pick',
+    'delete',
+    'send-file',
+    'set-picture',
+  ] as const);
   if (kind === 'set-picture') return { kind, on, of: random.chance(0.7) ? 'self' : 'group' };
   return kind === 'pick' ? { kind, on, option: random.between(1, 2) } : { kind, on };
 }
@@ -94,7 +143,8 @@ function drawDevice(club: Club, random: Random): Draw {
 
 /** A kind yields no event if it doesn't fit the club. */
 function* lifeEvent(club: Club, random: Random): Events {
-  const kinds = [absence, departure, loss, loss, removal, promotion, recoveryFile, oldCopy];
+  const kinds = [absence, departure, loss, loss, removal, promotion, dismissal, recoveryFile];
+  kinds.push(lostMail, oldCopy, oldCopy, restoredServer, restoredServer);
   if (club.devices.size < DEVICES_MAX) kinds.push(newcomer, newcomer, newDevice, newDevice, guest);
   for (let hasHappened = false; !hasHappened;) {
     for (const event of random.pick(kinds)(drawDevice(club, random))) {
@@ -144,8 +194,8 @@ function* departure(draw: Draw): Events {
   const admins = [...club.people.values()].filter(
     ({ isAdmin, standing }) => isAdmin && standing === 'member',
   );
-  // The dialog can't know that the other admins have lost their devices.
-  if (admins.length > 1 && !others.some(({ owner }) => owner.isAdmin))
+  // The dialog can't know that the other admins have lost their devices. A server is an admin too.
+  if ((admins.length > 1 || club.server !== null) && !others.some(({ owner }) => owner.isAdmin))
     yield { kind: 'make-admin', on: device.name, who: successor };
   yield { kind: 'leave', on: device.name, successor };
 }
@@ -155,8 +205,8 @@ function* loss(draw: Draw): Events {
   const [sibling] = siblings;
   const canRecover = device.owner.recoveryFile !== null && club.devices.size < DEVICES_MAX;
   const hasOtherAdmin = others.some(({ owner }) => owner.isAdmin);
-  // A club that keeps its voter never stalls, and so can't replace its last admin.
-  const canGoOn = canSpare(draw) && (hasOtherAdmin || !others.some(isVoter));
+  // On a server it is the operator who replaces the last admin.
+  const canGoOn = canSpare(draw) && (hasOtherAdmin || club.server === null);
   if (sibling === undefined && !canRecover && !canGoOn) return;
   yield { kind: 'lose', device: device.name };
   if (sibling !== undefined) {
@@ -198,17 +248,45 @@ function* promotion({ device, others }: Draw): Events {
     yield { kind: 'make-admin', on: admin.name, who: device.owner.name };
 }
 
+function* dismissal({ device, others }: Draw): Events {
+  const admin = others.find(({ owner }) => owner.isAdmin && owner.appointedBy === device.owner);
+  if (admin !== undefined && device.owner.isAdmin)
+    yield { kind: 'dismiss', on: device.name, who: admin.owner.name };
+}
+
 function* recoveryFile({ device }: Draw): Events {
   yield { kind: 'save-recovery-file', on: device.name };
 }
 
-function* oldCopy({ club, device, random }: Draw): Events {
+/** Only some of the devices are opened, so they end up knowing different things. */
+function* someDays(
+  { club, random }: Draw,
+  devices: readonly Device[],
+  days: readonly number[],
+): Events {
+  yield everyday(club, random, devices);
+  for (let left = random.below(4); left > 0; left--)
+    yield { kind: random.pick(['visit', 'write'] as const), on: random.pick(usable(club)).name };
+  if (random.chance(0.3)) yield* fault(club, random);
+  yield { kind: 'pass', days: random.pick(days) };
+}
+
+function* oldCopy(draw: Draw): Events {
+  const { device, others, random } = draw;
   if (device.kind !== 'laptop') return;
-  const isBackup = random.chance(0.5);
+  const isBackup = random.chance(0.7);
   yield { kind: isBackup ? 'back-up' : 'copy-folder', device: device.name };
-  yield everyday(club, random);
-  yield SETTLE;
-  yield { kind: 'pass', days: random.pick([2, 20, 90]) };
+  yield* someDays(draw, others, [0, 2, 20, 90]);
   yield { kind: isBackup ? 'restore-backup' : 'restore-folder', device: device.name };
   yield { kind: 'write', on: device.name };
+  yield* someDays(draw, others, [0, 2]);
+}
+
+function* restoredServer(draw: Draw): Events {
+  const { club } = draw;
+  if (club.server === null) return;
+  yield { kind: 'server', does: 'back-up' };
+  yield* someDays(draw, usable(club), [0, 2, 20, 90]);
+  yield { kind: 'server', does: 'restore' };
+  yield* someDays(draw, usable(club), [0, 2]);
 }

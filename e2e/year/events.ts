@@ -4,12 +4,18 @@
 export type DeviceName = `${string}.${'laptop' | 'phone'}${string}`;
 
 /** What a person does during one visit on the device `on`. `who` is a person's name. */
-export type Action = { readonly on: DeviceName } &
-  /** Starts the club, with the mailbox and an event with seats. */
+export type Action = {
+  readonly on: DeviceName;
+  /** The devices that are open meanwhile. */
+  readonly beside?: readonly DeviceName[];
+} &
+  /** Starts the club, with the mailbox and an event with seats. If a server runs, joins it as the first admin. */
   (
     | { readonly kind: 'found' }
     | { readonly kind: 'visit' | 'write' | 'send-file' | 'move-event' }
     | { readonly kind: 'set-picture'; readonly of: 'self' | 'group' }
+    /** Deletes the newest plain text from this device, if there is one. */
+    | { readonly kind: 'delete' }
     /** Writes more than a welcome can hold. */
     | { readonly kind: 'write-much' }
     /** Forks without an offer, as a terminal or an older app can. */
@@ -26,32 +32,53 @@ export type Action = { readonly on: DeviceName } &
     | { readonly kind: 'link' | 'retire' | 'meet'; readonly device: DeviceName }
     /** Retires this device while its replacement is open. */
     | { readonly kind: 'retire-self'; readonly device: DeviceName }
-    | { readonly kind: 'make-admin' | 'remove' | 'chat'; readonly who: string }
+    | { readonly kind: 'make-admin' | 'dismiss' | 'remove' | 'chat'; readonly who: string }
     | { readonly kind: 'save-recovery-file' | 'recover' }
     /** `successor` is the answer if the dialog asks for one. */
     | { readonly kind: 'leave'; readonly successor: string }
   );
 
+/** The app is killed `ms` after its start, or after it has accepted a text. */
+export interface Crash {
+  readonly kind: 'crash';
+  readonly device: DeviceName;
+  readonly after: 'start' | 'write';
+  readonly ms: number;
+}
+
+export interface CopyEvent {
+  readonly kind: 'copy-folder' | 'restore-folder' | 'back-up' | 'restore-backup';
+  readonly device: DeviceName;
+}
+
+/** The club server's relay and file server share its fate. */
+export interface ServerEvent {
+  readonly kind: 'server';
+  readonly does: 'start' | 'stop' | 'crash' | 'back-up' | 'restore';
+}
+
+/** About one of the two public relays. */
+export interface RelayEvent {
+  readonly kind: 'relay';
+  readonly index: 0 | 1;
+  readonly does: 'stop' | 'lose-mail';
+}
+
 export type YearEvent =
   | Action
-  | {
-      readonly kind:
-        | 'lose'
-        | 'find'
-        | 'copy-folder'
-        | 'restore-folder'
-        | 'back-up'
-        | 'restore-backup';
-      readonly device: DeviceName;
-    }
+  | Crash
+  | CopyEvent
+  | ServerEvent
+  | RelayEvent
+  | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }
-  /** A few rounds of visits, after which all checkers must hold. It takes weeks if a voter is lost. */
+  /** Outages end. A few rounds of visits follow, after which all checkers must hold. It takes weeks if a voter is lost. */
   | { readonly kind: 'settle' };
 
 export const SETTLE: YearEvent = { kind: 'settle' };
 
-/** A club whose members have all joined by mail. */
+/** A club whose members have all joined by mail, or through its server. */
 export function founding(
   founder: DeviceName,
   ...others: readonly DeviceName[]

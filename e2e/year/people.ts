@@ -9,11 +9,8 @@ import {
 } from '../../renderer/store/selectors.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { must } from '../../shared/util/assert.ts';
-import type { Club, Device, Person } from './club.ts';
-
-function offersTakeover(screen: ChatState): boolean {
-  return offeredTakeover(screen, Date.now()) !== null;
-}
+import { DAY_MS } from '../../shared/util/durations.ts';
+import { type Club, type Device, type Person, STALL_DAYS } from './club.ts';
 
 function asksToComeAlong(screen: ChatState): boolean {
   return askingForker(screen) !== null;
@@ -44,6 +41,7 @@ export async function react(club: Club, device: Device): Promise<boolean> {
   if (app === null || screen === null || group === null || !club.active.includes(device))
     return false;
   const { vacancy } = club;
+  if (screen.status?.diverged === true) return repair(club, device, group);
   if (asksToComeAlong(screen)) {
     // Only a takeover that makes a member admin needs the others' consent.
     if (!club.mayAskToFollow.delete(device)) club.report(`taps: ${name} is asked to come along`);
@@ -51,7 +49,8 @@ export async function react(club: Club, device: Device): Promise<boolean> {
     device.numbers.clear();
     return (await app.ask('forkGroup', { group, how: 'follow' })).ok;
   }
-  if (!offersTakeover(screen)) return false;
+  const stall = offeredTakeover(screen, Date.now());
+  if (stall === null || (stall.kind === 'admins-silent' && areAdminsJustAway(club))) return false;
   if (vacancy === null) {
     club.report(`healthy: ${name} is offered a takeover`);
     return false;
@@ -71,6 +70,27 @@ export async function react(club: Club, device: Device): Promise<boolean> {
   club.log(`  ${name} takes over`);
   vacancy.takenBy = device;
   return (await app.ask('forkGroup', { group, how: 'create' })).ok;
+}
+
+/** The offer to replace them is then right, but people know better. */
+function areAdminsJustAway({ active, isMailReliable }: Club): boolean {
+  const admins = active.filter(({ owner }) => owner.isAdmin);
+  const since = Date.now() - STALL_DAYS.member * DAY_MS;
+  return (
+    admins.length > 0 && (!isMailReliable || admins.every(({ visitedAt }) => visitedAt <= since))
+  );
+}
+
+async function repair(club: Club, device: Device, group: GroupRef): Promise<boolean> {
+  if (device.isRepairing) return false;
+  if (!club.restores.takeTap(device)) {
+    club.report(`taps: ${device.name} is asked to use the group's order`);
+    return false;
+  }
+  club.log(`  ${device.name} uses the group's order`);
+  device.isRepairing = true;
+  await must(device.app, 'the app is open').ask('useGroupOrder', { group });
+  return true;
 }
 
 /** The leave dialog: the last admin first makes a successor admin. */

@@ -9,7 +9,7 @@ const USAGE = `npm run year -- [options]
   --seed N       first seed; random without it, and 1 for a story
   --years N      number of years, seeds N, N+1, … (default 1)
   --minutes N    goes on for N minutes instead
-  --story NAME   runs a story of e2e/year/stories.ts, or "all", in place of drawn events
+  --story A,B    runs stories of e2e/year/stories.ts, or "all", in place of drawn events
   --log          prints the peers' logs, and each device's status after each visit`;
 
 /** The modules whose exports can't be replaced once they are loaded. */
@@ -29,13 +29,16 @@ if (values.help) {
   console.log(USAGE);
   process.exit(0);
 }
-const story =
-  values.story === undefined
-    ? null
-    : oneOf('story', values.story, ['all', ...Object.keys(STORIES)]);
-const firstSeed = wholeNumber('seed', values.seed ?? String(story === null ? randomInt(1e9) : 1), {
-  min: 0,
-});
+const stories =
+  values.story?.split(',').map((name) => oneOf('story', name, ['all', ...Object.keys(STORIES)])) ??
+  null;
+const firstSeed = wholeNumber(
+  'seed',
+  values.seed ?? String(stories === null ? randomInt(1e9) : 1),
+  {
+    min: 0,
+  },
+);
 const years = wholeNumber('years', values.years ?? '1');
 const seconds =
   values.minutes === undefined ? null : 60 * positiveNumber('minutes', values.minutes);
@@ -69,9 +72,9 @@ const isDue = (seed: number): boolean =>
   seconds === null ? seed < firstSeed + years : seed === firstSeed || process.uptime() < seconds;
 
 for (let seed = firstSeed; isDue(seed); seed++) {
-  if (story === null) await run(`--seed ${seed}`, seed, drawYear);
+  if (stories === null) await run(`--seed ${seed}`, seed, drawYear);
   for (const [name, events] of Object.entries(STORIES))
-    if (story === 'all' || story === name)
+    if (stories?.some((story) => story === 'all' || story === name) === true)
       await run(`--story ${name} --seed ${seed}`, seed, () => events);
 }
 console.log(

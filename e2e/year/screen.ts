@@ -10,6 +10,7 @@ import {
 } from '../../renderer/store/conversation/rows.ts';
 import { authorName, peopleOf } from '../../renderer/store/selectors.ts';
 import type { Device } from './club.ts';
+import { SERVER_NAME } from './host/server.ts';
 
 export function rowsOf(screen: ChatState | null): readonly (ShownMessage | ShownSystemRow)[] {
   if (screen === null) return [];
@@ -34,6 +35,7 @@ export function namesOf({ status }: ChatState, which: 'members' | 'admins'): rea
   return people
     .filter(({ isAdmin }) => isAdmin || which === 'members')
     .map(({ name }) => name)
+    .filter((name) => name !== SERVER_NAME)
     .sort();
 }
 

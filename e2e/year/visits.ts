@@ -6,7 +6,8 @@ import { personKeyOf } from '../../shared/persons.ts';
 import { checkAlways, checkVisit } from './checkers.ts';
 import type { Club, Device } from './club.ts';
 import { App } from './host/app.ts';
-import { advance, skip } from './host/clock.ts';
+import { advance } from './host/clock.ts';
+import { crash } from './host/folders.ts';
 import { react, warningsOf } from './people.ts';
 import { statusLineOf, textsOf } from './screen.ts';
 
@@ -66,13 +67,25 @@ export async function close(club: Club, device: Device): Promise<void> {
   const warnings = device.screen === null ? [] : warningsOf(device.screen);
   club.log(`  ${name}: ${[statusLineOf(device.screen), ...warnings].join(' · ')}`);
   club.report(...checkVisit(club, device));
+  if (club.hasRelayUp) {
+    device.visitedAt = Date.now();
+    device.hasCrashed = false;
+    club.restores.trackVisit(device);
+  }
   device.app = null;
   await app.close();
 }
 
+export function kill(club: Club, device: Device): Promise<void> {
+  const app = open(device);
+  device.app = null;
+  device.hasCrashed = true;
+  return crash(device.folder, () => app.kill().then(() => closeAll(club)));
+}
+
 export async function closeAll(club: Club): Promise<void> {
   for (const device of openDevices(club)) await close(club, device);
-  await skip(BETWEEN_VISITS_MS);
+  await club.pass(BETWEEN_VISITS_MS);
 }
 
 async function lookAtAll(club: Club): Promise<void> {

@@ -1,21 +1,17 @@
 /** Runs the events of a story or a seed. */
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { completeRestore } from '../../main/backup/complete-restore.ts';
-import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
-import { WORDS } from '../../main/backup/testing/roots.ts';
-import { writeBackupFile } from '../../main/backup/write-backup.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { Random } from '../../shared/util/random.ts';
-import type { Result } from '../../shared/util/result.ts';
-import { act, giveUp } from './actions.ts';
+import { act, crashDuringVisit, giveUp } from './actions.ts';
 import { checkSettled } from './checkers.ts';
 import { Club, type Device, STALL_DAYS, today } from './club.ts';
 import type { YearEvent } from './events.ts';
-import { skip } from './host/clock.ts';
+import { applyToFolder, applyToRelay, applyToServer, endOutages } from './faults.ts';
 import { installPlatform } from './host/platform.ts';
+import { RESTORE_WAIT_MS } from './restores.ts';
 import { isVoter } from './screen.ts';
 import { closeAll, MEETING_SECONDS, open, stay, VISIT_SECONDS } from './visits.ts';
 
@@ -62,6 +58,7 @@ export async function runYear({ events, isLogged, seed }: Year): Promise<Outcome
     onError(error);
     for (const { app } of club.devices.values()) await app?.close().catch(onError);
   }
+  await club.server?.stop().catch(onError);
   process.off('uncaughtException', onError);
   rmSync(folder, { recursive: true, force: true });
   return {
@@ -72,39 +69,23 @@ export async function runYear({ events, isLogged, seed }: Year): Promise<Outcome
 
 async function apply(club: Club, event: YearEvent, random: Random): Promise<void> {
   if ('on' in event) return act(club, event);
-  if (event.kind === 'pass') return skip(event.days * DAY_MS);
+  if (event.kind === 'pass') return club.pass(event.days * DAY_MS);
   if (event.kind === 'settle') return settle(club, random);
+  if (event.kind === 'crash') return crashDuringVisit(club, event);
+  if (event.kind === 'server') return applyToServer(club, event);
+  if (event.kind === 'relay') return applyToRelay(club, event);
   const device = club.device(event.device);
-  const copy = `${device.folder}.copy`;
   if (event.kind === 'lose') return giveUp(club, device, 'lost');
   if (event.kind === 'find') {
     // Its mail may have expired.
     for (const { dueAt } of club.texts) dueAt.delete(device);
     return void (device.stage = 'new');
   }
-  if (event.kind === 'copy-folder') return replaceFolder(copy, device.folder);
-  const backup = { root: device.folder, file: `${device.folder}.backup`, words: WORDS };
-  if (event.kind === 'back-up') return expectDone(await writeBackupFile(backup));
-  if (event.kind === 'restore-folder') replaceFolder(device.folder, copy);
-  else {
-    rmSync(device.folder, { recursive: true });
-    expectDone(await restoreBackupFile(backup));
-    completeRestore(device.folder, device.logger);
-  }
-  device.numbers.clear();
-  device.stage = 'new';
-}
-
-function expectDone(outcome: Result<unknown, object>): void {
-  if (!outcome.ok) throw new Error(JSON.stringify(outcome.error));
-}
-
-function replaceFolder(folder: string, source: string): void {
-  rmSync(folder, { recursive: true, force: true });
-  cpSync(source, folder, { recursive: true, preserveTimestamps: true });
+  return applyToFolder(club, device, event.kind);
 }
 
 async function settle(club: Club, random: Random): Promise<void> {
+  await endOutages(club);
   if (club.vacancy?.kind === 'lost' && club.vacancy.takenBy === null)
     await awaitTakeover(club, random);
   let violations: readonly string[] = [];
@@ -113,10 +94,15 @@ async function settle(club: Club, random: Random): Promise<void> {
     violations = [...checkSettled(club)];
     if (violations.length === 0) break;
     await letVotersMeet(club);
+    // A restored voter may wait for a device that is out of use.
+    if (round === 1 && club.restores.isUnsettled && club.active.length < club.devices.size)
+      await club.pass(RESTORE_WAIT_MS);
   }
   club.report(...violations);
   if (violations.length > 0) return;
   club.vacancy = null;
+  club.failedRelays.clear();
+  club.restores.trackSettled(club.active);
   for (const device of club.active) club.mayAskToFollow.delete(device);
   for (const device of club.devices.values()) {
     if (device.stage === 'new') device.stage = 'settled';
@@ -132,7 +118,7 @@ async function awaitTakeover(club: Club, random: Random): Promise<void> {
   for (let day = 0; day <= days; day += STALLED_ROUND_DAYS) {
     await visitAll(club, random);
     if (club.vacancy?.takenBy !== null || checkSettled(club).next().done === true) return;
-    await skip(STALLED_ROUND_DAYS * DAY_MS);
+    await club.pass(STALLED_ROUND_DAYS * DAY_MS);
   }
 }
 

@@ -1,4 +1,4 @@
-/** One run of the app, wired as main/index.ts does on a laptop and web/peer/worker/browser-host.ts on a phone without WebRTC. */
+/** One run of the app, wired as main/index.ts does on a laptop and web/peer/worker/browser-host.ts on a phone. */
 import { assembleGroups, type AssembledGroups } from '../../../main/groups/assemble.ts';
 import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
@@ -11,6 +11,8 @@ import { localViews } from '../../../main/groups/testing/local-views.ts';
 import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
 import { WindowController } from '../../../main/groups/window/window-controller.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../main/peer/assembly/peer.ts';
+import { servedGroupHashOf } from '../../../main/peer/network/pages/served-group.ts';
+import { bytesOfHex } from '../../../main/util/bytes.ts';
 import type { Logger } from '../../../main/util/logger.ts';
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import { applyEvent, INITIAL_STATE } from '../../../renderer/store/reducer.ts';
@@ -23,13 +25,14 @@ import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { Args, RequestName, ResponseTo } from '../../../shared/ipc/requests.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
-import { err, ok } from '../../../shared/util/result.ts';
-import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
+import { err } from '../../../shared/util/result.ts';
+import { isServedGroup, ownClubRelays, ownServersOf } from '../../../web/peer/worker/own-server.ts';
 import { PushSubscriptions } from '../../../web/peer/worker/push-subscriptions.ts';
 import { drive } from './clock.ts';
-import { FILE_SERVERS } from './file-servers.ts';
-import { RELAYS } from './platform.ts';
-import { memoryTransport } from './transport.ts';
+import { FILE_SERVERS, SERVER_ORIGIN } from './file-servers.ts';
+import { fakeServices } from './platform.ts';
+import { RELAYS } from './relays.ts';
+import { memoryTransport, pageTransport, SERVER_HOST } from './transport.ts';
 
 const SITE = 'https://site.test/';
 const PHONE_CAPABILITIES: Capabilities = {
@@ -43,6 +46,8 @@ const nothing = (): null => null;
 export interface Machine {
   readonly name: string;
   readonly kind: 'laptop' | 'phone';
+  /** Whether this is a page from the club server. */
+  readonly isServed: boolean;
   readonly folder: string;
   readonly host: string;
   readonly logger: Logger;
@@ -64,15 +69,20 @@ export class App {
   #isKilled = false;
 
   constructor(machine: Machine) {
-    const { folder, kind, logger, name, pushTarget } = machine;
-    const capabilities = kind === 'phone' ? PHONE_CAPABILITIES : DESKTOP_CAPABILITIES;
+    const { folder, isServed, kind, logger, name, pushTarget } = machine;
+    const capabilities: Capabilities = {
+      ...(kind === 'phone' ? PHONE_CAPABILITIES : DESKTOP_CAPABILITIES),
+      ...(isServed && { relays: 'club' }),
+    };
+    const site = isServed ? `${SERVER_ORIGIN}/` : SITE;
     const settingsStore = openSettingsStore(folder, logger);
-    const fileServers = { allowed: [], candidates: FILE_SERVERS };
+    const allowed = isServed ? ownServersOf(SERVER_ORIGIN) : [];
+    const fileServers = { allowed, candidates: isServed ? [SERVER_ORIGIN] : FILE_SERVERS };
     this.#machine = machine;
     this.#settingsStore = settingsStore;
     this.#mailbox = new MailServerProvider({
-      allowed: [],
-      candidates: RELAYS,
+      allowed,
+      candidates: isServed ? () => ownClubRelays(settingsStore, SERVER_ORIGIN) : RELAYS,
       fileServers,
       folder,
       logger,
@@ -82,7 +92,7 @@ export class App {
       this.#push.setTarget({
         kind: 'push-target',
         target: pushTarget,
-        page: SITE,
+        page: site,
         isAllowed: true,
       });
     this.#groups = assembleGroups({
@@ -90,7 +100,7 @@ export class App {
       settingsStore,
       logger,
       capabilities,
-      site: () => SITE,
+      site: () => site,
       views: localViews,
       notifier: new Notifier({
         settings: () => settingsStore.settings(),
@@ -139,10 +149,15 @@ export class App {
     void this.#groups.user.devices.onHidden();
   }
 
-  /** A laptop quits in order. A phone's page is killed, and sends nothing more. */
+  /** A laptop quits in order. A phone's page is killed. */
   async close(): Promise<void> {
+    if (this.#machine.kind === 'laptop') await drive(this.#groups.manager.shutDown());
+    await this.kill();
+  }
+
+  /** The app sends nothing more. */
+  async kill(): Promise<void> {
     const { manager } = this.#groups;
-    if (this.#machine.kind === 'laptop') await drive(manager.shutDown());
     this.#isKilled = true;
     await drive(this.#mailbox.relays().then((pool) => pool.close()));
     await drive(Promise.all([...this.#peers.values()].map((peer) => peer.close())));
@@ -152,22 +167,24 @@ export class App {
 
   readonly #openPeer: typeof openPeer = async (given, onEvent) => {
     if (this.#isKilled) return err({ code: 'DISK', message: 'killed', fatal: true });
-    const { host, kind, pushed } = this.#machine;
+    const { host, isServed, kind, pushed } = this.#machine;
+    const self = { host, isKilled: () => this.#isKilled };
+    let ownOrigin: string | null = null;
+    const isGateway = (other: string, origin: string): boolean =>
+      isServed === (other === SERVER_HOST) &&
+      isServedGroup(servedGroupHashOf(bytesOfHex(origin)), this.#settingsStore, given);
     const options: PeerOptions = {
       ...given,
+      ...fakeServices(pushed, self.isKilled),
       mailbox: this.#mailbox,
-      inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      pushTransport: (pushes) => {
-        if (!this.#isKilled) pushed.push(...pushes.map(({ endpoint }) => endpoint));
-        return Promise.resolve({ statuses: pushes.map(() => 201), serverTime: null });
-      },
       ...(kind === 'phone'
-        ? { createTransport: mailOnlyTransport, learner: true }
-        : { createTransport: () => memoryTransport(host) }),
+        ? { createTransport: () => pageTransport(self, isGateway), learner: true }
+        : { createTransport: () => memoryTransport(self, () => ownOrigin) }),
     };
-    const opened = await openPeer(options, (event) =>
-      this.#isKilled ? undefined : onEvent(event),
-    );
+    const opened = await openPeer(options, (event) => {
+      if (event.kind === 'ready') ownOrigin = event.origin;
+      if (!this.#isKilled) onEvent(event);
+    });
     if (!opened.ok) return opened;
     this.#peers.set(options.data, opened.value);
     this.#push.attach(options.data, opened.value);

@@ -1,9 +1,11 @@
 /** Virtual time for the whole process. Tasks run one at a time in the order of their deadlines, so a run doesn't depend on the machine's load. */
 import { setImmediate as drainMicrotasks } from 'node:timers/promises';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 
 const START = Date.UTC(2027, 0, 4, 9);
 /** A promise that takes longer than this in virtual time is taken to hang. */
 const HANG_MS = 10 * 60_000;
+const BETWEEN_JUMPS_MS = 3_000;
 
 interface Task {
   readonly at: number;
@@ -68,7 +70,7 @@ export async function drive<Value>(promise: Promise<Value>): Promise<Value> {
   while (!progress.isDone) {
     const task = tasks.shift();
     if (task === undefined || task.at > deadline) throw new Error('a call has not returned');
-    now = task.at;
+    now = Math.max(now, task.at);
     await task.run();
     await drainMicrotasks();
   }
@@ -84,4 +86,13 @@ export async function skip(ms: number): Promise<void> {
   await advance(1);
   tasks = [];
   now += ms;
+}
+
+/** Jumps ahead by at most a day at a time while a server runs. After each jump its overdue timers fire once. */
+export async function fastForward(ms: number): Promise<void> {
+  await advance(BETWEEN_JUMPS_MS);
+  for (let left = ms; left > 0; left -= DAY_MS) {
+    now += Math.min(left, DAY_MS);
+    await advance(BETWEEN_JUMPS_MS);
+  }
 }

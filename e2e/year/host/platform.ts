@@ -1,6 +1,6 @@
 /** Makes Node's platform deterministic: virtual time, seeded randomness, no threads and no sockets. */
 import { scryptSync } from 'node:crypto';
-import { fakeRelays } from '../../../main/peer/mailbox/nostr/testing/fake-relays.ts';
+import type { PeerOptions } from '../../../main/peer/peer-options.ts';
 import type { Crypto } from '../../../main/peer/platform/crypto.ts';
 import type { Files } from '../../../main/peer/platform/files.ts';
 import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
@@ -12,12 +12,12 @@ import { network } from '../../../main/platform/network.ts';
 import { webSockets } from '../../../main/platform/websocket.ts';
 import { workers } from '../../../main/platform/workers.ts';
 import { Random } from '../../../shared/util/random.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { network as browserNetwork } from '../../../web/peer/platform/network.ts';
 import { asTask, installClock } from './clock.ts';
 import { blobs } from './file-servers.ts';
 import { memoised } from './memoised.ts';
-
-export const RELAYS = ['wss://relay0.test', 'wss://relay1.test'];
+import { createRelays } from './relays.ts';
 
 const realFiles = { ...files };
 /** Each app checks the same signatures at each start. */
@@ -32,7 +32,18 @@ export function installPlatform(seed: number): void {
   Object.assign(files, serialFiles());
   Object.assign(workers, { startStorage });
   Object.assign(network, browserNetwork, { machineHosts: () => ['192.0.2.250'] });
-  Object.assign(webSockets, fakeRelays(RELAYS.map((url) => ({ url }))).webSockets);
+  Object.assign(webSockets, createRelays());
+}
+
+/** Keeps a peer from the user's folder and from push services. `pushed` gets the endpoint of each push. */
+export function fakeServices(pushed: string[], isKilled: () => boolean): Partial<PeerOptions> {
+  return {
+    inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
+    pushTransport: (pushes) => {
+      if (!isKilled()) pushed.push(...pushes.map(({ endpoint }) => endpoint));
+      return Promise.resolve({ statuses: pushes.map(() => 201), serverTime: null });
+    },
+  };
 }
 
 function seededCrypto(random: Random): Partial<Crypto> {

@@ -1,4 +1,4 @@
-/** Connections in memory. Any two laptops that are open reach each other. */
+/** Connections in memory. Any two laptops that are open reach each other, and a phone reaches its server or an open laptop. */
 import { Duplex } from 'node:stream';
 import {
   BINDING_BYTES,
@@ -9,15 +9,30 @@ import {
 import { crypto } from '../../../main/platform/crypto.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { err, ok } from '../../../shared/util/result.ts';
+import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
 
 const LATENCY_MS = 5;
 
-/** By `host:port`. */
-const listeners = new Map<string, TransportOwner>();
+export const SERVER_HOST = '192.0.2.200';
 
-function streamTo(other: () => Duplex): Duplex {
+interface Endpoint {
+  readonly host: string;
+  /** A killed process sends nothing more. */
+  readonly isKilled: () => boolean;
+}
+
+interface Listener extends Endpoint {
+  readonly owner: TransportOwner;
+  /** The group's id before any fork, hex; null until it is known. */
+  readonly origin: () => string | null;
+}
+
+/** By `host:port`. */
+const listeners = new Map<string, Listener>();
+
+function streamTo(other: () => Duplex, from: Endpoint): Duplex {
   const send = (bytes: Uint8Array | null, done: () => void): void => {
-    setTimeout(() => other().push(bytes), LATENCY_MS);
+    if (bytes === null || !from.isKilled()) setTimeout(() => other().push(bytes), LATENCY_MS);
     done();
   };
   return new Duplex({
@@ -32,7 +47,50 @@ function streamTo(other: () => Duplex): Duplex {
   }).on('error', () => undefined);
 }
 
-export function memoryTransport(ownHost: string): Transport {
+function connect(
+  from: Endpoint,
+  ownAddress: string,
+  address: string,
+): Awaited<ReturnType<Transport['dial']>> {
+  const to = listeners.get(address);
+  if (to === undefined || ownAddress === '') return err({ kind: 'silent', why: 'it is closed' });
+  const near: Duplex = streamTo(() => far, from);
+  const far: Duplex = streamTo(() => near, to);
+  const slot = to.owner.enter(from.host, () => far.destroy());
+  if (slot === null) return err({ kind: 'cut', why: 'no slot' });
+  far.once('close', () => slot.release());
+  const binding = crypto.randomFill(new Uint8Array(BINDING_BYTES));
+  const route: Channel['route'] = () => ({ kind: 'direct' });
+  to.owner.accepted({ stream: far, binding, address: ownAddress, route }, slot);
+  return ok({ stream: near, binding, address, route });
+}
+
+/** Stands in for a page's WebSocket or WebRTC: dials the first listener that `isGateway` accepts. */
+export function pageTransport(
+  self: Endpoint,
+  isGateway: (host: string, origin: string) => boolean,
+): Transport {
+  let address = `${self.host}:1`;
+  return {
+    ...mailOnlyTransport(),
+    async dial() {
+      await sleep(LATENCY_MS);
+      const [gateway = ''] =
+        [...listeners].find(([, listener]) => {
+          const origin = listener.origin();
+          return origin !== null && isGateway(listener.host, origin);
+        }) ?? [];
+      return connect(self, address, gateway);
+    },
+    close() {
+      address = '';
+      return Promise.resolve();
+    },
+  };
+}
+
+export function memoryTransport(self: Endpoint, origin: Listener['origin']): Transport {
+  const ownHost = self.host;
   let address = '';
   return {
     listen(at, owner) {
@@ -40,22 +98,12 @@ export function memoryTransport(ownHost: string): Transport {
       if (listeners.has(`${ownHost}:${port}`))
         return Promise.resolve(err(Object.assign(new Error('in use'), { code: 'EADDRINUSE' })));
       address = `${ownHost}:${port}`;
-      listeners.set(address, owner);
+      listeners.set(address, { ...self, owner, origin });
       return Promise.resolve(ok({ host: at.host, port, address }));
     },
     async dial({ host, port }) {
       await sleep(LATENCY_MS);
-      const owner = address === '' ? undefined : listeners.get(`${host}:${port}`);
-      if (owner === undefined) return err({ kind: 'silent', why: 'the laptop is closed' });
-      const near: Duplex = streamTo(() => far);
-      const far: Duplex = streamTo(() => near);
-      const slot = owner.enter(ownHost, () => far.destroy());
-      if (slot === null) return err({ kind: 'cut', why: 'no slot' });
-      far.once('close', () => slot.release());
-      const binding = crypto.randomFill(new Uint8Array(BINDING_BYTES));
-      const route: Channel['route'] = () => ({ kind: 'direct' });
-      owner.accepted({ stream: far, binding, address, route }, slot);
-      return ok({ stream: near, binding, address: `${host}:${port}`, route });
+      return connect(self, address, `${host}:${port}`);
     },
     close() {
       listeners.delete(address);
