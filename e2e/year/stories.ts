@@ -359,11 +359,13 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'write', on: 'Ben.phone' },
     SETTLE,
   ],
-  'restored-young-server': [
+  'restored-server-without-mail': [
     { kind: 'server', does: 'start' },
     { kind: 'found', on: 'Ada.phone' },
     { kind: 'server', does: 'back-up' },
     { kind: 'write', on: 'Ada.phone' },
+    // The letters in the backup expire, so only the connection can confirm the log.
+    { kind: 'pass', days: 45 },
     { kind: 'server', does: 'restore' },
     { kind: 'write', on: 'Ada.phone' },
     SETTLE,
@@ -475,8 +477,8 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'pass', days: 8 },
     { kind: 'visit', on: 'Dan.phone2' },
     { kind: 'pass', days: 9 },
-    { kind: 'visit', on: 'Cleo.phone' },
     { kind: 'visit', on: 'Dan.phone2' },
+    { kind: 'visit', on: 'Cleo.phone' },
     { kind: 'pass', days: 15 },
     { kind: 'visit', on: 'Cleo.phone' },
     SETTLE,

@@ -8,9 +8,13 @@ import { STORIES } from './stories.ts';
 
 const PROGRAM = fileURLToPath(new URL('run.ts', import.meta.url));
 const SEEDS = [1, 2, 3];
+/** Loading and warming up the code takes about as long as a story. */
+const STORIES_PER_PROCESS = 5;
+
+const batches = Map.groupBy(Object.keys(STORIES), (_, at) => Math.floor(at / STORIES_PER_PROCESS));
 
 test.each([
-  ...Object.keys(STORIES).map((name) => `--story=${name}`),
+  ...[...batches.values()].map((names) => `--story=${names.join()}`),
   ...SEEDS.map((seed) => `--seed=${seed}`),
 ])('a club gets through %s', async (option) => {
   const child = spawn(process.execPath, [PROGRAM, option], {
