@@ -72,6 +72,8 @@ export function* checkVisit(club: Club, device: Device): Violations {
   if (!club.isMailReliable) return;
   if (owner.standing === 'removed' && !showsRemoval(screen)) yield `removal: ${name} is not told`;
   if (!club.active.includes(device)) return;
+  if (club.vacancy?.takenBy === device && screen?.status?.established !== true)
+    yield `taps: the takeover of ${name} has not ended the stall`;
   const fork = club.vacancy?.takenBy?.screen?.status?.groupId;
   if (fork !== undefined && device.stage === 'settled' && screen?.status?.groupId !== fork)
     yield `following: ${name} has not followed within a visit`;

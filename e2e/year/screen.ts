@@ -8,7 +8,7 @@ import {
   type ShownText,
   totalRowCount,
 } from '../../renderer/store/conversation/rows.ts';
-import { authorName, peopleOf } from '../../renderer/store/selectors.ts';
+import { authorName, peopleOf, shownStall } from '../../renderer/store/selectors.ts';
 import type { Device } from './club.ts';
 import { SERVER_NAME } from './host/server.ts';
 
@@ -69,5 +69,6 @@ export function statusLineOf(screen: ChatState | null): string {
     `voters ${JSON.stringify(status.voterSets)}`,
     `admins ${namesOf(screen, 'admins').join()}`,
     status.established ? 'quorum' : 'no quorum',
+    shownStall(screen, Date.now())?.kind ?? 'no stall',
   ].join(' · ');
 }

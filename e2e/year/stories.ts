@@ -483,6 +483,16 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'visit', on: 'Cleo.phone' },
     SETTLE,
   ],
+  'crash-after-linking': [
+    ...founding('Ada.phone', 'Ben.phone'),
+    { kind: 'link', on: 'Ada.phone', device: 'Ada.phone2' },
+    { kind: 'crash', device: 'Ada.phone', after: 'write', ms: 7 },
+    { kind: 'write', on: 'Ben.phone' },
+    { kind: 'visit', on: 'Ada.phone2' },
+    { kind: 'visit', on: 'Ben.phone' },
+    { kind: 'visit', on: 'Ada.phone' },
+    SETTLE,
+  ],
   'lost-last-admin': [
     ...THREE_PHONES,
     { kind: 'make-admin', on: 'Ada.phone', who: 'Ben' },
