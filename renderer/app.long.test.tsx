@@ -714,12 +714,12 @@ describe('the details panel', () => {
     expect([bar.getAttribute('value'), bar.getAttribute('max')]).toEqual(['12400', '80000']);
   });
 
-  test('a diverged history raises an alarm that offers to rejoin', async () => {
+  test('a diverged history raises an alarm that offers the repair', async () => {
     const fake = show({ snapshot: conversation({ diverged: true }) });
     const alarm = await screen.findByRole('alert');
-    expect(alarm.textContent).toMatch(/conversation on this computer differs/);
-    await userEvent.click(within(alarm).getByRole('button', { name: 'Join again…' }));
-    expect(asked(fake, 'prefillRejoin')).toEqual([{ group: 'here' }]);
+    expect(alarm.textContent).toMatch(/order of messages here differs/);
+    await userEvent.click(within(alarm).getByRole('button', { name: 'Use the group’s order' }));
+    expect(asked(fake, 'forkGroup')).toEqual([{ group: 'here', how: 'repair' }]);
     const message = screen.getAllByRole('article')[0];
     expect(message?.dataset['state']).toBe('diverged');
     expect(message?.getAttribute('aria-label')).toMatch(/number 3 here, perhaps not in the group$/);

@@ -32,7 +32,7 @@ function lonely(
     now: NOW,
     withoutQuorumSince: 0,
     partedAt: NOW - 1_000,
-    status: () => status,
+    status,
     ...others,
   };
 }

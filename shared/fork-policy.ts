@@ -38,8 +38,7 @@ export interface ForkObservations {
   readonly withoutQuorumSince: number | null;
   /** When the last connection to the forking member closed; null if there was none. */
   readonly partedAt: number | null;
-  /** Evaluated lazily: while there is a quorum, members may repeat their announcement for hours. */
-  readonly status: () => Pick<PeerStatus, 'commit' | 'id' | 'members' | 'peers' | 'voterSets'>;
+  readonly status: Pick<PeerStatus, 'commit' | 'id' | 'members' | 'peers' | 'voterSets'>;
 }
 
 /**
@@ -97,7 +96,7 @@ function followsAutomatically(
   { by, from }: ForkAnnouncement,
   { now, partedAt, status }: ForkObservations,
 ): boolean {
-  const { commit, id, voterSets, members, peers } = status();
+  const { commit, id, voterSets, members, peers } = status;
   const forker = members.find(({ key, voter }) => voter && key === by);
   const wasConnected = partedAt !== null && now - partedAt < RECENTLY_CONNECTED_MS;
   if (forker === undefined || !wasConnected || from <= commit) return false;

@@ -205,6 +205,8 @@ export interface MemberDevice extends PeerInfo {
   readonly admittedAt?: number;
   /** Seq of the entry that shows as the device's join: its first voter set or name record, or a learner's admission. Absent until that is final. */
   readonly joinSeq?: Seq;
+  /** Only for the founder: its id in entry 1. After a rollback it has another. */
+  readonly foundedAs?: PeerId;
   /** Seq of the admission record that another member has written for it; absent for the founder, and until it is final. */
   readonly admissionSeq?: Seq;
 }

@@ -20,9 +20,15 @@ export function plainName({ id, name }: Pick<PeerInfo, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
-/** Whether the peer ids were chosen by hand, as with `--id`. Random ids mean nothing to users. */
+/** The group's mode: whether its founder has chosen the id in entry 1 by hand, as with `--id`. Random ids mean nothing to users. */
+export function isTypedFounderId(id: number): boolean {
+  return id !== APP_FOUNDER_ID;
+}
+
+/** See {@link isTypedFounderId}. Until entry 1 has arrived, any member may be the founder. */
 export function hasTypedIds({ members }: { readonly members: readonly MemberDevice[] }): boolean {
-  return !members.some(({ id }) => id === APP_FOUNDER_ID);
+  const founderId = members.find(({ foundedAs }) => foundedAs !== undefined)?.foundedAs;
+  return members.every(({ id }) => isTypedFounderId(founderId ?? id));
 }
 
 /** Cached per member list, because every row needs the names and there may be many members. */

@@ -72,6 +72,18 @@ describe('a stall', () => {
   });
 
   test.each([
+    ['the admins have missed a month of talk', 'cleo', 30, 8, 'admins-silent'],
+    ['one was there lately', 'cleo', 29, 8, undefined],
+    ['the whole group was silent', 'cleo', 60, 61, undefined],
+    ['the user is the admin', 'ben', 30, 8, undefined],
+  ])('beside a living voter: %s', (_, ...[self, ben, talk, kind]) => {
+    const facts = { ...knowing({ talkedAt: ago(talk) }), established: true };
+    expect(stallOf(club(self, { ada: { admin: false } }, facts), silentFor({ ben }))?.kind).toBe(
+      kind,
+    );
+  });
+
+  test.each([
     ['ben', {}, 0, 'allowed'],
     ['cleo', {}, 29, 'denied'],
     ['cleo', {}, 30, 'makes-admin'],

@@ -1,6 +1,6 @@
 /**
  * Where a group's vote may go: who gets one, whom a leaving sole voter names, when a group has stalled, and who may then take over.
- * fork-policy.ts decides who follows. Nothing here forks: time leads only to an offer.
+ * stance.ts decides what a peer does unasked. Nothing here forks: time leads only to an offer.
  */
 import { FEATURE, hasFeature } from './features.ts';
 import {
@@ -112,16 +112,17 @@ function silenceOf(
   return now - Math.max(activeAt(key), status.succession?.activeAt[key] ?? 0);
 }
 
-/** Why nothing becomes final. */
+/** Why nothing becomes final, or nobody can act as an admin. */
 export interface Stall {
   /**
    * - `voters-gone`: the voters that are still members can't form a quorum.
    * - `voters-silent`: a record has waited for a week, in which the needed voters were not heard from.
    * - `voters-apart`: it has waited although they are active. They have to meet, or a sole voter waits for the confirmation of its log.
    * - `no-quorum`: with typed ids, the voters have been away for long.
+   * - `admins-silent`: no admin has been heard from for a month, although the group has talked.
    */
-  readonly kind: 'voters-gone' | 'voters-silent' | 'voters-apart' | 'no-quorum';
-  /** The voters that a takeover would leave out. */
+  readonly kind: 'voters-gone' | 'voters-silent' | 'voters-apart' | 'no-quorum' | 'admins-silent';
+  /** The voters that a takeover would leave out, or the silent admins. */
   readonly missing: readonly PeerKey[];
   /** Whether this device's user may take over, and whether that makes them an admin. */
   readonly takeover: 'denied' | 'allowed' | 'makes-admin';
@@ -131,22 +132,27 @@ export interface Stall {
 export function stallOf(status: PeerStatus, observed: Observations): Stall | null {
   const { diverged, established, progress, succession, voterSets } = status;
   const self = selfMemberOf(status);
-  if (established || diverged || progress !== null || voterSets.length === 0) return null;
+  if (diverged || progress !== null || voterSets.length === 0) return null;
   if (self === null || isFormerMember(self)) return null;
   const { absent } = statusQuorumOf(status);
   const voters = votersOf(status).filter(({ id }) => absent.includes(id));
   const missing = voters.map(({ key }) => key);
   if (succession === undefined) {
-    const kind = stallWithTypedIds(status, observed, voters);
+    const kind = established ? null : stallWithTypedIds(status, observed, voters);
     return kind && { kind, missing, takeover: 'allowed' };
   }
-  const kind = succession.isInformed ? stallKindOf(status, observed, succession) : null;
-  if (kind === null) return null;
-  if (actsAsAdmin(status, self)) return { kind, missing, takeover: 'allowed' };
-  const hasActiveAdmin = status.members
-    .filter((member) => member.admin === true && !isFormerMember(member))
-    .some((admin) => silenceOf(status, observed, admin) < ADMINS_GONE_AFTER_MS);
-  return { kind, missing, takeover: hasActiveAdmin ? 'denied' : 'makes-admin' };
+  if (!succession.isInformed) return null;
+  const kind = established ? null : stallKindOf(status, observed, succession);
+  if (actsAsAdmin(status, self)) return kind && { kind, missing, takeover: 'allowed' };
+  const admins = status.members.filter((each) => each.admin === true && !isFormerMember(each));
+  const silenceMs = Math.min(...admins.map((admin) => silenceOf(status, observed, admin)));
+  const takeover = silenceMs < ADMINS_GONE_AFTER_MS ? 'denied' : 'makes-admin';
+  if (kind !== null) return { kind, missing, takeover };
+  // In a group that has been silent as a whole, the admins get a week to notice that it talks again.
+  const hasMissedTalk = (succession.talkedAt ?? 0) > Math.max(0, observed.now - silenceMs);
+  return takeover === 'makes-admin' && hasMissedTalk && succession.successor === undefined
+    ? { kind: 'admins-silent', missing: admins.map(({ key }) => key), takeover }
+    : null;
 }
 
 function stallKindOf(

@@ -89,7 +89,7 @@ async function repair(club: Club, device: Device, group: GroupRef): Promise<bool
   }
   club.log(`  ${device.name} uses the group's order`);
   device.isRepairing = true;
-  await must(device.app, 'the app is open').ask('useGroupOrder', { group });
+  await must(device.app, 'the app is open').ask('forkGroup', { group, how: 'repair' });
   return true;
 }
 

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { STORIES } from './stories.ts';
 
 const PROGRAM = fileURLToPath(new URL('run.ts', import.meta.url));
-const SEEDS = [1, 2, 3];
+const SEEDS = [1, 3, 4];
 /** Loading and warming up the code takes about as long as a story. */
 const STORIES_PER_PROCESS = 5;
 

@@ -1137,14 +1137,13 @@ describe('an open group', () => {
     expect([wasListed, manager.get(ref)]).toEqual([true, null]);
   });
 
-  test('a diverged group stays marked as such, and offers an invite to rejoin', async () => {
+  test('a diverged group is marked as such until it is repaired', async () => {
     const ref = await openGroup();
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(settingsStore.group(ref)).toMatchObject({ diverged: true });
-    controller.startScreen.prefillRejoin({ group: ref });
-    expect(shown()).toMatchObject({ kind: 'start', inviteLink: ready.invite });
-    fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(controller.view().groups).toMatchObject([{ problem: 'Stopped here' }]);
+    fakePeer.emit({ kind: 'status', status: statusAt(1) });
+    expect(settingsStore.group(ref)).toMatchObject({ diverged: false });
   });
 });
 

@@ -250,6 +250,9 @@ export class HeadlessPeer {
       case 'file-holders':
       case 'read-by-mail':
         return;
+      case 'repair-due':
+        this.fork('repair');
+        return;
       case 'takeover-due':
         this.fork('create');
         return;

@@ -17,7 +17,16 @@ import type {
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<
   PeerEvent,
-  { kind: 'closed' | 'ephemeral' | 'file-holders' | 'final' | 'read-by-mail' | 'takeover-due' }
+  {
+    kind:
+      | 'closed'
+      | 'ephemeral'
+      | 'file-holders'
+      | 'final'
+      | 'read-by-mail'
+      | 'repair-due'
+      | 'takeover-due';
+  }
 >;
 
 export type InviteRequestEvent =

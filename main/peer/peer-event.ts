@@ -38,13 +38,15 @@ export type PeerEvent =
       readonly kind: 'fork-announced';
       /** The device that created the fork. */
       readonly by: PeerKey;
-      /** This peer follows the fork without asking the user, as fork-policy.ts decides. */
+      /** This peer follows the fork without asking the user, as shared/stance.ts decides. */
       readonly followsAutomatically: boolean;
       /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */
       readonly roots: Uint8Array;
     }
   /** The host must fork the group: a handover names this device, or its user has shut out a voter that the quorum needs. */
   | { readonly kind: 'takeover-due' }
+  /** The host must repeat the repair that the user has asked for: the log differs further back. */
+  | { readonly kind: 'repair-due' }
   /** A file's download has progressed, or the file is gone. Throttled to four events per second. */
   | ({ readonly kind: 'file' } & FileState)
   /** Only the members that hold a file have changed. */

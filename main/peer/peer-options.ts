@@ -136,6 +136,8 @@ export interface PeerOptions {
 export type ForkRequest =
   /** Start a fork. */
   | { readonly kind: 'create' }
+  /** Give up the final entries that differ from the group's (data-folder/repair.ts). */
+  | { readonly kind: 'repair' }
   /** Follow a fork, whose `roots` one of its members has sent. */
   | { readonly kind: 'follow'; readonly roots: Uint8Array };
 

@@ -133,8 +133,8 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [
     { diverged: true, progress: { at: 1, target: 9 } },
     'diverged',
-    'The conversation on this computer differs from the group’s. Nothing new arrives, and what you write ' +
-      'stays here. Join again to go on.',
+    'The order of messages here differs from the group’s. This can happen after somebody has restored a backup. ' +
+      'You keep your messages, name and rights.',
   ],
 ];
 
@@ -154,7 +154,7 @@ describe('labels and hints', () => {
       { diverged: true },
       'alarm',
       'Stopped here',
-      'What you write stays on this computer until you join again.',
+      'What you write stays here until you use the group’s order.',
     ],
     [
       { ...unled, peers: [] },

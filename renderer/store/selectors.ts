@@ -33,10 +33,14 @@ import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const OFFLINE_NAMES_MAX = 2;
+const AWAITED_NAMES_MAX = 4;
 
 /** The display name for a peer id. An unknown member is “Peer 3” in a group with typed ids, and otherwise “Somebody new”. */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
-  const member = status === null ? undefined : memberWithId(status, id);
+  const member =
+    status === null
+      ? undefined
+      : (memberWithId(status, id) ?? status.members.find(({ foundedAs }) => foundedAs === id));
   if (member !== undefined) return authorName(status, member.key);
   return status === null || hasTypedIds(status) ? `Peer ${id}` : t.people.newcomer;
 }
@@ -308,6 +312,13 @@ export function awaitedVoters(status: PeerStatus): string {
   );
   const names = new Set(voters.map(({ key }) => deviceOwnerLabel(status, key)));
   return t.or([...names].toSorted(t.compare));
+}
+
+/** Whom a restored copy waits for: “Ben, Cleo and 3 more”. Empty if any member will do. */
+export function awaitedWitnesses(status: PeerStatus | null): string {
+  const names = [...new Set(status?.awaited?.map((key) => deviceOwnerLabel(status, key)))];
+  const more = names.sort(t.compare).splice(AWAITED_NAMES_MAX).length;
+  return t.and(more === 0 ? names : [...names, t.fork.more(more)]);
 }
 
 /** The device whose fork the user is asked to follow; null if there is none, or if its owner has been removed since. */

@@ -122,7 +122,7 @@ export const OPENER_REQUESTS = {
    * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
    * group.
    */
-  forkGroup: groupRequest({ how: v.picklist(['create', 'follow']) }, orFormError<null>),
+  forkGroup: groupRequest({ how: v.picklist(['create', 'follow', 'repair']) }, orFormError<null>),
 };
 
 /** Handled by main/groups/opener/reachability.ts. */
@@ -521,8 +521,6 @@ export const START_SCREEN_REQUESTS = {
   joinGroup: appRequest(joinForm.entries, orFormError<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: groupRequest({}, noResult),
-  /** Shows the start screen prefilled with an invite to rejoin this group. */
-  prefillRejoin: groupRequest({}, noResult),
   readInvite: appRequest({ link }, orFormError<InviteLinkInfo>),
 };
 

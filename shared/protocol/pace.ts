@@ -1,5 +1,5 @@
 /**
- * How timeouts and rates follow the network and the size of the group (T1 to T7). All of it derives from the connections' delay
+ * How timeouts and rates follow the network and the size of the group (T1 to T9). All of it derives from the connections' delay
  * estimates (delay-estimate.ts). In a small group on a fast network, each function here gives the configured value.
  */
 import { markStatusDirty } from './output.ts';
@@ -15,6 +15,8 @@ const PATIENCE_ROUND_TRIPS = 8;
 const EARLY_SIGN_MS_MAX = 500;
 /** The median delay at which the status begins to report a slow network, and the one at which it ends, milliseconds. */
 const SLOW_MS = { from: 500, until: 200 };
+/** A silence that begins this soon after a slow spell counts as part of it, milliseconds. */
+const SLOW_LATELY_MS = 10_000;
 /** A peer that withholds its echoes prolongs a timeout by at most this factor. */
 const IN_TRANSIT_FACTOR_MAX = 16;
 /** The queueing delay that a catch-up may cause for other members, milliseconds. */
@@ -55,7 +57,21 @@ export function updatePace(s: ReplicaState): void {
     crowding: size / s.config.largeGroup,
     isSlow,
   };
-  for (const peer of s.peers.values()) peer.detector.patienceMs = patienceMs(s, peer);
+  for (const peer of s.peers.values()) {
+    peer.detector.patienceMs = patienceMs(s, peer);
+    if (peer.detector.patienceMs > PATIENCE_ROUND_TRIPS * SLOW_MS.until) peer.slowAt = s.now;
+  }
+}
+
+/**
+ * The leader that this peer has lost on a slow network, while nothing shows that it is gone: their connection is open, and no other leader
+ * is established. The status goes on naming it (T9).
+ */
+export function overdueLeaderOf({ epoch, peers, role }: ReplicaState): PeerId | null {
+  const peer = peers.get(epoch.leader);
+  if (role.kind === 'leading' || role.kind === 'following' || !peer?.isTransportOpen) return null;
+  const wasSlow = peer.slowAt >= peer.heartbeatAt - SLOW_LATELY_MS;
+  return wasSlow && peer.heartbeat?.leader === peer.id ? peer.id : null;
 }
 
 export function isLargeGroup(s: ReplicaState): boolean {

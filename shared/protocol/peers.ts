@@ -39,6 +39,8 @@ export class PeerState {
   /** This peer's role has changed since that heartbeat. */
   lacksOurRole = false;
   delay: DelayEstimate;
+  /** When frames from the peer were last expected to be slow. */
+  slowAt = -Infinity;
   /** When messages were last submitted on the current connection; null if none were. */
   submittedAt: number | null = null;
   /** Leader only: the peer's match index at the previous heartbeat. */

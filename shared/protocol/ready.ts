@@ -43,32 +43,35 @@ export interface Learner {
   readonly isFinal: boolean;
 }
 
-/** A voter's signed statement that the chain hash at `seq` is final. */
+/** A signer's statement that the chain hash at `seq` is final. */
 export interface Checkpoint {
   readonly kind: 'checkpoint';
-  /** The host vouches for the signer, who is then believed if the entries make it a voter (M3). */
-  readonly isVouched?: boolean;
   readonly by: PeerKey;
   readonly seq: Seq;
   readonly hash: Uint8Array;
-  /** If this peer itself posted the envelope earlier, the promise that it held then; null for other peers' envelopes. */
-  readonly promised: Epoch | null;
-  /** The entries from this peer's commit index + 1 up to exactly `seq`; null if the host lacks some. */
-  readonly segment: { readonly prev: Position; readonly entries: readonly Entry[] } | null;
 }
 
-/** Input from the mailbox. The host has verified ids and signatures. */
+/** Input from the mailbox. The host has verified ids and signatures, and has applied shared/mailbox/finality.ts. */
 export type MailInput =
   /** Messages in any order; each ends up ordered, pending or `detached`, unless this peer has it already. */
   | { readonly kind: 'messages'; readonly messages: readonly Message[] }
   /** Names and addresses, as in ADDRESSES. */
   | { readonly kind: 'members'; readonly members: readonly PeerInfo[] }
+  /** Consecutive entries that a checkpoint proves final. */
+  | { readonly kind: 'final'; readonly entries: readonly Entry[] }
+  /** Consecutive entries that a member holds as final, without proof. Only a rolled-back sole voter takes them (M12). */
+  | { readonly kind: 'unproven'; readonly entries: readonly Entry[] }
+  /** A checkpoint whose entries the host lacks. */
   | Checkpoint
+  /** This signer's checkpoint has turned out to belong to another history. */
+  | { readonly kind: 'void-checkpoint'; readonly by: PeerKey }
+  /** A promise that this peer may have made before its data were rolled back (M8). */
+  | { readonly kind: 'promise'; readonly promised: Epoch }
   /** The host has finished its first read of the mailbox; see `ReplicaStart.awaitsMail`. */
   | { readonly kind: 'read' }
   /** This peer is no quorum by itself until the next `read`: it hands its vote over, or is about to follow a fork (M10). */
   | { readonly kind: 'hold' }
-  /** The other members' receipts show no final entry that this log lacks (M11). */
+  /** The other members' answers show no final entry that this log lacks (M11). */
   | { readonly kind: 'confirmed' };
 
 /** Everything that can happen to a replica. */
@@ -276,6 +279,8 @@ export interface Inspection {
   readonly commitIndex: Seq;
   /** The entry at a seq of the in-memory tail. */
   readonly entryAt: (seq: Seq) => Entry | undefined;
+  /** Also known just before the first entry in memory. */
+  readonly hashAt: (seq: Seq) => Uint8Array | undefined;
   /** First seq of the in-memory tail. */
   readonly tailFrom: Seq;
   readonly pending: Iterable<MessageId>;

@@ -81,7 +81,7 @@ import {
 import { onDiverged } from './replication/divergence.ts';
 import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
 import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/leader.ts';
-import { onCheckpointRead, onMail, trustsCheckpointBy } from './replication/mail.ts';
+import { onMail } from './replication/mail.ts';
 import { onMessageRead, onOffer, onWant } from './replication/offers.ts';
 import {
   onIdsFound,
@@ -106,7 +106,7 @@ import {
   giveUpEpoch,
   resumeLeading,
 } from './transitions.ts';
-import { isTrustedPeer, epochIn, isPlausibleEpoch, isAllowedUntrusted } from './trust.ts';
+import { isTrustedPeer, epochIn, isPlausibleEpoch, acceptsFrame } from './trust.ts';
 import {
   EPOCH_ZERO,
   type Epoch,
@@ -194,12 +194,7 @@ export class Replica {
   /** False if the core would ignore this frame because its sender is untrusted (V8); the host then need not verify it. */
   acceptsFrom(from: PeerId, frame: ProtocolFrame): boolean {
     const peer = this.#state.peers.get(from);
-    return peer === undefined || isAllowedUntrusted(frame) || isTrustedPeer(this.#state, peer);
-  }
-
-  /** True if this key's checkpoints are trusted (M3). With an empty log, true for every key but those of former members. */
-  trustsCheckpointBy(key: PeerKey): boolean {
-    return trustsCheckpointBy(this.#state, key);
+    return peer === undefined || acceptsFrame(this.#state, peer, frame);
   }
 
   /** True if the voters other than `who` and the former members still form a quorum. */
@@ -249,6 +244,7 @@ export class Replica {
       last: { epoch, seq },
       commitIndex: s.commitIndex,
       entryAt: (at) => s.log.at(at),
+      hashAt: (at) => s.log.hashAt(at),
       tailFrom: s.log.first,
       pending: s.pending.ids(),
       pendingMessage: (id) => s.pending.get(id),
@@ -301,7 +297,6 @@ function dispatch(s: ReplicaState, input: Input): void {
     case 'entries-read':
       onEntriesRead(s, input.request, input.entries);
       onMessageRead(s, input.request, input.entries);
-      onCheckpointRead(s, input.request, input.entries);
       break;
     case 'refused-as-diverged': {
       const peer = s.peers.get(input.by);
@@ -330,7 +325,7 @@ function dispatch(s: ReplicaState, input: Input): void {
 
 function onFrame(s: ReplicaState, peer: PeerState, frame: ProtocolFrame): void {
   if (!isPlausibleEpoch(s, epochIn(frame), peer)) return;
-  if (!isAllowedUntrusted(frame) && !isTrustedPeer(s, peer)) return;
+  if (!acceptsFrame(s, peer, frame)) return;
   const from = peer.id;
   const leading = s.role.kind === 'leading' ? s.role : null;
   switch (frame.kind) {

@@ -182,8 +182,6 @@ export class ReplicaState {
     this.mail = {
       isAwaited: start.awaitsMail === true,
       checkpointsAhead: new Map(),
-      divergedSigners: new Set(),
-      checkpointReads: new Map(),
     };
     this.isStale = durable.isStale === true;
     this.promised = durable.promised;
@@ -301,6 +299,11 @@ export function isQuorumAlone(s: ReplicaState): boolean {
   const voterSets = activeVoterIds(s);
   const isSelf = ({ id, key }: VoterIds[number]): boolean => id === s.self.id && key === s.self.key;
   return voterSets.length > 0 && voterSets.every((voterSet) => isQuorum(voterSet, isSelf));
+}
+
+/** This peer would be a quorum by itself, but its data are known to be old. Members without a vote may hold all that it has lost. */
+export function isRolledBackAlone(s: ReplicaState): boolean {
+  return (s.isStale || isBehindCheckpoint(s)) && isQuorumAlone(s);
 }
 
 /** The active voter sets in the form used by election frames. */

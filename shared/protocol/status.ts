@@ -9,13 +9,13 @@ import type {
 } from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
+import { overdueLeaderOf } from './pace.ts';
 import type { PeerState } from './peers.ts';
 import {
   type ReplicaState,
   activeVoterIds,
-  isBehindCheckpoint,
   isConnected,
-  isQuorumAlone,
+  isRolledBackAlone,
   newestVoterSet,
   wallTimeOf,
 } from './state.ts';
@@ -28,16 +28,17 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
   const { winner } = s.candidacy;
   const waitsForWinner = winner !== null && s.now < winner.until;
   const takeover = nextTakeover(s);
+  const overdue = overdueLeaderOf(s);
   return {
     id: s.self.id,
     key: s.self.key,
-    role: roleOf(s),
+    role: overdue === null ? roleOf(s) : 'follower',
     established: role.kind === 'leading' || role.kind === 'following',
     synchronising:
       s.attempt?.kind === 'synchronising' ||
       waitsForWinner ||
       typeof followed?.heartbeat?.synchronising === 'number',
-    leader: leaderOf(s),
+    leader: overdue ?? leaderOf(s),
     epoch: [s.epoch.number, s.epoch.leader],
     voters: (newestVoterSet(s)?.voters ?? []).map(({ id }) => id),
     voterSets: activeVoterIds(s).map((voterSet) => voterSet.map(({ id }) => id)),
@@ -50,9 +51,9 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     members: membersOf(s),
     diverged: s.hasDiverged,
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
-    ...((s.isStale || (isBehindCheckpoint(s) && isQuorumAlone(s))) && { stale: true }),
+    ...((s.isStale || isRolledBackAlone(s)) && { stale: true }),
     ...(takeover !== null && { takeover }),
-    ...(s.pace.isSlow && { isNetworkSlow: true }),
+    ...((s.pace.isSlow || overdue !== null) && { isNetworkSlow: true }),
   };
 }
 

@@ -11,9 +11,10 @@ import {
   isBehindCheckpoint,
   isInVoterSet,
   isQuorumAlone,
+  isRolledBackAlone,
   wallTimeOf,
 } from './state.ts';
-import { EPOCH_ZERO, type Epoch, type PeerId, type PeerKey, compareEpochs } from './types.ts';
+import { EPOCH_ZERO, type Epoch, compareEpochs } from './types.ts';
 import type { PeerInfo } from '../model.ts';
 
 /** An epoch number that honest elections never reach. See {@link isPlausibleEpoch} for higher ones. */
@@ -60,16 +61,19 @@ export function wasVoter(s: ReplicaState, peer: Pick<PeerInfo, 'id' | 'key'>): b
   return false;
 }
 
-/** The id under which this key is, or was, in a voter set known here; null if it is in none. */
-export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
-  const known = s.knownPeers.get(key);
-  if (known?.bound === true) return known.member.id;
-  const voters = s.log.voterSets.flatMap((set) => set.voters);
-  return voters.findLast((voter) => voter.key === key)?.id ?? null;
+/** True if this peer may fetch final entries from `peer` (V8, M12). */
+export function isSource(s: ReplicaState, peer: PeerState): boolean {
+  return isTrustedPeer(s, peer) || isRolledBackAlone(s);
+}
+
+/** True if this peer acts on such a frame from `peer`. */
+export function acceptsFrame(s: ReplicaState, peer: PeerState, frame: ProtocolFrame): boolean {
+  if (frame.kind === 'entries' && s.attempt?.kind !== 'synchronising') return isSource(s, peer);
+  return isAllowedUntrusted(frame) || isTrustedPeer(s, peer);
 }
 
 /** True for frames that untrusted peers may send: those that carry chat messages, or are needed to send and receive them. */
-export function isAllowedUntrusted(frame: ProtocolFrame): boolean {
+function isAllowedUntrusted(frame: ProtocolFrame): boolean {
   switch (frame.kind) {
     case 'heartbeat':
     case 'submit':

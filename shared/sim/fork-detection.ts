@@ -53,7 +53,7 @@ export class ForkDetector {
       now: now * TIME_SCALE,
       withoutQuorumSince: this.#hasQuorum ? null : this.#since * TIME_SCALE,
       partedAt: this.#disconnectedAt.get(announcement.by) ?? null,
-      status,
+      status: status(),
     });
     // A simulated user who is asked always stays.
     if (reaction !== 'wait') this.#announcement = null;

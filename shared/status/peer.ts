@@ -20,12 +20,14 @@ export type NatTraversalState =
   /** The DHT does not answer. */
   | 'blocked';
 
-/** What a peer without a quorum knows about the voters' and admins' absence. Times are milliseconds since 1970. */
+/** What a peer knows about the voters' and admins' absence. Times are milliseconds since 1970. */
 export interface SuccessionStatus {
   /** This peer has read its mail, and knows of no history that it lacks. */
   readonly isInformed: boolean;
   /** Since when a record that a user has caused has been pending, while nothing became final. */
   readonly waitingSince?: number;
+  /** When the newest final message that is over a week old was written; 0 if there is none. */
+  readonly talkedAt?: number;
   /** The device to which the sole voter has handed over. */
   readonly successor?: { readonly key: PeerKey; readonly namedAt: number };
   /** When the mailbox last heard of each voter and each admin's device, or else when this device could first have. */
@@ -40,7 +42,11 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly groupId?: string;
   /** The ids before each fork, which older invites carry. */
   readonly formerGroupIds?: readonly string[];
-  /** Present without a quorum, unless the group has typed ids. */
+  /** The devices that must confirm this peer's log before its vote counts (shared/stance.ts). */
+  readonly awaited?: readonly PeerKey[];
+  /** This peer has just given up its own order for the group's. */
+  readonly isRepaired?: true;
+  /** Absent if the group has typed ids. */
   readonly succession?: SuccessionStatus;
   /** The group's name; empty until a member sets one. */
   readonly groupName: string;

@@ -59,6 +59,7 @@ ${LIST_AND_TOPIC_HELP}${GROUP_INFO_HELP}  /name NAME         what the others cal
   /check             why others are not reached, and whether they reach this computer
 ${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on without those who never come back, if too few are left for final
                      numbers; /come-along follows somebody who has done so
+  /use-group-order   if the history here differs: takes the group's, and numbers the rest anew
   /help              this text
   /leave             leaves the group for good and ends; no peer starts with its data again
   /quit              leaves the group for now and ends`;
@@ -129,6 +130,10 @@ export class SlashCommands {
     '/group': (peer, name) => report(peer.info.renameGroup({ name })),
     '/check': (peer) => this.#check(peer),
     '/go-on': (peer, argument, name) => this.#fork(peer, name, argument),
+    '/use-group-order': () => {
+      this.#headless.fork('repair');
+      return this.#nextReady().then(() => []);
+    },
     '/come-along': (peer, argument, name) => this.#fork(peer, name, argument),
     '/help': () => [this.#isInteractive ? HELP : PIPE_HELP],
     '/leave': (peer, successor) => this.#leave(peer, successor),

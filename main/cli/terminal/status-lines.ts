@@ -13,7 +13,9 @@ export function statusLines(status: PeerStatus): readonly string[] {
     `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
     `final up to ${commit}, ${pendingCount} waiting; voters: ${voters.map(labelOf).join(', ') || 'none yet'}`,
     ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, labelOf)]),
-    ...(status.diverged ? ['this peer has stopped: its history differs'] : []),
+    ...(status.diverged
+      ? ['this peer has stopped: its history differs; /use-group-order repairs it']
+      : []),
   ];
 }
 
@@ -69,7 +71,9 @@ function peerLabeller({ members }: PeerStatus): (id: PeerId) => string {
 function quorumOf(status: PeerStatus): string {
   if (status.established) return 'a quorum is up';
   if (status.stale === true) {
-    return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';
+    const awaited = status.members.filter(({ key }) => status.awaited?.includes(key));
+    const who = awaited.map(({ id }) => `peer ${peerLabeller(status)(id)}`).join(', ');
+    return `no quorum: the data are an old copy, so messages become final after an answer from ${who || 'a member'}, or after /go-on`;
   }
   const quorum = statusQuorumOf(status);
   if (quorum.isQuorum || status.voterSets.length === 0) return 'messages wait to be final';

@@ -55,9 +55,4 @@ export class GroupInvites {
   async requestedLink(): Promise<string | null> {
     return (await this.#deps.peerHandle.whenRunning()).membership.requestedLink();
   }
-
-  /** An invite link with which the user can rejoin as a new member. */
-  rejoinLink(): string | null {
-    return this.#deps.peerHandle.memory.membership.rejoinLink();
-  }
 }

@@ -69,7 +69,7 @@ export interface GroupOpenerDeps {
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
   PeerEvent,
-  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | 'takeover-due' }
+  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | 'repair-due' | 'takeover-due' }
 >;
 
 export interface GroupOpenerListener {
@@ -159,7 +159,7 @@ export class GroupOpener implements OpenerState {
     );
   }
 
-  /** Forks the group without members who never return, or follows another member's fork. */
+  /** Forks the group without members who never return, follows another member's fork, or repairs a log that differs. */
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     const fork = forkRequestOf(how, this.#announcedFork?.roots ?? null);
     if (fork === null || this.#forking !== null) return this.#forking ?? Promise.resolve(ok(null));
@@ -289,6 +289,8 @@ export class GroupOpener implements OpenerState {
         return this.#onClosed(attempt);
       case 'fork-announced':
         return this.#onForkAnnounced(event);
+      case 'repair-due':
+        return this.#forkUnasked('repair');
       case 'takeover-due':
         return this.#forkUnasked('create');
       default:
@@ -326,12 +328,15 @@ export class GroupOpener implements OpenerState {
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
-  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
+  #onWarning({ joinProgress, peerHandle }: OpeningAttempt, error: PeerError): void {
     const isOpen = this.#phase.kind === 'open';
     // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
     if (isOpen && error.code === 'BLOCKED') return;
     // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
     if (isOpen && error.code === 'UNREACHABLE') return;
+    // The status shows these for as long as they last.
+    if (error.code === 'STALE' || (error.code === 'DIVERGED' && peerHandle?.status().diverged))
+      return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
       this.#context.emit({

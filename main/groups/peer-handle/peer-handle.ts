@@ -10,7 +10,7 @@ interface PeerMemory extends Pick<Peer, 'clocks'> {
   readonly files: Pick<Peer['files'], 'stateOf' | 'undelivered'>;
   readonly history: Pick<Peer['history'], 'isPermitted' | 'pending'>;
   readonly mailbox: Pick<Peer['mailbox'], 'deliveries'>;
-  readonly membership: Pick<Peer['membership'], 'invites' | 'rejoinLink' | 'safetyNumber'>;
+  readonly membership: Pick<Peer['membership'], 'invites' | 'safetyNumber'>;
 }
 
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */

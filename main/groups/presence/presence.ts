@@ -238,8 +238,16 @@ export class PresenceTracker {
    */
   #trackPendingReads(device: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#context.selfPerson ?? '') ?? '';
-    if (last > (this.#lastKnownByDevice.get(device)?.readOwnTo ?? ''))
-      this.#update(device, { readOwnTo: last });
+    const before = this.#lastKnownByDevice.get(device)?.readOwnTo ?? '';
+    if (last <= before) return;
+    this.#update(device, { readOwnTo: last });
+    // Whoever has a message has the earlier ones of the same device.
+    const pending = this.#context.conversation?.pending ?? [];
+    const read = pending.find(({ id }) => id === last);
+    const earlier = pending.filter(
+      (each) => read && signerOf(each) === signerOf(read) && each.id < last,
+    );
+    this.trackStoredBy(device, { ids: [...earlier.map(({ id }) => id), last] });
   }
 
   #update(device: PeerKey, change: Partial<LastKnownMember>): void {

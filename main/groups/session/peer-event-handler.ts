@@ -79,7 +79,8 @@ export class PeerEventHandler implements GroupOpenerListener {
     context.setStatus(status);
     if (hasTopicCountChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
-    if (status.diverged) context.updateSettingsNow({ diverged: true });
+    if (status.diverged !== (context.groupSettings?.diverged ?? false))
+      context.updateSettingsNow({ diverged: status.diverged });
     const title = groupTitleOf(status);
     const name = selfMemberOf(status)?.name ?? null;
     if (title !== null) context.updateSettingsLater({ title });

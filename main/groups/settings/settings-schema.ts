@@ -153,7 +153,7 @@ export const groupSchema = v.object({
   readAsGuestUntil: v.optional(number),
   /** See `GroupCard.sentAhead`. */
   sentAhead: v.optional(v.array(v.string())),
-  /** This peer's log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
+  /** This peer's log has diverged from the other peers'. The group has stopped until it is repaired. */
   diverged: v.boolean(),
 });
 

@@ -186,7 +186,6 @@ export function fakeMembership(link: () => string): Peer['membership'] {
   const done = ok('01900000-0000-7000-8000-00000000000f');
   return {
     invites: () => [{ ...invite, link: link() }],
-    rejoinLink: link,
     makeInvite: async (terms) => ok({ ...invite, ...terms, link: link() }),
     revokeInvite: async () => done,
     makeJoinCode: async () =>

@@ -119,13 +119,6 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return null;
   }
 
-  /** Prefills the start screen to rejoin a group as a new member. */
-  prefillRejoin({ group }: Args<'prefillRejoin'>): null {
-    const link = this.#deps.manager.get(group)?.openGroup?.invites.rejoinLink() ?? null;
-    if (link !== null) this.showForm({ inviteLink: link });
-    return null;
-  }
-
   /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
     if (isDeviceOrPairingLink(link)) return err(deviceLinkError());

@@ -19,6 +19,7 @@ import { ReducedPictures } from '../commands/reduced-pictures.ts';
 import { SeatNotices } from '../commands/seat-notices.ts';
 import { TopicCommands } from '../commands/topic-commands.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
+import type { LogDoubts } from '../data-folder/log-doubts.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
 import { InfoIndex } from '../group-info/info-index.ts';
@@ -47,6 +48,7 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
+import { Divergence } from '../services/divergence.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
@@ -56,8 +58,9 @@ import { ReadReceipts } from '../services/read-receipts.ts';
 import { RecentMessagesExchange } from '../services/recent-exchange.ts';
 import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
-import { SoleVoteHold } from '../services/sole-vote-hold.ts';
+import { Witnesses } from '../services/witnesses.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { StanceKeeper } from '../succession/stance-keeper.ts';
 import { Succession } from '../succession/succession.ts';
 import { routeIncoming } from './incoming.ts';
 import type { TopLayerParts } from './parts.ts';
@@ -69,6 +72,7 @@ export interface PeerInputs {
   readonly options: PeerOptions;
   readonly checkedOptions: CheckedOptions;
   readonly metadata: FolderMetadata;
+  readonly doubts: LogDoubts;
   /** Must be open. The peer takes ownership, and closes it. */
   readonly store: LogStore;
   /** The store has refused `options.fork`. */
@@ -84,7 +88,7 @@ export interface AssembledPeer extends TopLayerParts {
 
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
-  const { checkedOptions, hasForkFailed, onEvent, options, store } = inputs;
+  const { checkedOptions, doubts, hasForkFailed, onEvent, options, store } = inputs;
   const { data: folder, delayCatchUp, logger } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
@@ -102,7 +106,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const runner: CoreRunner = new CoreRunner(store, metadata, {
     guard,
-    beforeTurn: () => outbox.flush(),
+    beforeTurn: () => {
+      stance.beforeTurn();
+      outbox.flush();
+    },
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
     onDurableAfterStop: (message) => outbox.markDurable(message),
@@ -120,6 +127,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const runtimeParts: RuntimeParts = {
     checkedOptions,
+    doubts,
     guard,
     runner,
     identity,
@@ -181,7 +189,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // services/
-  const soleVoteHold = new SoleVoteHold(runner);
+  const divergence = new Divergence(groupParts);
   const learnerEnforcer = new LearnerEnforcer(groupParts);
   const ownExclusion = new OwnExclusion(groupParts);
   const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
@@ -207,13 +215,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ownExclusion,
     recentExchange,
     recentSource,
-    soleVoteHold,
+    divergence,
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
-    forkAnnouncements: new ForkAnnouncements({ ...groupParts, hasForkFailed, soleVoteHold }),
-    readReceipts: new ReadReceipts(groupParts),
+    forkAnnouncements: new ForkAnnouncements(groupParts),
+    readReceipts: new ReadReceipts({ ...groupParts, divergence }),
     refusalHandler: new RefusalHandler(groupParts),
+    witnesses: new Witnesses(groupParts),
   };
 
   // commands/ and the features
@@ -238,11 +247,20 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     parsedLink: checkedOptions.parsedLink,
     mailboxOptions: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
+    commitLimit: () => stance.commitLimit,
     loadPushSender: pushSender.load,
   });
-  const succession = new Succession({ ...services, hasForkFailed, mailbox });
+  const stance: StanceKeeper = new StanceKeeper({
+    ...services,
+    hasForkFailed,
+    mailbox,
+    onCalm: () => succession.settleAdmins(),
+  });
+  const succession = new Succession({ ...services, mailbox, stance });
   status.register(infoIndex);
   status.register(mailbox);
+  status.register(divergence);
+  status.register(stance);
   status.register(succession);
   const parts: TopLayerParts = {
     ...services,
@@ -253,6 +271,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailbox,
     membership,
     pushSender,
+    stance,
     succession,
     topics,
     deviceDeletions: new DeviceDeletions(services),

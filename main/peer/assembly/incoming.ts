@@ -2,13 +2,12 @@
 import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
+import { type Heartbeat, messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
-import { isEmptyReceipt } from '../services/read-receipts.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Startup } from './startup.ts';
 
@@ -24,7 +23,6 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     clockMonitor,
     files,
     forkAnnouncements,
-    network,
     onlinePeers,
     recentExchange,
     runner,
@@ -39,8 +37,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       recentExchange.onConnected(peer, features);
       runner.queueAndSchedule({ kind: 'connected', peer });
       clockMonitor.sendTime(peer.id);
-      const receipt = deps.readReceipts.own;
-      if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
+      deps.readReceipts.onConnected(peer.id);
     },
     onDisconnected: (peer, refused) => {
       const key = onlinePeers.onDisconnected(peer);
@@ -80,7 +77,9 @@ function onProtocolFrame(
   if (exceedsReplyQueue(network, from, frame)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
   if (frame.kind === 'join' && !group.roster.isAuthorisedByFinalLog(key)) return;
-  if (deps.succession.refusesFrame(key, frame)) return;
+  if (deps.stance.refusesFrame(key, frame)) return;
+  if (frame.kind === 'join' && !deps.succession.mayGetVote(key)) return;
+  if (frame.kind === 'heartbeat') compareHistories(deps, from, key, frame);
   const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
   if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
   const verified = isKnownNeverToHaveVoted
@@ -103,6 +102,19 @@ function onProtocolFrame(
   if ('commitIndex' in verified && !isKnownNeverToHaveVoted)
     deps.recentExchange.trackCommit(from, verified.commitIndex);
   runner.queueAndSchedule({ kind: 'frame', from, frame: verified });
+}
+
+/** Acts on a heartbeat that shows the sender's final log to be a part of this one. The core acts on those that contradict it. */
+function compareHistories(
+  { divergence, history, readReceipts, runner }: IncomingDeps,
+  from: PeerId,
+  key: PeerKey,
+  { commitHash, commitIndex }: Heartbeat,
+): void {
+  const own = history.recentHashAt(commitIndex);
+  if (commitIndex > runner.commitIndex || !bytesEqual(own ?? commitHash, commitHash)) return;
+  if (own !== undefined) divergence.onAgreement(key, commitIndex);
+  readReceipts.onSameHistory(from);
 }
 
 /** Expands a compact ENTRIES frame and handles it like any other. Returns false if the frame is malformed. */
@@ -140,10 +152,12 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { forkAnnouncements, ownExclusion, refusalHandler }: IncomingDeps,
+  { forkAnnouncements, ownExclusion, refusalHandler, stance }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
-  const { code, evidence } = refused;
+  const { by, code, evidence, isVerifiedMember, promised } = refused;
+  const isRolledBack = code === 'ROLLED_BACK' && by === 'them' && isVerifiedMember;
+  if (isRolledBack && stance.restoresPromise(promised)) return;
   if (evidence !== undefined && code === 'GONE_ON') forkAnnouncements.receive(evidence);
   else if (evidence === undefined || code !== 'REMOVED' || !ownExclusion.applyEvidence(evidence)) {
     refusalHandler.handle(refused);

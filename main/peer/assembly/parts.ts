@@ -17,6 +17,7 @@ import type { Notes } from '../notes/notes.ts';
 import type { LazyPushSender } from '../push/lazy-push-sender.ts';
 import type { OwnSubscription } from '../push/own-subscription.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import type { StanceKeeper } from '../succession/stance-keeper.ts';
 import type { Succession } from '../succession/succession.ts';
 
 /** `ServiceParts`, plus the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
@@ -37,6 +38,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly notes: Notes;
   readonly pushSender: LazyPushSender;
   readonly ownSubscription: OwnSubscription;
+  readonly stance: StanceKeeper;
   readonly succession: Succession;
   readonly topics: TopicCommands;
 }

@@ -13,6 +13,8 @@ import { reportBug } from '../../util/guard.ts';
 import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
 import { badCommand } from '../command-errors.ts';
 import { forkGroup } from '../data-folder/fork.ts';
+import { LogDoubts } from '../data-folder/log-doubts.ts';
+import { repairLog } from '../data-folder/repair.ts';
 import { staleWarning } from '../data-folder/stale-folder.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { checkOptions, type PeerOptions } from '../peer-options.ts';
@@ -50,9 +52,15 @@ export async function openPeer(
     });
   let store = await openStore();
   if (!store.ok) return store;
+  const doubts = await LogDoubts.load(options.data, options.logger);
+  // A browser may have lost the log that differed.
+  if ((store.value.stored.durable?.commitIndex ?? 0) === 0) doubts.update({ conflict: null });
   let hasForkFailed = false;
   if (options.fork !== undefined) {
-    const forked = await forkGroup(store.value, options.fork);
+    const forked = await (options.fork.kind === 'repair'
+      ? repairLog(store.value, doubts)
+      : forkGroup(store.value, doubts, options.fork));
+    await doubts.whenSaved();
     hasForkFailed = !forked.ok;
     if (!forked.ok) onEvent({ kind: 'error', error: forkRejected(forked.error) });
     await store.value.close();
@@ -73,6 +81,7 @@ export async function openPeer(
     checkedOptions: checked.value,
     metadata: metadata.value,
     store: store.value,
+    doubts,
     hasForkFailed,
     onEvent,
   });
@@ -177,7 +186,7 @@ function publicApiOf(parts: AssembledPeer) {
      * Tells one connected peer, or all, how far the user has read. Offline members learn it from this peer's next letter in the mailbox.
      */
     sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
-      parts.network.sendEphemeral(receipt, to);
+      if (!parts.divergence.differs) parts.network.sendEphemeral(receipt, to);
       parts.mailbox.onReadMarkAdvanced();
     },
 

@@ -77,7 +77,7 @@ export class RecordApplier {
       lifecycle.emit({ kind: 'final', entries: committed });
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
-    if (hasStatusChanged || committed.length > 0) this.#deps.succession.onStatus();
+    this.#deps.stance.afterTurn(ready, hasStatusChanged);
     this.#deps.seatNotices.afterTurn(ready);
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);
@@ -192,12 +192,9 @@ export class RecordApplier {
         if (!group.isOwnIdCommitted)
           lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
-      case 'diverged': {
-        const who = event.stopped ? 'This peer has stopped' : `Peer ${event.peer} is left out`;
-        const message = `The histories here and at peer ${event.peer} differ at ${event.seq}. ${who}.`;
-        lifecycle.emit({ kind: 'error', error: { code: 'DIVERGED', message, fatal: false } });
+      case 'diverged':
+        this.#deps.divergence.onDiverged(event);
         return;
-      }
       case 'left':
         shutdown.onLeft();
         return;

@@ -111,8 +111,9 @@ export class Shutdown {
   }
 
   async #windDown(mode: StopMode): Promise<void> {
-    const { lifecycle, mailbox, outbox, runner, soleVoteHold, succession } = this.#deps;
+    const { lifecycle, mailbox, outbox, runner, stance, succession } = this.#deps;
     if (mode !== 'graceful') {
+      mailbox.introduceVoters();
       void outbox.send(DEPARTURE, new Uint8Array(0));
       if (succession.mustHandOver)
         await waitAtMost(succession.handOver(mode === 'depart'), HANDOVER_MS);
@@ -120,10 +121,10 @@ export class Shutdown {
     runner.runTurn();
     lifecycle.enter('stopping');
     outbox.rejectQueued(CLOSED_BEFORE_STORED);
-    const restarts = mode === 'graceful' && succession.isAboutToFork;
+    const restarts = mode === 'graceful' && (stance.isAboutToFork || this.#deps.divergence.differs);
     const steps = restarts ? [outbox.whenDrained()] : [this.#leaveVoterSet(), mailbox.flush()];
     await waitAtMost(Promise.all(steps), LEAVE_MS);
-    if (mode !== 'graceful' && soleVoteHold.has('handed-over')) await mailbox.flush(HANDOVER_MS);
+    if (mode !== 'graceful' && stance.hold === 'handed-over') await mailbox.flush(HANDOVER_MS);
   }
 
   /** Starts the core's graceful leave once the user's messages are durable, and resolves when it is complete. */
@@ -164,6 +165,7 @@ export class Shutdown {
     if (rollbackPromisedEpoch !== null) {
       await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromisedEpoch);
     }
+    await this.#deps.doubts.whenSaved();
     await store.close();
     outbox.rejectAll(OUTCOME_UNKNOWN);
     lifecycle.emit({ kind: 'closed' });

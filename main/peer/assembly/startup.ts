@@ -64,8 +64,8 @@ export class Startup {
     const listening = await network.listen();
     if (!listening.ok) return listening;
     await metadata.update({ port: must(network.listening, 'the peer is listening').port });
-    this.#deps.succession.restore();
     await this.#deps.mailbox.open();
+    await this.#deps.stance.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     this.#deps.guard(() => files.load(durable === null ? [] : this.#fileRecords(durable)));
     const { knownGroup } = group;
@@ -174,7 +174,7 @@ export class Startup {
         config: checkedOptions.config,
         chainHash,
         isLearner: this.#deps.options.learner === true,
-        awaitsMail: this.#deps.soleVoteHold.isOn,
+        awaitsMail: this.#deps.stance.hold !== null,
         orderBacklog: (messages) => this.#orderBacklog(messages),
         durable: {
           ...durable,

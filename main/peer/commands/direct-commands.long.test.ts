@@ -1,6 +1,6 @@
 import { provesAlias } from '../keys/alias.ts';
 import { finalAt, linkOf, openTestPeer, startPeer, until, valueOf } from '../testing/peers.ts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 const BEN = { group: new Uint8Array(16), person: 'b'.repeat(64), name: 'Ben' };
 
@@ -20,7 +20,9 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
   const inviteLink = ada.peer.direct.link() ?? '';
   expect(await refusalOf(earlier)).toMatch(/does not let this peer in/);
 
-  const ben = await startPeer(1, { inviteLink });
+  // The invite that a peer leaves for others on its machine.
+  const put = vi.fn().mockResolvedValue({ ok: true });
+  const ben = await startPeer(1, { inviteLink, inviteStore: { put } });
   await until(() => expect(ben.peer.status().voterSets).toMatchObject([{ length: 2 }]));
   expect(ben.peer.status().direct).toEqual({ founder: ada.peer.status().key, to: 'Ben' });
   expect(await refusalOf(inviteLink)).toMatch(/^INVITE_USED/);
@@ -29,9 +31,9 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
     expect((await peer.membership.makeInvite({ until: 0, uses: 1 })).ok).toBe(false);
     expect((await peer.membership.makeJoinCode()).ok).toBe(false);
   }
-  expect(await refusalOf(ben.peer.membership.rejoinLink() ?? '')).toMatch(
-    /does not let this peer in/,
-  );
+  expect(
+    await refusalOf(ben.peer.membership.inviteLinkOf(put.mock.lastCall[0].bearerInvite) ?? ''),
+  ).toMatch(/does not let this peer in/);
   expect((await ada.peer.membership.removeMember({ who: ben.peer.status().key })).ok).toBe(false);
 
   await Promise.all([ada.peer.close(), ben.peer.close()]);

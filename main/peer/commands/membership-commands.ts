@@ -114,17 +114,6 @@ export class MembershipCommands {
   }
 
   /**
-   * A single-use invite link with which the user can rejoin under a new key. It is not recorded in the log until it is
-   * used.
-   */
-  rejoinLink(): string | null {
-    const { identity } = this.#deps;
-    return this.inviteLinkOf(
-      bearerInviteOf(identity, createInvite(identity, { until: 0, uses: 1 })),
-    );
-  }
-
-  /**
    * The single-use link that answers an invite request; null if this peer can't invite. Like a join code, it is not recorded in the
    * log until it is used.
    */

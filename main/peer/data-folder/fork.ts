@@ -30,6 +30,7 @@ import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../k
 import type { ForkRequest } from '../peer-options.ts';
 import { chainHash } from '../record/verification.ts';
 import { type LogStore, readAllEntries } from '../storage/log-store.ts';
+import type { LogDoubts } from './log-doubts.ts';
 
 /** See {@link createFork}. */
 const ID_CANDIDATES = 16;
@@ -40,14 +41,15 @@ export function forkRequestOf(
   kind: ForkRequest['kind'],
   encodedRoots: Uint8Array | null,
 ): ForkRequest | null {
-  if (kind === 'create') return { kind };
+  if (kind !== 'follow') return { kind };
   return encodedRoots === null ? null : { kind, roots: encodedRoots };
 }
 
 /** Rewrites the store of a peer that is not running. On failure it returns an error message, and leaves the store unchanged. */
 export async function forkGroup(
   store: LogStore,
-  request: ForkRequest,
+  doubts: LogDoubts,
+  request: Exclude<ForkRequest, { kind: 'repair' }>,
 ): Promise<Result<null, string>> {
   const { durable, metadata, group } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
@@ -67,9 +69,7 @@ export async function forkGroup(
     lastSharedSeq(lineageOf(currentGroup), lineageOf(next)),
   );
   const hash = await hashAt(store, durable, lastKeptSeq);
-  if (lastKeptSeq === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
-    return err('the history here is another one');
-  }
+  const differs = lastKeptSeq === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash));
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
   const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
@@ -93,23 +93,36 @@ export async function forkGroup(
       { kind: 'commit', seq: entry.seq },
     );
   }
-  const voterEntries = await readAllEntries(store, { from: 1, to: lastKeptSeq, only: 'voters' });
-  const entriesAfterKept = await readAllEntries(store, { from: lastKeptSeq + 1, to: Infinity });
-  const messages = entriesAfterKept.filter(({ kind }) => kind === 'message').map(messageOf);
-  const ops: readonly WriteOp[] = [
-    { kind: 'add-pending', messages, at: 'front' },
-    { kind: 'cut', after: lastKeptSeq },
-    ...firstVoterSet,
-    ...knownPeersInFork(durable.known, voterEntries).map((peer): WriteOp => ({
-      kind: 'known-peer',
-      peer,
-    })),
-  ];
+  const ops = [...(await cutAfter(store, durable, lastKeptSeq)), ...firstVoterSet];
   await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, lastKeptSeq, ops);
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (request.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
+  const { doubt } = doubts.current;
+  doubts.update({
+    conflict: differs ? { seq: lastKeptSeq, by: [fork.by], differs } : null,
+    // Answers about another fork count for nothing.
+    doubt:
+      request.kind === 'create' ? null : doubt && { ...doubt, answers: {}, firstAnswerAt: null },
+    ...(request.kind === 'create' && { repair: null }),
+  });
   return ok(null);
+}
+
+/** The writes that end the log after `seq`, and make its later messages pending. */
+export async function cutAfter(
+  store: LogStore,
+  { known }: DurableState,
+  seq: Seq,
+): Promise<readonly WriteOp[]> {
+  const voterEntries = await readAllEntries(store, { from: 1, to: seq, only: 'voters' });
+  const later = await readAllEntries(store, { from: seq + 1, to: Infinity });
+  const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
+  return [
+    { kind: 'add-pending', messages, at: 'front' },
+    { kind: 'cut', after: seq },
+    ...knownPeersInFork(known, voterEntries).map((peer): WriteOp => ({ kind: 'known-peer', peer })),
+  ];
 }
 
 /**

@@ -8,6 +8,13 @@ import type { LogStore } from '../storage/log-store.ts';
 import type { MetadataStore } from './folder-metadata.ts';
 import { randomJoinerId } from './ids.ts';
 
+/** A promise that the refusing member will probably accept. Its refusal names only its own. */
+export function promiseAfterRefusal(own: Epoch, theirs: Epoch | null): Epoch {
+  return theirs !== null && compareEpochs(theirs, own) > 0
+    ? theirs
+    : { ...own, number: own.number + 1 };
+}
+
 /**
  * Gives a stopped peer a new id. `theirPromise` is the promise of the member that refused it. The stored promise is raised too,
  * because older apps compare promises regardless of the id.
@@ -19,9 +26,6 @@ export async function rejoinWithNewId(
 ): Promise<void> {
   // Persist the new id first, so that a crash can't pair the old id with the new promise.
   await metadata.update({ selfId: randomJoinerId() });
-  const epoch =
-    compareEpochs(theirPromise, ownPromise) > 0
-      ? theirPromise
-      : { ...ownPromise, number: ownPromise.number + 1 };
+  const epoch = promiseAfterRefusal(ownPromise, theirPromise);
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

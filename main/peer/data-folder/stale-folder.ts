@@ -5,6 +5,7 @@ import type { Staleness } from '../storage/log-store.ts';
 
 const CAUSES: Readonly<Record<Staleness, string>> = {
   backup: 'is a restored backup, and lacks what was said since',
+  restored: 'is an old copy, and may lack the newest messages',
   'no-wal': `was copied without its file ${DATABASE_FILE}-wal, and may lack the newest messages`,
   'no-journal': `was copied without its file ${JOURNAL_FILE}, and may lack the newest messages`,
 };
@@ -15,7 +16,7 @@ export function describeStale(folder: string, why: Staleness): string {
 
 export function staleWarning(folder: string, why: Staleness): PeerError {
   const message =
-    `${describeStale(folder, why)} Nothing becomes final here until this peer has met another voter of ` +
-    'its group. If there is none, go on alone with the command go-on (/go-on in a terminal).';
+    `${describeStale(folder, why)} Nothing becomes final here until this peer has heard from the other members of ` +
+    'its group. If there are none, go on alone with the command go-on (/go-on in a terminal).';
   return { code: 'STALE', message, fatal: false };
 }

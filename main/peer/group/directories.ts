@@ -1,6 +1,8 @@
 /** Applies each control record, pending or final, to the roster and to the directories: the state derived from control records. */
 import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../shared/mailbox/directory.ts';
+import type { Trust } from '../../../shared/mailbox/finality.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
@@ -10,6 +12,7 @@ import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
+import { VoterDirectory } from '../../../shared/record/voter-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './group-state.ts';
 
@@ -29,6 +32,7 @@ export class Directories {
   readonly blobPointers: BlobDirectory;
   readonly push: PushDirectory;
   readonly handovers: HandoverDirectory;
+  readonly voters: VoterDirectory;
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
   readonly #group: GroupState;
@@ -42,8 +46,31 @@ export class Directories {
     this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
-    const { aliases, blobPointers, handovers, mail, profiles, push, topics } = this;
-    this.#all = [aliases, blobPointers, group.learners, handovers, mail, profiles, push, topics];
+    this.voters = new VoterDirectory(hasValidSignature);
+    const { aliases, blobPointers, handovers, mail, profiles, push, topics, voters } = this;
+    this.#all = [
+      aliases,
+      blobPointers,
+      group.learners,
+      handovers,
+      mail,
+      profiles,
+      push,
+      topics,
+      voters,
+    ];
+  }
+
+  /** Whose checkpoints count (M3). */
+  trust(welcomed: readonly PeerKey[] = []): Trust {
+    const { forks, knownGroup, roster } = this.#group;
+    const founders = knownGroup === null ? [] : [knownGroup.roots.founder];
+    return {
+      voters: new Set([...founders, ...forks.map(({ by }) => by), ...this.voters.keys]),
+      isRemoved: (key) => roster.isExclusionFinal(key),
+      fork: forks.at(-1) ?? null,
+      welcomed,
+    };
   }
 
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
@@ -56,6 +83,7 @@ export class Directories {
   applyFinal(entry: Entry): boolean {
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
+      this.voters.trackVoters(entry);
       this.profiles.trackVoters(entry.seq, votersIn(entry));
       return true;
     }

@@ -1,5 +1,12 @@
 /** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
-import type { DeviceOrPersonKey, ForkPoint, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type {
+  DeviceOrPersonKey,
+  ForkPoint,
+  PeerId,
+  PeerKey,
+  PersonKey,
+} from '../../../shared/model.ts';
+import { isTypedFounderId } from '../../../shared/names.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
@@ -10,7 +17,6 @@ import { must } from '../../../shared/util/assert.ts';
 import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
 import { ForkEvidence } from '../admission/fork-evidence.ts';
 import { TurnedAwayLog } from '../admission/turned-away-log.ts';
-import { FOUNDER_ID } from '../data-folder/ids.ts';
 import {
   forkPointsOf,
   createGroup,
@@ -65,7 +71,7 @@ export class GroupState {
   #knownGroup: KnownGroup | null = null;
   #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
-  #hasTypedIds = false;
+  #founderId: PeerId | null = null;
   #joinCredentials: Credentials | null = null;
 
   constructor(deps: GroupStateDeps) {
@@ -120,7 +126,12 @@ export class GroupState {
 
   /** Whether the founder has chosen an id. Such a group forks only on a command. False while this peer has no history. */
   get hasTypedIds(): boolean {
-    return this.#hasTypedIds;
+    return this.#founderId !== null && isTypedFounderId(this.#founderId);
+  }
+
+  /** The id in entry 1; null while this peer has no history. */
+  get founderId(): PeerId | null {
+    return this.#founderId;
   }
 
   /** The group's forks, in log order. */
@@ -266,7 +277,7 @@ export class GroupState {
   trackFirstEntry({ epoch, hash, seq }: Entry): void {
     if (seq !== 1) return;
     this.#firstEntryHash = hash.slice();
-    this.#hasTypedIds = epoch.leader !== FOUNDER_ID;
+    this.#founderId = epoch.leader;
   }
 
   /** Derives the credentials for joining from this peer's invite, and keeps them. */

@@ -88,6 +88,17 @@ export class History {
     return (await this.#deps.store.readEntries({ from: 1, to: 1, bytesMax: 1 }))[0];
   }
 
+  /** The chain hash at a final seq; undefined unless that is in memory. */
+  recentHashAt(seq: Seq): Uint8Array | undefined {
+    const { commitIndex, replica } = this.#deps.runner;
+    return seq > commitIndex ? undefined : replica?.inspect().hashAt(seq);
+  }
+
+  /** The chain hash at a seq; undefined unless that is final. */
+  async finalHashAt(seq: Seq): Promise<Uint8Array | undefined> {
+    return this.recentHashAt(seq) ?? (await this.entries(seq, 1))[0]?.hash;
+  }
+
   /** At most `limit` committed entries from `from` on. */
   async entries(from: Seq, limit: number): Promise<Entry[]> {
     const to = Math.min(this.#deps.runner.commitIndex, from + limit - 1);

@@ -52,9 +52,11 @@ export class MemberDescriber {
     const joinSeq = learnerAdmissionSeq ?? profiles.joinSeqOf(key);
     const features = this.#featuresOf(key);
     const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
+    const foundedAs = key === group.knownGroup?.roots.founder ? group.founderId : null;
     return {
       ...member,
       name,
+      ...(foundedAs !== null && { foundedAs }),
       ...this.#membershipOf(key),
       ...this.#deviceLinkOf(key),
       ...profiles.seniorityOf(person),

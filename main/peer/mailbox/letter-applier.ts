@@ -2,7 +2,6 @@
  * Applies letters: receipts go into the mailbox's state, and records and checkpoints into the replica, after the same checks as
  * over a connection. A backlog is applied as one batch, so that removals come first and the rest in one agreed order.
  */
-import { EntryBuffer, type VerifiedCheckpoint } from '../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
   type LogSegment,
@@ -13,19 +12,14 @@ import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
 import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { MailInput } from '../../../shared/protocol/ready.ts';
-import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { CHECKPOINT } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
-import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
-import { chainHash } from '../record/verification.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { CheckpointTrust } from './checkpoints/checkpoint-trust.ts';
+import type { Comparison, MailedLog } from './checkpoints/mailed-log.ts';
 import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
 import { acrossFork, otherForkOf, reachesForkPoint } from './fork-letters.ts';
 import type { ReceivedLetter } from './fragments.ts';
@@ -35,14 +29,14 @@ import { now } from './now.ts';
 
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
 const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
-/** The most rounds in one call of `adopt`. Each round gives the replica the entries up to one checkpoint. */
-const ADOPTIONS_AT_ONCE = 64;
 
 export interface LetterApplierDeps extends Pick<
   ServiceParts,
   | 'accessEnforcer'
   | 'detachedMessages'
   | 'directories'
+  | 'divergence'
+  | 'doubts'
   | 'forkAnnouncements'
   | 'group'
   | 'runner'
@@ -50,6 +44,7 @@ export interface LetterApplierDeps extends Pick<
 > {
   readonly topology: Pick<MailTopology, 'mailGroup'>;
   readonly mailStore: MailStore;
+  readonly mailedLog: MailedLog;
   /**
    * Called with each letter, in the same tick in which its records are applied. `isNewest`: the letter has another member's newest
    * receipt.
@@ -59,15 +54,11 @@ export interface LetterApplierDeps extends Pick<
 }
 
 export class LetterApplier {
-  readonly trust: CheckpointTrust;
   readonly #deps: LetterApplierDeps;
-  readonly #entries = new EntryBuffer(chainHash);
   readonly #rates = new KeyedTokenBuckets<PeerKey>(NON_VOTER_RATE);
-  readonly #welcomeSigners = new Set<PeerKey>();
 
   constructor(deps: LetterApplierDeps) {
     this.#deps = deps;
-    this.trust = new CheckpointTrust(deps);
   }
 
   /** Whether a letter comes from a current member, under the keys that it has published. */
@@ -80,7 +71,7 @@ export class LetterApplier {
 
   /** The caller has authenticated the senders. */
   async apply(received: readonly ReceivedLetter[]): Promise<void> {
-    const { accessEnforcer, group } = this.#deps;
+    const { accessEnforcer, group, mailedLog } = this.#deps;
     const valid = received
       .flatMap((mail) => this.#inOwnFork(mail) ?? [])
       .filter(({ letter }) => this.#isWithinRate(letter) && this.#isIntact(letter));
@@ -90,17 +81,23 @@ export class LetterApplier {
       .map((mail) => ({ ...mail, letter: withSignedCheckpoints(mail.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const letters = acceptedLetters.map(({ letter }) => letter);
+    const ownHashes = await mailedLog.ownHashesFor(letters);
     const newIds = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const mail of received) this.#trackFork(mail);
     for (const letter of letters) this.#applyLetter(letter);
-    this.adopt();
-    this.#applyCheckpoints(letters);
-    this.#applyRecords(letters);
-    for (const letter of letters) this.#saveCheckpoints(letter);
+    mailedLog.adopt();
+    mailedLog.offerUnproven(letters);
+    const comparisons = letters.map((letter) => mailedLog.compare(letter, ownHashes));
+    this.#restorePromise(letters);
+    this.#applyRecords(
+      letters,
+      comparisons.flat().some(({ kind }) => kind === 'conflict'),
+    );
     // Pass the letters to the state machine before the next await. Otherwise it would not know that relays already hold these
     // records, and would post them again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.mailGroup);
-    for (const mail of acceptedLetters) this.#trackLetter(mail);
+    for (const [i, mail] of acceptedLetters.entries())
+      this.#trackLetter(mail, comparisons[i] ?? []);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detachedMessages.flush()]);
     await this.#requestRefillIfNeeded(letters, newIds);
   }
@@ -142,7 +139,7 @@ export class LetterApplier {
    */
   #isIntact(letter: Letter): boolean {
     if (!recordsIn(letter).every(this.#deps.group.isIntact)) return false;
-    return letter.segment === null || this.#entries.addSegment(letter.segment);
+    return letter.segment === null || this.#deps.mailedLog.addSegment(letter.segment);
   }
 
   #ordered(messages: readonly Message[]): readonly Message[] {
@@ -169,60 +166,67 @@ export class LetterApplier {
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
-    for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
-      this.#entries.addCheckpoint(checkpoint);
-    this.trust.trackLetter(letter);
-    if (welcome?.hasHistory === true)
-      for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
+    this.#deps.mailedLog.addCheckpoints(letter);
     if (welcome?.hasHistory === false) mailStore.skipGapTo(receipt.commit);
   }
 
-  #saveCheckpoints({ checkpoints }: Letter): void {
-    const { mailStore, runner } = this.#deps;
-    for (const { by, hash, seq, signature } of checkpoints) {
-      const stored = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
-      if (runner.wasEverVoter(by)) mailStore.saveCheckpoint(stored, runner.commitIndex);
-    }
-  }
-
   /**
-   * Whether the seqs in a letter's receipt may name other entries than this peer's, as after an undetected rollback: a checkpoint contradicts
-   * the log, or the receipt exceeds what this sole voter has made final. No tick may rest on such seqs.
+   * The letter without the numbers that may name other entries than this peer's, as after a rollback. No tick may rest on those. A read
+   * mark can't be taken back, so it doesn't count beside a checkpoint that this log has yet to reach.
    */
-  #hasOtherNumbering({ checkpoints, receipt }: Letter): boolean {
-    const { group, mailStore, runner } = this.#deps;
+  #withSharedNumbers(letter: Letter, comparisons: readonly Comparison[]): Letter {
+    const { doubts, group, runner } = this.#deps;
     const { commitIndex, replica } = runner;
-    if (replica === null) return false;
-    const { entryAt } = replica.inspect();
-    if (
-      checkpoints.some(
-        ({ hash, seq }) => seq <= commitIndex && !bytesEqual(entryAt(seq)?.hash ?? hash, hash),
-      )
-    )
-      return true;
-    // An unconfirmed voter has assigned no seq since the copy was made.
-    const isAhead = receipt.commit > commitIndex && !mailStore.data.isUnconfirmed;
-    return isAhead && soleVoterOf(replica.status()) === group.self;
+    const { receipt } = letter;
+    const held = comparisons.filter(({ checkpoint }) => checkpoint.seq <= receipt.commit);
+    const exceedsVoter =
+      receipt.commit > commitIndex &&
+      replica !== null &&
+      soleVoterOf(replica.status()) === group.self;
+    // A voter in doubt has assigned no seq since the copy was made.
+    const isOther =
+      held.some(({ kind }) => kind === 'conflict') ||
+      (exceedsVoter && doubts.current.doubt === null);
+    if (isOther) return { ...letter, segment: null, receipt: { ...receipt, commit: 0, readTo: 0 } };
+    const isUnchecked = exceedsVoter || held.some(({ checkpoint }) => checkpoint.seq > commitIndex);
+    return isUnchecked && commitIndex > 0
+      ? { ...letter, receipt: { ...receipt, readTo: 0 } }
+      : letter;
   }
 
   /**
    * Passes a letter to the state machine. Any member can forge entries, so they are treated as final only up to this peer's commit index or
-   * a trusted checkpoint.
+   * a signer's checkpoint. An empty log knows no signers yet, and makes nothing final here.
    */
-  #trackLetter({ events, letter: received, postedAt }: ReceivedLetter): void {
+  #trackLetter(
+    { events, letter: received, postedAt }: ReceivedLetter,
+    comparisons: readonly Comparison[],
+  ): void {
     const { mailStore, onExclusionNotice, onLetter, runner } = this.#deps;
     if (received.sentAt === EXCLUSION_NOTICE_TIME) return onExclusionNotice(received, postedAt);
-    const letter = this.#hasOtherNumbering(received)
-      ? { ...received, receipt: { ...received.receipt, commit: 0, readTo: 0 } }
-      : received;
+    const letter = this.#withSharedNumbers(received, comparisons);
     const { checkpoints, segment } = letter;
-    const trusted = (segment === null ? [] : checkpoints).filter(
-      ({ by }) => runner.replica?.trustsCheckpointBy(by) === true,
-    );
-    const finalSeq = Math.max(runner.commitIndex, ...trusted.map(({ seq }) => seq));
+    const ahead =
+      runner.commitIndex === 0
+        ? checkpoints
+        : comparisons.flatMap(({ checkpoint, kind }) => (kind === 'ahead' ? checkpoint : []));
+    const finalSeq = Math.max(runner.commitIndex, ...ahead.map(({ seq }) => seq));
     const isNewest = mailStore.machine.onLetter(letter, events, finalSeq, now());
     if (segment !== null) this.#advanceCoveredTo(segment, finalSeq);
+    if (isNewest) this.#trackOwnWord(received, comparisons);
     onLetter(letter, isNewest, postedAt);
+  }
+
+  /** Only what a signer says of its own log shows which history goes on. A forwarded checkpoint may be of one that it has lost. */
+  #trackOwnWord({ receipt, sender, sentAt }: Letter, comparisons: readonly Comparison[]): void {
+    const { divergence } = this.#deps;
+    const own = comparisons.filter(
+      ({ checkpoint: { by, seq } }) => by === sender.key && seq <= receipt.commit,
+    );
+    if (own.some(({ checkpoint, kind }) => kind === 'agrees' && checkpoint.seq === receipt.commit))
+      return divergence.onAgreement(sender.key, receipt.commit);
+    for (const comparison of own)
+      if (comparison.kind === 'conflict') divergence.onConflict(sender.key, comparison.at, sentAt);
   }
 
   /** Skips a gap that is too long for a refill, and the segments that continue from it: this peer stops asking for them by mail. */
@@ -235,83 +239,18 @@ export class LetterApplier {
     if (isFollowing || gap > REFILL_ENTRIES_MAX) mailStore.skipGapTo(end);
   }
 
-  /** The valid CHECKPOINT records among these. */
-  checkpointsAmong(records: readonly Message[]): readonly VerifiedCheckpoint[] {
-    const { group } = this.#deps;
-    return records.flatMap((record) => {
-      const payload =
-        recordTypeOf(record.body) === CHECKPOINT && group.hasValidSignature(record)
-          ? payloadOf(record.body)
-          : null;
-      // Record signatures are bound to the origin and not to one fork, so a CHECKPOINT record could come from another fork. Accept it only
-      // as a log entry whose seq is above the seq that it certifies.
-      const isFinal =
-        'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
-      return isFinal && payload.seq >= (group.knownGroup?.roots.fork?.from ?? 0)
-        ? [{ by: record.author, seq: payload.seq, hash: payload.hash, isRecord: true }]
-        : [];
-    });
+  /** Gives the replica the promise in this device's last letter, which an old copy has forgotten (M8). */
+  #restorePromise(letters: readonly Letter[]): void {
+    const own = letters.findLast(({ sender }) => sender.key === this.#deps.group.self);
+    if (own !== undefined) this.#feedReplica({ kind: 'promise', promised: own.receipt.promised });
   }
 
-  /**
-   * Gives the replica the buffered entries that a trusted checkpoint covers. Each adoption may make another signer trusted.
-   * Call it again when the log has grown.
-   */
-  adopt(): void {
-    for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
-      const commit = this.#deps.runner.commitIndex;
-      this.#entries.prune(commit);
-      const { commitLimit } = this.#deps.forkAnnouncements;
-      for (const checkpoint of this.#entries.checkpoints) {
-        const { by, hash, seq } = checkpoint;
-        const belief = this.trust.beliefIn(checkpoint, this.#welcomeSigners.has(by));
-        if (seq > commitLimit || belief === 'none') continue;
-        const segment = this.#entries.segmentTo(checkpoint, commit);
-        if (segment === null) continue;
-        const isVouched = belief === 'vouched';
-        this.#feedReplica({
-          kind: 'checkpoint',
-          by,
-          seq,
-          hash,
-          isVouched,
-          promised: null,
-          segment,
-        });
-        if (this.#deps.runner.commitIndex > commit) break;
-      }
-      if (this.#deps.runner.commitIndex === commit) return;
-    }
-  }
-
-  /** Gives the replica each signer's highest checkpoint, without entries, so that the replica can compare it with its own log. */
-  #applyCheckpoints(letters: readonly Letter[]): void {
-    const { self } = this.#deps.group;
-    const highest = new Map<PeerKey, Extract<MailInput, { kind: 'checkpoint' }>>();
-    for (const letter of letters) {
-      const promised = letter.sender.key === self ? letter.receipt.promised : null;
-      for (const { by, hash, seq } of letter.checkpoints) {
-        if (seq < (highest.get(by)?.seq ?? 0)) continue;
-        const ownPromised = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
-        highest.set(by, {
-          kind: 'checkpoint',
-          by,
-          seq,
-          hash,
-          promised: ownPromised,
-          segment: null,
-        });
-      }
-    }
-    for (const mail of highest.values()) this.#feedReplica(mail);
-  }
-
-  /** Gives the letters' records to the replica. Entries that no checkpoint has made final count as pending. */
-  #applyRecords(letters: readonly Letter[]): void {
+  /** Gives the letters' records to the replica. Entries that no checkpoint has made final count as pending, as do all of another history. */
+  #applyRecords(letters: readonly Letter[], hasConflict: boolean): void {
     const { detachedMessages, group, runner } = this.#deps;
     const commit = runner.commitIndex;
     const isValidAndUncommitted = (record: Message | Entry): boolean =>
-      (!('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
+      (hasConflict || !('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
     const recordsOf = (some: readonly Letter[]): readonly Message[] =>
       some.flatMap(recordsIn).filter(isValidAndUncommitted);
     const partial = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory === false));

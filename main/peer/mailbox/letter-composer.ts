@@ -40,7 +40,14 @@ const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps extends Pick<
   ServiceParts,
-  'detachedMessages' | 'group' | 'history' | 'identity' | 'network' | 'runner' | 'store'
+  | 'detachedMessages'
+  | 'divergence'
+  | 'group'
+  | 'history'
+  | 'identity'
+  | 'network'
+  | 'runner'
+  | 'store'
 > {
   readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
@@ -65,13 +72,13 @@ export class LetterComposer {
     this.#deps = deps;
   }
 
-  /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
+  /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). Null if there is nothing to post from. */
   async snapshot(): Promise<ReplicaSnapshot | null> {
     const { detachedMessages, group, history, mailStore, network, readReceipts, runner, topology } =
       this.#deps;
     const log = history.snapshot();
     const current = group.knownGroup;
-    if (log === null || current === null) return null;
+    if (log === null || current === null || this.#deps.divergence.differs) return null;
     const { commit, hash, promised, uncommitted } = log;
     const pending = withoutDeletedContent(uncommitted, detachedMessages.all(), group);
     const coveredTo = Math.max(commit, mailStore.data.coveredTo);

@@ -6,6 +6,7 @@ import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Relays } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { BrowserBanMail } from './browser-ban-mail.ts';
+import { MailedLog, type MailedLogDeps } from './checkpoints/mailed-log.ts';
 import { Sealer } from '../sealing/envelope.ts';
 import { ExclusionNotices } from './exclusion-notices.ts';
 import { FileServerTransfers, type FileServerTransfersDeps } from './file-servers/transfers.ts';
@@ -15,7 +16,6 @@ import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
 import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
 import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
-import type { LogConfirmation } from './log-confirmation.ts';
 import { MailFeed } from './mail-feed.ts';
 import { type MailIdentity, mailIdentityOf } from '../sealing/mail-identity.ts';
 import { MailInbox } from './mail-inbox.ts';
@@ -31,7 +31,10 @@ import { PushSubscriptionStore } from './subscription-store.ts';
 import { MailGroupSync } from './mail-group-sync.ts';
 
 export interface RunningMailboxDeps
-  extends ServiceParts, Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'> {
+  extends
+    ServiceParts,
+    Pick<FileServerTransfersDeps, 'folder' | 'mailboxOptions'>,
+    Pick<MailedLogDeps, 'commitLimit'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly parsedLink: ParsedInviteLink | null;
@@ -45,7 +48,6 @@ export interface MailContext {
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
   readonly pushSender: MailPushSender;
-  readonly confirmation: LogConfirmation;
   /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
   readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
@@ -86,7 +88,7 @@ export interface MailParts extends AdmissionParts {
   readonly feed: MailFeed;
   readonly groupSync: MailGroupSync;
   readonly inbox: MailInbox;
-  readonly applier: LetterApplier;
+  readonly mailedLog: MailedLog;
   readonly poster: MailPoster;
   readonly transfers: FileServerTransfers;
   readonly pushSubscriptions: PushSubscriptionStore;
@@ -117,18 +119,20 @@ export function assembleMail(
     onSynced: () => joiner()?.resume(),
     onChange: wake,
   });
+  const mailedLog = new MailedLog(common);
   const applier: LetterApplier = new LetterApplier({
     ...common,
+    mailedLog,
     onLetter: (letter, isNewest, postedAt) => {
       if (isNewest) readReceipts.onLetter(letter, postedAt);
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
-      context.confirmation.onLetter(letter);
+      if (isNewest) deps.witnesses.onLetter(letter);
     },
     onExclusionNotice: (notice, postedAt) => admission.exclusionNotices.track(notice, postedAt),
   });
-  const transfers = new FileServerTransfers({ ...common, composer, applier, onChange: wake });
+  const transfers = new FileServerTransfers({ ...common, composer, mailedLog, onChange: wake });
   const poster: MailPoster = new MailPoster({
     ...common,
     transfers,
@@ -172,7 +176,7 @@ export function assembleMail(
     feed,
     groupSync: new MailGroupSync(common),
     inbox,
-    applier,
+    mailedLog,
     poster,
     transfers,
     pushSubscriptions,

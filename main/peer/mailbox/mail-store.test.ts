@@ -94,9 +94,9 @@ test('an unreadable file stays, and is not written', async () => {
 test('a closed store has saved its changes, and saves no later one', async () => {
   const folder = temporaryFolder();
   const store = await MailStore.load(folder, GROUP, SILENT);
-  store.setUnconfirmed(true);
+  store.updateSettings({ isOut: true });
   await store.close();
-  store.setUnconfirmed(false);
+  store.updateSettings({ isOut: false });
   await store.save();
-  expect((await MailStore.load(folder, GROUP, SILENT)).data.isUnconfirmed).toBe(true);
+  expect((await MailStore.load(folder, GROUP, SILENT)).data.isOut).toBe(true);
 });

@@ -66,8 +66,8 @@ const STATE = v.object({
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
-  /** For each admin's device, the signers that its last letter shows it to believe: see `CheckpointTrust`. */
-  believedBy: v.optional(v.record(key, v.array(key)), () => ({})),
+  /** For each signer that has abandoned a history, how far that went. Checkpoints up to there count only with their entries. */
+  voidTo: v.optional(v.record(key, count), () => ({})),
   /** See `StorageReceipt.coveredTo`; 0 if mail can fill every gap. */
   coveredTo: count,
   /** The time of the newest envelope that was not encrypted for this device. */
@@ -93,7 +93,7 @@ const STATE = v.object({
   hasAnnouncedFork: v.boolean(),
   /** The time of the oldest letter of such a fork; null if there was none, and 0 if an older version has not noted it. */
   forkMailSince: v.optional(v.nullable(count), 0),
-  /** See `LogConfirmation`. */
+  /** Older versions have this in place of a doubt in doubts.json. */
   isUnconfirmed: v.optional(v.boolean(), false),
   /** For each device that has asked to join by mail, the group id in its invite. It awaits its welcome under that id. */
   invitedTo: v.optional(v.record(key, hex), () => ({})),
@@ -146,7 +146,7 @@ function fresh(groupId: string): MailData {
     ...freshState(wallNow()),
     blobs: v.parse(BLOB_STATE, {}),
     checkpoint: null,
-    believedBy: {},
+    voidTo: {},
     coveredTo: 0,
     withoutQuorumSince: null,
     leftOutAt: 0,
@@ -180,14 +180,12 @@ function afterFork(data: MailData, { fork, id }: LoadedGroup): MailData {
     group: hexOf(id),
     blobs: blobStateAfterFork(data.blobs),
     checkpoint: null,
-    believedBy: {},
+    voidTo: {},
     coveredTo: Math.min(data.coveredTo, lastOldSeq),
     withoutQuorumSince: null,
     fork: '',
     hasAnnouncedFork: false,
     forkMailSince: null,
-    // The fork's author has its whole history.
-    isUnconfirmed: data.isUnconfirmed && (fork?.commit ?? 0) <= lastOldSeq,
   };
 }
 
@@ -232,6 +230,8 @@ export class MailStore {
   readonly machine: MailMachine;
   /** Set if the file was damaged. The user's settings are lost then, and the caller has to fall back to cautious ones. */
   readonly damage: PeerError | null;
+  /** An older version has left a doubt about the log. */
+  readonly wasUnconfirmed: boolean;
   readonly #data: MailData;
   /** Null if the file must not be overwritten. */
   #path: string | null;
@@ -246,6 +246,8 @@ export class MailStore {
     this.#logger = logger;
     const data = stored === null ? fresh(hexOf(group.id)) : migrated(stored);
     this.#data = data.group === hexOf(group.id) ? data : afterFork(data, group);
+    this.wasUnconfirmed = this.#data.isUnconfirmed;
+    this.#data.isUnconfirmed = false;
     this.machine = new MailMachine(this.#data);
   }
 
@@ -280,12 +282,30 @@ export class MailStore {
     this.#update({ group: hexOf(id) });
   }
 
-  setUnconfirmed(isUnconfirmed: boolean): void {
-    this.#update({ isUnconfirmed });
+  /** The log has reached the newest checkpoint. One of another history is not passed on. */
+  settleCheckpoint(agrees: boolean): void {
+    const { blobs, checkpoint } = this.#data;
+    if (agrees) blobs.checkpoint = checkpoint;
+    this.#update({ checkpoint: blobs.checkpoint });
   }
 
-  trackBelievedBy(admin: PeerKey, signers: PeerKey[]): void {
-    this.#update({ believedBy: { ...this.#data.believedBy, [admin]: signers } });
+  voidCheckpoints(by: PeerKey, to: Seq, commit: Seq): void {
+    const { checkpoint, voidTo } = this.#data;
+    if (checkpoint?.by === by && checkpoint.seq > commit) this.settleCheckpoint(false);
+    this.#update({ voidTo: { ...voidTo, [by]: Math.max(to, voidTo[by] ?? 0) } });
+  }
+
+  /** Forgets what mail has said about the seqs above `commit`, which are going to mean other entries. */
+  forgetAfter(commit: Seq): void {
+    const { blobs, checkpoint, coveredTo, own } = this.#data;
+    if ((blobs.checkpoint?.seq ?? 0) > commit) blobs.checkpoint = null;
+    if (checkpoint !== null && checkpoint.seq > commit)
+      this.voidCheckpoints(checkpoint.by, checkpoint.seq, commit);
+    blobs.historyPointers = [];
+    const { deposits, members, own: kept } = stateAfterFork(this.#data, commit, Infinity);
+    // The machine holds this array.
+    own.splice(0, own.length, ...kept);
+    this.#update({ deposits, members, coveredTo: Math.min(coveredTo, commit) });
   }
 
   trackInvitedTo(device: PeerKey, groupId: Uint8Array): void {

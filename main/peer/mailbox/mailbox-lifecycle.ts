@@ -1,19 +1,19 @@
 /**
  * Decides when the mailbox runs: it loads the store, and runs running-mailbox.ts while the group has relays and this peer takes part. Otherwise the mailbox costs
- * nothing. At startup it holds the replica back until the waiting mail is applied.
+ * nothing.
  */
 import type { Timer } from '#platform/runtime';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import type { Situation } from '../../../shared/stance.ts';
 import { MAIL_FETCH_TIMEOUT_MS } from '../../../shared/status/mailbox.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import { guardedRelays } from './guarded-relays.ts';
-import { LogConfirmation } from './log-confirmation.ts';
 import type { RunningMailboxDeps, MailContext } from './mail-parts.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
@@ -39,7 +39,6 @@ export class MailboxLifecycle {
   readonly #deps: MailboxDeps;
   readonly #context: MailboxLifecycleContext;
   readonly #checkpoints: VoterCheckpoints;
-  readonly #confirmation: LogConfirmation;
   #mailStore: MailStore | null = null;
   #running: RunningMailbox | null = null;
   #isSwitching = false;
@@ -54,7 +53,6 @@ export class MailboxLifecycle {
     this.#deps = deps;
     this.#context = context;
     this.#checkpoints = new VoterCheckpoints(deps);
-    this.#confirmation = new LogConfirmation(deps, context.topology);
   }
 
   /** Null while the mailbox does not run. */
@@ -70,6 +68,12 @@ export class MailboxLifecycle {
   /** See `MailboxStatus.isFetching`. */
   get isFetching(): boolean {
     return this.#isFetching;
+  }
+
+  get reading(): Situation['mail'] {
+    if (this.#backlogTimer !== null) return 'awaited';
+    if (!this.isOn || !this.isParticipating) return 'off';
+    return this.#isFetching ? 'unread' : 'read';
   }
 
   get isClosed(): boolean {
@@ -113,18 +117,26 @@ export class MailboxLifecycle {
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
+    if (this.#deps.options.fork?.kind === 'repair') {
+      mailStore.forgetAfter(store.stored.durable?.commitIndex ?? 0);
+      mailStore.requireReceipt('refill');
+    }
     this.#isFetching = this.isOn && this.isParticipating;
     this.#context.onChange();
     this.#deps.guard(() => this.#startOrStop());
     if (!this.#isFetching) return;
-    this.#deps.soleVoteHold.set('unread-mail', true);
-    this.#confirmation.begin(mailStore);
     this.#backlogTimer = setTimeout(() => this.#releaseReplica(), MAIL_FETCH_TIMEOUT_MS);
   }
 
   afterStart(): void {
     this.#restoreCheckpoint();
+    this.introduceVoters();
     if (this.#mailStore !== null) this.#context.servers.applyOptions(this.#mailStore);
+  }
+
+  /** See `VoterCheckpoints`. */
+  introduceVoters(): void {
+    if (this.isOn) this.#checkpoints.writeIfOwed();
   }
 
   /**
@@ -135,8 +147,7 @@ export class MailboxLifecycle {
     const stored = this.#mailStore?.data.checkpoint ?? null;
     if (stored === null) return;
     const { by, hash, seq } = stored;
-    const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, segment: null };
-    const mail = { kind: 'checkpoint', ...checkpoint } as const;
+    const mail = { kind: 'checkpoint', by, seq, hash: bytesOfHex(hash) } as const;
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
   }
 
@@ -146,7 +157,7 @@ export class MailboxLifecycle {
       this.#isFetching = false;
       this.#context.onChange();
     }
-    this.#checkConfirmation();
+    if (this.#deps.doubts.current.doubt !== null) this.#deps.runner.schedule();
   }
 
   /** Ends the replica's wait for mail at startup. Called once the backlog is applied, or on timeout. */
@@ -154,16 +165,7 @@ export class MailboxLifecycle {
     if (this.#backlogTimer === null) return;
     clearTimeout(this.#backlogTimer);
     this.#backlogTimer = null;
-    this.#deps.forkAnnouncements.reconsider();
-    this.#deps.soleVoteHold.set('unread-mail', false);
-  }
-
-  #checkConfirmation(): void {
-    if (this.#mailStore === null || !this.#confirmation.isAwaited) return;
-    this.#confirmation.check(
-      this.#mailStore,
-      !this.shouldRun ? 'off' : this.#isFetching ? 'unread' : 'read',
-    );
+    this.#deps.runner.schedule();
   }
 
   async #loadMailStore(): Promise<MailStore | null> {
@@ -179,7 +181,6 @@ export class MailboxLifecycle {
       logger,
       from === undefined ? null : { commit, from },
     );
-    this.#checkpoints.trackStoredVoters();
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
     this.#mailStore ??= mailStore;
@@ -203,11 +204,16 @@ export class MailboxLifecycle {
   afterTurn(ready: Ready, hasStatusChanged: boolean): void {
     const { committed, events, status } = ready;
     if (this.#deps.directories.mail.isEmpty && this.#mailStore === null) return;
-    this.#checkConfirmation();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
-    for (const entry of committed)
-      if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
-    this.#mailStore?.trackTurn(ready, this.#deps.group.self);
+    // This peer has changed the voter set or begun to lead, or the group has just switched the mailbox on.
+    const { self } = this.#deps.group;
+    if (
+      committed.some(
+        ({ author, kind }) => author === self && (kind !== 'message' || this.#running === null),
+      )
+    )
+      this.introduceVoters();
+    this.#mailStore?.trackTurn(ready, self);
     if (events.some(({ kind }) => kind === 'durable')) this.#running?.retryRelays();
     if (status?.stale === true) this.#askForRefill();
     // This peer may just have been made admin.
@@ -279,7 +285,6 @@ export class MailboxLifecycle {
     if (this.#isClosed) return;
     const relays = guardedRelays(pool, this.#deps.guard);
     const context = {
-      confirmation: this.#confirmation,
       onBacklogApplied,
       onChange,
       subscription,

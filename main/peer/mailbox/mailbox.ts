@@ -7,6 +7,7 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { Situation } from '../../../shared/stance.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -127,6 +128,28 @@ export class Mailbox implements StatusExtension {
       progress?.activeAt ?? progress?.heardAt ?? 0,
       publishedAt > wallNow() ? 0 : publishedAt,
     );
+  }
+
+  get reading(): Situation['mail'] {
+    return this.#mailboxLifecycle.reading;
+  }
+
+  /** See `MailMachine.lastContactAt`; 0 without the mailbox. */
+  get lastContactAt(): number {
+    return this.#mailboxLifecycle.mailStore?.machine.lastContactAt ?? 0;
+  }
+
+  get wasUnconfirmed(): boolean {
+    return this.#mailboxLifecycle.mailStore?.wasUnconfirmed === true;
+  }
+
+  /** Call when a restored sole voter goes on from its commit index. */
+  forgetLaterSeqs(): void {
+    this.#mailboxLifecycle.mailStore?.forgetAfter(this.#deps.runner.commitIndex);
+  }
+
+  introduceVoters(): void {
+    this.#mailboxLifecycle.introduceVoters();
   }
 
   /** Whether a device has reported that it stores the log, apart from what mail can still bring it. */

@@ -194,6 +194,7 @@ export class RunningMailbox {
     this.#collectUntil = null;
     await this.#parts.groupSync.recoverOwnRecords(this.#abort.signal);
     await this.#parts.inbox.applyBatch();
+    await this.#parts.mailedLog.checkStored();
     if (this.#abort.signal.aborted) return;
     this.#afterBatch();
     if (this.#deps.runner.replica === null) return;
@@ -224,11 +225,11 @@ export class RunningMailbox {
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
     const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
-    const { admitter, bans, transfers, poster, previewPoster, applier, refusals } = this.#parts;
+    const { admitter, bans, transfers, poster, previewPoster, mailedLog, refusals } = this.#parts;
     const { groupSync, pushSubscriptions } = this.#parts;
     this.#isBacklogApplied = true;
     onBacklogApplied();
-    applier.adopt();
+    mailedLog.adopt();
     if (topology.relays.length > 0) {
       pushSubscriptions.prune();
       // Sign the push subscription again if needed: a letter may have restored a version that this device had lost, and the current

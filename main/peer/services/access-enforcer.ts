@@ -106,7 +106,7 @@ export class AccessEnforcer {
     }
     onlinePeers.disconnectRefused((key) => group.admissionControl?.refusalIfExcluded(key) ?? null);
     this.#deps.learnerEnforcer.enforce();
-    // The successor needs the checkpoints of a voter that has handed over (M3).
+    // The checkpoints of a voter that has handed over don't lapse (M6).
     const { handovers } = this.#deps.directories;
     const departed = [...group.roster.departed].filter((key) => handovers.by(key) === null);
     const former = new Set([...departed, ...excluded.keys()]);

@@ -1,14 +1,19 @@
 /** Read receipts in a peer: the user's own, which connections and letters carry, and the other members', however they arrive. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { GroupParts } from '../group/parts.ts';
+import type { Divergence } from './divergence.ts';
 
-type ReadReceiptsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'options'>;
+interface ReadReceiptsDeps extends Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'options'> {
+  readonly divergence: Divergence;
+}
 
 export class ReadReceipts {
   readonly #deps: ReadReceiptsDeps;
   readonly #readTo = new Map<PeerKey, Seq>();
+  /** The peers that have yet to get the user's receipt on their current connection. */
+  readonly #owed = new Set<PeerId>();
 
   constructor(deps: ReadReceiptsDeps) {
     this.#deps = deps;
@@ -17,6 +22,16 @@ export class ReadReceipts {
   /** The user's receipt. It is empty if receipts are private, and on a headless peer. */
   get own(): ReadReceipt {
     return this.#deps.options.readMark?.().receipt ?? readReceiptOf(0);
+  }
+
+  onConnected(peer: PeerId): void {
+    if (!isEmptyReceipt(this.own)) this.#owed.add(peer);
+  }
+
+  /** A new connection gets the receipt only now: in another history its seq would mean another message. */
+  onSameHistory(peer: PeerId): void {
+    const { divergence, network } = this.#deps;
+    if (this.#owed.delete(peer) && !divergence.differs) network.sendEphemeral(this.own, peer);
   }
 
   /** How far a device's user has read, as far as this peer knows. This device's own mark is returned even if read receipts are off. */
@@ -39,6 +54,6 @@ export class ReadReceipts {
   }
 }
 
-export function isEmptyReceipt({ pending, seq }: ReadReceipt): boolean {
+function isEmptyReceipt({ pending, seq }: ReadReceipt): boolean {
   return seq === 0 && pending === undefined;
 }

@@ -1,6 +1,5 @@
-/** Carries out shared/succession.ts in a group without typed ids: hands the vote over, takes it over, and reports what a stall rests on. */
-import { isLive, type PeerKey, type PersonKey } from '../../../shared/model.ts';
-import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
+/** Carries out shared/succession.ts in a group without typed ids: hands the vote over, settles the admins after a takeover, and reports what a stall rests on. */
+import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { statusQuorumOf } from '../../../shared/quorum-view.ts';
@@ -14,29 +13,27 @@ import {
   mayGetVote,
   type Observations,
   soleVoterOf,
-  stallOf,
+  STALLED_AFTER_MS,
   successorOf,
 } from '../../../shared/succession.ts';
+import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
-
-/** Changes of the status are batched for this long, so that a command of several records is complete before a takeover restarts the peer. */
-const ACT_DELAY_MS = 300;
+import type { StanceKeeper } from './stance-keeper.ts';
 
 export interface SuccessionDeps extends ServiceParts {
-  readonly mailbox: Pick<Mailbox, 'activeAt' | 'lacksHistory'>;
-  /** See `ForkAnnouncementsDeps.hasForkFailed`. */
-  readonly hasForkFailed: boolean;
+  readonly mailbox: Pick<Mailbox, 'activeAt'>;
+  readonly stance: StanceKeeper;
 }
 
 export class Succession implements StatusExtension {
   readonly #deps: SuccessionDeps;
   /** See `SuccessionStatus.waitingSince`. Infinity if nothing waits, and null after a commit, until it is needed. */
   #waitingSince: number | null = null;
-  #isScheduled = false;
-  #isTakingOver = false;
+  /** See `SuccessionStatus.talkedAt`. It is looked up once an hour. */
+  #talk = { at: 0, checkedAt: 0 };
   #hasKeptRank = false;
   readonly #dismissed = new Set<PersonKey>();
 
@@ -44,29 +41,29 @@ export class Succession implements StatusExtension {
     this.#deps = deps;
   }
 
-  /** Whether the host is about to reopen this peer on a fork, which makes a graceful leave pointless. */
-  get isAboutToFork(): boolean {
-    return this.#isTakingOver || this.#deps.soleVoteHold.has('forking');
-  }
-
   get #observations(): Observations {
     return { now: wallNow(), activeAt: (device) => this.#deps.mailbox.activeAt(device) };
   }
 
   extend(status: PeerStatus): PeerStatus {
-    const { directories, group, history, mailbox } = this.#deps;
-    if (status.established || group.hasTypedIds || status.commit === 0) return status;
-    this.#waitingSince ??= oldestOf(history.snapshot()?.uncommitted ?? []);
+    const { directories, group, history, mailbox, stance } = this.#deps;
+    if (group.hasTypedIds || status.commit === 0) return status;
+    const waitingSince = status.established
+      ? Infinity
+      : (this.#waitingSince ??= oldestOf(history.snapshot()?.uncommitted ?? []));
     const handover = directories.handovers.by(soleVoterOf(status));
     const ownKeysAt = directories.mail.deviceOf(group.self)?.publishedAt ?? 0;
     const activeAt = status.members
       .filter(({ admin, voter }) => voter || admin === true)
       .map(({ key }) => [key, Math.max(ownKeysAt, mailbox.activeAt(key))] as const);
+    const isInformed =
+      stance.isCaughtUp(status) && !stance.isAboutToFork && !mayHaveMissedMail(status.mailbox);
     const succession: SuccessionStatus = {
-      isInformed: this.#isCaughtUp(status) && !mayHaveMissedMail(status.mailbox),
+      isInformed,
+      ...(isInformed && { talkedAt: this.#talkedAt }),
       activeAt: Object.fromEntries(activeAt),
-      ...(this.#waitingSince < Infinity && {
-        waitingSince: Math.max(this.#waitingSince, this.#lastFinalAt),
+      ...(waitingSince < Infinity && {
+        waitingSince: Math.max(waitingSince, this.#lastFinalAt),
       }),
       ...(handover && { successor: { key: handover.successor, namedAt: handover.sentAt } }),
     };
@@ -80,32 +77,29 @@ export class Succession implements StatusExtension {
     return sentAt > wallNow() ? 0 : sentAt;
   }
 
-  /** Whether this peer has all that the relays and the connected peers can give it now. */
-  #isCaughtUp({ commit, peers, progress }: PeerStatus): boolean {
-    const { mailbox, soleVoteHold } = this.#deps;
-    const isBehindPeer = peers.some((peer) => isLive(peer) && peer.commit > commit);
-    return (
-      progress === null && !isBehindPeer && !mailbox.lacksHistory && !soleVoteHold.has('forking')
-    );
+  get #talkedAt(): number {
+    const log = this.#deps.runner.replica?.inspect();
+    const now = wallNow();
+    if (log === undefined || Math.abs(now - this.#talk.checkedAt) < HOUR_MS) return this.#talk.at;
+    // If the last week's entries fill the memory, there has been talk enough.
+    this.#talk = { at: log.tailFrom > 1 ? now - STALLED_AFTER_MS : 0, checkedAt: now };
+    for (let seq = log.tailFrom; seq <= log.commitIndex; seq++) {
+      const entry = log.entryAt(seq);
+      if (entry?.kind === 'message' && oldestOf([entry]) < now - STALLED_AFTER_MS)
+        this.#talk.at = entry.sentAt;
+    }
+    return this.#talk.at;
   }
 
-  /** Whether to drop a frame: the JOIN of a computer that gets no vote, or any frame of a voter with which this peer could commit again. */
-  refusesFrame(from: PeerKey, { kind }: ProtocolFrame): boolean {
-    const { group, soleVoteHold, status } = this.#deps;
-    if (soleVoteHold.has('handed-over')) return group.hasVote(from);
-    return kind === 'join' && !group.hasTypedIds && !mayGetVote(status.current(), from);
-  }
-
-  /** Call before the replica starts: a handover outlasts an interrupted leave. */
-  restore(): void {
-    const { directories, group, soleVoteHold } = this.#deps;
-    if (directories.handovers.by(group.self) !== null) soleVoteHold.set('handed-over', true);
+  mayGetVote(key: PeerKey): boolean {
+    const { group, status } = this.#deps;
+    return group.hasTypedIds || mayGetVote(status.current(), key);
   }
 
   /** Whether this peer's departure would take the only vote along. A connected voter gets the vote by the graceful leave. */
   get mustHandOver(): boolean {
-    const { group, soleVoteHold } = this.#deps;
-    if (group.hasTypedIds || soleVoteHold.has('handed-over') || this.isAboutToFork) return false;
+    const { group, stance } = this.#deps;
+    if (group.hasTypedIds || stance.hold === 'handed-over' || stance.isAboutToFork) return false;
     const status = this.#deps.status.current();
     const meetsVoter = statusQuorumOf(status).connected.length > 1;
     return soleVoterOf(status) === group.self && !meetsVoter && !status.diverged;
@@ -113,7 +107,7 @@ export class Succession implements StatusExtension {
 
   /** Makes the queued records final, gives up the vote for good, and names the successor. */
   async handOver(personStays: boolean): Promise<void> {
-    const { group, history, outbox, runner, soleVoteHold, status } = this.#deps;
+    const { group, history, outbox, runner, stance, status } = this.#deps;
     await outbox.whenDrained();
     await runner.whenDurable();
     runner.runTurn();
@@ -123,7 +117,7 @@ export class Succession implements StatusExtension {
       personStays,
     });
     if (successor === null || group.id === null) return;
-    soleVoteHold.set('handed-over', true);
+    stance.handOver();
     runner.runTurn();
     const terms = { groupId: group.id, seq: history.lastMessageSeq, successor };
     await outbox.sendWithoutEvent(HANDOVER, encodeHandover(terms));
@@ -136,25 +130,12 @@ export class Succession implements StatusExtension {
     this.#waitingSince = Math.min(this.#waitingSince, oldestOf(arrived));
   }
 
-  /** Call when the status has changed. */
-  onStatus(): void {
-    const { group, lifecycle, runner } = this.#deps;
-    if (group.hasTypedIds || runner.commitIndex === 0 || this.#isScheduled) return;
-    this.#isScheduled = true;
-    lifecycle.timeouts.after(ACT_DELAY_MS, () => this.#act());
-  }
-
-  #act(): void {
-    const { lifecycle } = this.#deps;
-    this.#isScheduled = false;
-    const status = this.#deps.status.current();
-    if (lifecycle.rejectsCommands || this.#isTakingOver || !this.#isCaughtUp(status)) return;
-    this.#isTakingOver = this.#isTakeoverDue(status);
-    if (this.#isTakingOver) lifecycle.emit({ kind: 'takeover-due' });
-    else if (status.voterSets.length > 0) {
-      this.#dismissInterimAdmins();
-      this.#keepRank();
-    }
+  /** Call while this peer is caught up. */
+  settleAdmins(): void {
+    const { group, status } = this.#deps;
+    if (group.hasTypedIds || status.current().voterSets.length === 0) return;
+    this.#dismissInterimAdmins();
+    this.#keepRank();
   }
 
   /**
@@ -168,27 +149,6 @@ export class Succession implements StatusExtension {
     void outbox.sendWithoutEvent(
       APPOINTMENT,
       encodeAppointment({ who: group.selfPerson, isAdmin: true }),
-    );
-  }
-
-  #isTakeoverDue(status: PeerStatus): boolean {
-    const { directories, forkAnnouncements, group, hasForkFailed, options } = this.#deps;
-    if (options.takesOver === 'never' || hasForkFailed || status.established) return false;
-    if (
-      forkAnnouncements.isTakenOver ||
-      status.diverged ||
-      this.#deps.soleVoteHold.has('unconfirmed-log')
-    )
-      return false;
-    const handover = directories.handovers.by(soleVoterOf(status));
-    if (handover?.successor === group.self) return status.commit >= handover.seq;
-    const stall = stallOf(status, this.#observations);
-    return (
-      options.takesOver === 'if-named-or-excluding' &&
-      handover === null &&
-      stall?.kind === 'voters-gone' &&
-      stall.takeover === 'allowed' &&
-      stall.missing.some((voter) => group.roster.excluded.get(voter)?.author === group.self)
     );
   }
 

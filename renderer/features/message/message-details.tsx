@@ -46,7 +46,10 @@ export function MessageDetailsPanel(props: {
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
   const presence = useChat((state) => state.presence);
-  const readers = readersOf({ presence, status }, message).map((who) => authorName(status, who));
+  const deliveries = useChat((state) => state.deliveries);
+  const readers = readersOf({ deliveries, presence, status }, message).map((who) =>
+    authorName(status, who),
+  );
   const delivery = useChat(useShallow((chat) => deliveryOf(chat, message)));
   return (
     <Dialog title={t.messageDetails.title} onClose={onClose}>

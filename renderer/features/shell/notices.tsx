@@ -1,5 +1,6 @@
 /** The banners below the header: faults, errors and notifications. banner.tsx shows one at a time. */
 import { ListChecks, OctagonAlert } from 'lucide-react';
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/i18n/row-text.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
@@ -10,6 +11,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import {
   askingForker,
   authorName,
+  awaitedWitnesses,
   isAdmin,
   knownAuthorName,
   offeredTakeover,
@@ -30,7 +32,8 @@ import { ConnectionNotice } from './connection-notice.tsx';
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
   const warning = useChat((state) => state.warning);
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
-  const { dismissWarning, prefillRejoin, run } = useActions();
+  const isRepaired = useChat(({ status }) => status?.isRepaired === true);
+  const { dismissWarning, forkGroup, run } = useActions();
   const alarm = health?.tone === 'alarm';
   const isRemoved = health?.kind === 'removed';
   return (
@@ -42,14 +45,17 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
             <p>
               <strong>{health.headline}</strong> {health.detail}
             </p>
-            <Button onClick={() => (isRemoved ? run('leave-group') : void prefillRejoin())}>
-              {isRemoved ? t.health.removed.forget : t.cards.joinAgain}
+            <Button
+              onClick={() => (isRemoved ? run('leave-group') : void forkGroup({ how: 'repair' }))}
+            >
+              {isRemoved ? t.health.removed.forget : t.fork.useGroupOrder}
             </Button>
           </div>
         </Banner>
       )}
       <ForkNotice />
       {isStale && <StaleNotice />}
+      {isRepaired && <RepairedNotice />}
       {warning !== null && !(alarm && warning.code === 'DIVERGED') && (
         <NoticeBanner kind="error" role="alert">
           <p>{warning.message}</p>
@@ -97,11 +103,23 @@ function ForkNotice() {
 /** Warns that the local data may be an old copy, and offers to fork the group and continue alone. */
 function StaleNotice() {
   const { openDialog } = useActions();
+  const awaited = useChat(({ status }) => awaitedWitnesses(status));
   if (!useCapabilities().startsGroups) return null;
   return (
     <NoticeBanner kind="old-copy" role="status">
-      <p>{t.fork.oldCopy}</p>
+      <p>{awaited === '' ? t.fork.oldCopy : t.fork.awaits(awaited)}</p>
       <Button onClick={() => openDialog({ kind: 'fork' })}>{t.fork.alone}</Button>
+    </NoticeBanner>
+  );
+}
+
+function RepairedNotice() {
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed) return null;
+  return (
+    <NoticeBanner kind="old-copy" role="status">
+      <p>{t.fork.repaired}</p>
+      <DismissButton onClick={() => setDismissed(true)} />
     </NoticeBanner>
   );
 }

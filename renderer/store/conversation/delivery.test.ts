@@ -56,7 +56,16 @@ test.each([
   ['has a receipt', { mail: received }, 'Delivered'],
   ['is older than a delivered one', { mail: received, row: { id: 'm4' } }, 'Delivered'],
   ['is older than all that is known', { mail: left, row: { id: 'm4' } }, null],
-  ['is read without a number', { presence: { readOwnTo: { [ben]: 'm6' } } }, 'Read by 1 of 2'],
+  [
+    'is read without a number',
+    { mail: received, presence: { readOwnTo: { [ben]: 'm6' } } },
+    'Read by 1 of 2',
+  ],
+  [
+    'is older than a read mark, but late',
+    { mail: left, presence: { readOwnTo: { [ben]: 'm6' } } },
+    'Sent',
+  ],
   ['is newer than a read mark', { mail: left, presence: { readOwnTo: { [ben]: 'm4' } } }, 'Sent'],
   [
     'is read on two devices of Ben and on her own',
@@ -84,7 +93,7 @@ test.each([
   ],
   [
     'is read, with a file on servers',
-    { presence: { readOwnTo: { [ben]: 'm6' } }, file: onServers() },
+    { presence: { readOwnTo: { [ben]: 'm5' } }, file: onServers() },
     'Read by 1 of 2',
   ],
   [

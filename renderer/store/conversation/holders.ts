@@ -90,13 +90,18 @@ export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
 
 /** The persons whose read receipt covers a message, except its author and the user. */
 export function readersOf(
-  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
+  { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
   { author, id, seq }: Pick<ShownMessage, 'author' | 'id' | 'seq'>,
 ): readonly PersonKey[] {
   const marks = isSelfPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
-  // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.
+  const storedBy = marks.some(([, last]) => id < last)
+    ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
+    : [];
+  // Ids sort by time, so a receipt for `last` also covers the lower ids that the reader has. One from another device, or from before a restore, may be late.
   const readersByMessageId = marks.flatMap(([key, last]) =>
-    id <= last ? personOf(key, status?.members ?? []) : [],
+    id === last || (id < last && storedBy.includes(key))
+      ? personOf(key, status?.members ?? [])
+      : [],
   );
   const hasRead = (who: PersonKey): boolean =>
     readersByMessageId.includes(who) ||

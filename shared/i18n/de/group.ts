@@ -100,7 +100,12 @@ export const group = {
         `Plätze und die Reihenfolge der Nachrichten stehen fest, sobald du und ${names} Lockstep gleichzeitig offen habt.`,
       unconfirmed:
         'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Dieses Gerät war wochenlang aus und wartet auf die anderen.',
+      noAdmin: 'Seit einem Monat war kein Admin mehr da.',
       goOn: 'Weitermachen …',
+    },
+    noAdmin: {
+      title: 'Mit dir als Admin weitermachen?',
+      body: 'Sprecht das vorher in der Gruppe ab. Alle werden gefragt, ob sie mitkommen, und nichts von der Unterhaltung geht verloren.',
     },
     goOn: 'Weitermachen',
     without: (by: string | null) =>
@@ -110,6 +115,12 @@ export const group = {
     comeAlong: 'Mitkommen',
     oldCopy:
       'Das ist eine ältere Kopie der Gruppe, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie, und deine bekommen ihre Nummern.',
+    awaits: (names: string) =>
+      `Das ist eine ältere Kopie der Gruppe. Du kannst schreiben. Für die Nummern wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
+    more: (number: number) => `${number} weitere`,
+    useGroupOrder: 'Reihenfolge übernehmen',
+    repaired:
+      'Dieses Gerät folgt jetzt der Reihenfolge der Gruppe. Nachrichten, die es nur hier gab, bekommen neue Nummern.',
     alone: 'Sonst niemand mehr da?',
     oldCopyTitle: 'Mit dieser Kopie weitermachen?',
     oldCopyWords:
@@ -187,10 +198,10 @@ export const group = {
     keepWriting: 'Schreib einfach weiter.',
     diverged: {
       label: 'Hier angehalten',
-      headline: 'Die Unterhaltung auf diesem Computer weicht von der eurer Gruppe ab.',
+      headline: 'Die Reihenfolge der Nachrichten weicht hier von der eurer Gruppe ab.',
       detail:
-        'Es kommt nichts Neues an, und was du schreibst, bleibt hier. Tritt neu bei, dann geht es weiter.',
-      composer: 'Was du schreibst, bleibt auf diesem Computer, bis du neu beitrittst.',
+        'Das kann passieren, wenn jemand ein Backup wiederhergestellt hat. Du behältst Nachrichten, Namen und Rechte.',
+      composer: 'Was du schreibst, bleibt hier, bis du die Reihenfolge der Gruppe übernimmst.',
     },
     removed: {
       label: 'Du wurdest entfernt',

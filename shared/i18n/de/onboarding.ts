@@ -163,7 +163,7 @@ export const onboarding = {
     tooOldThere: (who) =>
       `Das Lockstep von ${who} ist zu alt, um mit deinem zu reden. Bitte dort um ein Update.`,
     leftOut:
-      'Bei jemandem weicht der Verlauf von dem der Gruppe ab. Bis zum neuen Beitritt bleibt diese Person außen vor.',
+      'Bei jemandem weicht der Verlauf von dem der Gruppe ab. Diese Person bleibt außen vor, bis sie die Reihenfolge der Gruppe übernimmt.',
     joinFailures: {
       silent: (address: string) => `${address} antwortet nicht. Lockstep versucht es weiter.`,
       'no-peer': (address: string) =>

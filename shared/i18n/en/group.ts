@@ -105,7 +105,12 @@ export const group = {
         `Seats and the order of messages become final once you and ${names} have Lockstep open at the same time.`,
       unconfirmed:
         'Seats and the order of messages aren’t final: this device was off for weeks, and waits to hear from the others.',
+      noAdmin: 'There has been no sign of an admin for a month.',
       goOn: 'Go on…',
+    },
+    noAdmin: {
+      title: 'Go on with you as admin?',
+      body: 'Agree on this in the group first. Everybody is asked to come along, and nothing of the conversation is lost.',
     },
     goOn: 'Go on',
     /** `by` is null if this peer does not know who forked the group. */
@@ -117,6 +122,12 @@ export const group = {
     /** The data are a restored backup, or a copy that lacks a file. */
     oldCopy:
       'This is an older copy of the group, so the newest messages may be missing. You get them, and yours get their numbers, when the others are online.',
+    awaits: (names: string) =>
+      `This is an older copy of the group. You can write. Numbers go on once it has heard from ${names}, who may have newer messages.`,
+    more: (number: number) => `${number} more`,
+    useGroupOrder: 'Use the group’s order',
+    repaired:
+      'This device now follows the group’s order. Messages that only it had get new numbers.',
     alone: 'Nobody else left?',
     oldCopyTitle: 'Go on with this copy?',
     oldCopyWords:
@@ -199,9 +210,10 @@ export const group = {
     keepWriting: 'You can go on writing.',
     diverged: {
       label: 'Stopped here',
-      headline: 'The conversation on this computer differs from the group’s.',
-      detail: 'Nothing new arrives, and what you write stays here. Join again to go on.',
-      composer: 'What you write stays on this computer until you join again.',
+      headline: 'The order of messages here differs from the group’s.',
+      detail:
+        'This can happen after somebody has restored a backup. You keep your messages, name and rights.',
+      composer: 'What you write stays here until you use the group’s order.',
     },
     removed: {
       label: 'You were removed',

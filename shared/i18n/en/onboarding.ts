@@ -153,7 +153,7 @@ export const onboarding = {
     tooOldThere: (who: string) =>
       `The Lockstep of ${who} is too old to talk with yours. Ask them to update it.`,
     leftOut:
-      'Somebody’s history differs from the group’s. They are left out until they join again.',
+      'Somebody’s history differs from the group’s. They are left out until they use the group’s order.',
     /** Reasons why an address does not lead to the group. */
     joinFailures: {
       silent: (address: string) => `${address} does not answer; still trying.`,

@@ -3,15 +3,23 @@ import { assertNever, must } from '../../util/assert.ts';
 import { maxHeartbeatIntervalMs, quietIntervalMs } from '../config.ts';
 import { type Heartbeat, messagesIn } from '../frames.ts';
 import { markStatusDirty, send, sendFirst } from '../output.ts';
+import { overdueLeaderOf } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
+import { startCatchUp } from '../replication/catch-up.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import { sendEmptyAccept } from '../replication/leader.ts';
 import { offerRun } from '../replication/offers.ts';
 import type { Following } from '../roles.ts';
-import { type ReplicaState, isSelfVoter, isStandingDown, leaderThrough } from '../state.ts';
+import {
+  type ReplicaState,
+  isRolledBackAlone,
+  isSelfVoter,
+  isStandingDown,
+  leaderThrough,
+} from '../state.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
-import { type PeerId, type Position, compareEpochs } from '../types.ts';
+import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
 import {
@@ -62,14 +70,15 @@ export function announceBurst(s: ReplicaState): void {
   if (needsMs <= config.heartbeatMs) return;
   // More than the quiet interval, which the recipient would take for idleness (E15).
   const intervalMs = Math.min(quietIntervalMs(config) + needsMs, maxHeartbeatIntervalMs(config));
+  let common: CommonFields | null = null;
   for (const id of recipients) {
     const peer = s.peers.get(id);
     if (!peer?.delay.trackBurst(s.now, bytes, intervalMs * config.floorIntervals)) continue;
     if (intervalMs <= peer.announcedMs) continue;
     peer.announcedMs = intervalMs;
     // An earlier stamp, so that its echo does not confirm the burst.
-    const stamp = Math.max(0, s.now - 1);
-    sendFirst(s, id, heartbeatTo(s, peer, { ...describeSelf(s), stamp }));
+    common ??= { ...describeSelf(s), stamp: Math.max(0, s.now - 1) };
+    sendFirst(s, id, heartbeatTo(s, peer, common));
   }
 }
 
@@ -142,9 +151,12 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   }
   // Reply at once: a leaving peer waits for a heartbeat that echoes its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
+  const overdue = overdueLeaderOf(s);
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;
-  peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
+  if (overdue !== overdueLeaderOf(s)) markStatusDirty(s);
+  if (!hasOtherNumbers(s, heartbeat))
+    peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
   observeEpochNumber(s, heartbeat.epoch.number);
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
   if (wasHearing !== peer.hearsUs) markStatusDirty(s);
@@ -156,6 +168,13 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);
   if (isPlausible) followCommitIndex(s, peer, heartbeat);
+  else if (isRolledBackAlone(s)) startCatchUp(s, heartbeat.commitIndex);
+}
+
+/** Whether the sender's commit index counts other entries than this log's. No tick may rest on it then. */
+function hasOtherNumbers(s: ReplicaState, { commitHash, commitIndex }: Heartbeat): boolean {
+  if (commitIndex > s.commitIndex) return s.role.kind === 'leading' && commitIndex > s.log.last.seq;
+  return !bytesEqual(s.log.hashAt(commitIndex) ?? commitHash, commitHash);
 }
 
 function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): void {

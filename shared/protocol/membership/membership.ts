@@ -336,7 +336,7 @@ export function isVoterConnected(s: ReplicaState, voter: PeerInfo): boolean {
 /**
  * The voters to remove when `added` join. Former members and learners always go. Of the rest {@link VOTERS_KEPT} stay, and the order
  * of removal is: voters whose id a joining peer takes, voters past the eviction timeout, silent voters (if peers are
- * joining while a voter is leaving), and voters that sent LEAVE. A leaving voter stays if the new set could not commit
+ * joining while a voter is leaving), and leaving voters. A leaving voter stays if the new set could not commit
  * without it. A disconnected voter is never needed.
  */
 function votersToRemove(
@@ -353,7 +353,11 @@ function votersToRemove(
   const away = old.filter(({ id }) => hasLeftOrTimedOut(s, id));
   const silent =
     added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isUnheard(s, id)) : [];
-  const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesJoiningPeer(s, id));
+  // One of the last three exits without waiting to be dropped, so a larger set must not count on it (E24).
+  const isGrowing = added.length > 0 && old.length >= VOTERS_KEPT;
+  const isLeaving = (id: PeerId): boolean =>
+    s.membership.leaves.has(id) || (isGrowing && s.peers.get(id)?.leaving === true);
+  const leaving = old.filter(({ id }) => isLeaving(id) && !bridgesJoiningPeer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
   for (const id of alwaysRemoved) inTurn.delete(id);

@@ -11,7 +11,7 @@ import { catchUpBytes, isOverdue } from '../pace.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
-import { isTrustedPeer } from '../trust.ts';
+import { isSource } from '../trust.ts';
 import {
   EPOCH_ZERO,
   type Entry,
@@ -81,7 +81,7 @@ export function startCatchUp(s: ReplicaState, target: Seq): void {
  */
 function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) => peer.isConnectedAndOpen && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
+    (peer) => peer.isConnectedAndOpen && peer.commitIndex > s.commitIndex && isSource(s, peer),
   );
   const others = above.filter(({ id }) => id !== s.catchUp.lastFailedSource);
   const able = others.length > 0 ? others : above;

@@ -6,17 +6,18 @@
  *     awaits <id>                 the peer's next processes wait for `has-read`, and order their backlog by author
  *     has-read <id>               its first read of the mailbox is over
  *     hold-vote <id>              it is no quorum by itself until `has-read`
- *     confirmed <id>              the other members' receipts confirm its log
+ *     confirmed <id>              the other members' answers confirm its log
  *     roll-back <id>              the backup replaces the data folder for good, with no flag (peer down)
  *     post <id> <envelope>        the peer posts all that is on its disk
  *     forge <envelope> [<id>]     changes the envelope's last entry; with a peer, that one signs the false checkpoint
- *     open <id> <envelope> [bare] [vouched]   the peer reads the sender's name and the checkpoint; `bare`: without the entries
+ *     open <id> <envelope> [bare]   the peer reads the sender's name and the checkpoint; `bare`: without the entries
+ *     unproven <id> <envelope>    the peer reads the entries without the checkpoint
  *     mail <id> <envelope> <name>…  the peer reads these messages of the envelope, final there or not
  */
 import {
   type Envelope,
-  checkpointFor,
   envelopeOf,
+  finalityFor,
   forged,
   messagesAmong,
 } from '../../sim/absence/envelope.ts';
@@ -68,7 +69,10 @@ export class AbsenceCommands {
         return true;
       }
       case 'open':
-        this.#open(id, this.#envelope(second), !rest.includes('bare'), rest.includes('vouched'));
+        this.#open(id, this.#envelope(second), !rest.includes('bare'));
+        return true;
+      case 'unproven':
+        this.#give(id, { kind: 'unproven', entries: this.#envelope(second).log });
         return true;
       case 'mail':
         this.#mail(id, this.#envelope(second), rest);
@@ -82,10 +86,11 @@ export class AbsenceCommands {
     return must(this.#envelopes.get(name), `${name} was not posted`);
   }
 
-  #open(id: number, envelope: Envelope, hasRun: boolean, isVouched: boolean): void {
+  #open(id: number, envelope: Envelope, hasRun: boolean): void {
     this.#give(id, { kind: 'members', members: [{ ...envelope.from, address: '' }] });
-    const checkpoint = checkpointFor(this.#stage.host(id), envelope, hasRun);
-    this.#give(id, { ...must(checkpoint, 'the sender had a final entry'), isVouched });
+    const inputs = finalityFor(this.#stage.host(id), envelope, hasRun);
+    if (inputs === 'conflict') this.#stage.transcript.show(`${id} has another history`);
+    else for (const mail of inputs) this.#give(id, mail);
   }
 
   #mail(id: number, { log, messages }: Envelope, names: readonly string[]): void {

@@ -134,6 +134,11 @@ export class Admins {
     this.#ranked.set(who, { rank: NO_RANK, since: seq });
   }
 
+  /** Whether the member was dismissed, and has got no rights since. */
+  isDismissed(who: PersonKey, seq: Seq): boolean {
+    return this.#ranked.has(who) && this.#rankOf(who, seq) === NO_RANK;
+  }
+
   /** All admins at this seq. */
   all(seq: Seq): ReadonlySet<PersonKey> {
     return new Set(this.#candidates().filter((who) => this.isAdmin(who, seq)));

@@ -246,6 +246,22 @@ export class Roster {
     return this.#current.mayRemove(by, who, PENDING_SEQ);
   }
 
+  /**
+   * Whether the last word of the final log's admins on this device's person is a dismissal. The order of pending records doesn't decide
+   * between two admins who dismiss each other, since either can backdate.
+   */
+  isDismissed(device: PeerKey): boolean {
+    const who = this.personOf(device);
+    let isDismissed = this.#final.adminRights.isDismissed(who, PENDING_SEQ);
+    for (const { author, body } of this.#pending.values()) {
+      const payload = payloadOf(body);
+      if (payload.kind !== 'appointment' || this.personOf(payload.who) !== who) continue;
+      if (this.personOf(author) !== who && this.isFinalAdmin(author, PENDING_SEQ))
+        isDismissed = !payload.isAdmin;
+    }
+    return isDismissed;
+  }
+
   /** See `Admins.sharesForkRank`. */
   sharesForkRank(who: PersonKey): boolean {
     return this.#current.adminRights.sharesForkRank(who, PENDING_SEQ);

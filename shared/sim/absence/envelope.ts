@@ -1,14 +1,15 @@
 /** The envelope that a simulated host posts to the mailbox, and its conversion into inputs for the receiving replica. */
-import type { Checkpoint } from '../../protocol/ready.ts';
+import { isSigner, type Trust, verdictOf } from '../../mailbox/finality.ts';
+import type { MailInput } from '../../protocol/ready.ts';
 import {
   type ChainHash,
   type Entry,
   type Epoch,
   type Message,
-  POSITION_ZERO,
   type PeerKey,
   messageOf,
 } from '../../protocol/types.ts';
+import { votersIn } from '../../protocol/wire/entry-codec.ts';
 import type { Host } from '../host.ts';
 import type { PeerInfo } from '../../model.ts';
 
@@ -52,26 +53,36 @@ export function forged(envelope: Envelope, chainHash: ChainHash, by: PeerKey | n
   return { ...envelope, log, hash, by: by ?? envelope.by };
 }
 
-/** The envelope's checkpoint as input for this reader; null if the sender had no final entry. */
-export function checkpointFor(
-  reader: Host,
+/** The hash before entry 1, which all logs of a group share. */
+const NO_HASH = new Uint8Array(0);
+
+/** What the envelope's checkpoint gives this reader's replica, by the rule that real hosts use. */
+export function finalityFor(
+  { disk, replica, self }: Host,
   { by, from, hash, log, promised }: Envelope,
   withEntries: boolean,
-): Checkpoint | null {
-  if (hash === null) return null;
-  const at = reader.replica?.inspect().commitIndex ?? 0;
-  const { epoch, seq } = log[at - 1] ?? POSITION_ZERO;
-  const segment =
-    withEntries && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
-  const isOwn = from.key === reader.self.key;
-  return {
-    kind: 'checkpoint',
-    by,
-    seq: log.length,
-    hash,
-    promised: isOwn ? promised : null,
-    segment,
+): readonly MailInput[] | 'conflict' {
+  if (hash === null || replica === null) return [];
+  const { commitIndex, entryAt } = replica.inspect();
+  const own = Array.from({ length: commitIndex }, (_, i) => entryAt(i + 1) ?? disk.log[i]);
+  const voters = own.flatMap((entry) => (entry?.kind === 'voters' ? votersIn(entry) : []));
+  const trust: Trust = {
+    voters: new Set(voters.map(({ key }) => key)),
+    isRemoved: () => false,
+    fork: null,
+    welcomed: [by],
   };
+  const seq = Math.min(commitIndex, log.length);
+  const entries = withEntries ? log.slice(seq) : [];
+  const chain = { start: { seq, hash: log[seq - 1]?.hash ?? NO_HASH }, entries };
+  const checkpoint = { kind: 'checkpoint', by, seq: log.length, hash } as const;
+  const verdict = verdictOf(trust, own[seq - 1]?.hash ?? NO_HASH, chain, [checkpoint]);
+  if (verdict.kind === 'conflict') return 'conflict';
+  const inputs: MailInput[] = [];
+  if (verdict.kind === 'final') inputs.push({ kind: 'final', entries });
+  if (isSigner(trust, by)) inputs.push(checkpoint);
+  if (from.key === self.key) inputs.push({ kind: 'promise', promised });
+  return inputs;
 }
 
 /** Sorts a backlog by author, so that it differs from the arrival order but each author's messages stay in order. */

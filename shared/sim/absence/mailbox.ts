@@ -8,7 +8,7 @@ import { isRemoved } from '../departures.ts';
 import { type Host, type HostPair, actor } from '../host.ts';
 import { type SimCluster, memberFor } from '../machines.ts';
 import type { MailOptions } from '../options.ts';
-import { type Envelope, checkpointFor, envelopeOf, forged, messagesAmong } from './envelope.ts';
+import { type Envelope, finalityFor, envelopeOf, forged, messagesAmong } from './envelope.ts';
 
 /** An envelope on its way to one host. */
 interface Delivery {
@@ -174,8 +174,9 @@ export class SimMailbox {
     sim.coverage.mail++;
     const members = [{ ...envelope.from, address: '' }];
     sim.stepReplica(host, { kind: 'mail', mail: { kind: 'members', members } });
-    const checkpoint = checkpointFor(host, envelope, random.chance(0.8));
-    if (checkpoint !== null) sim.stepReplica(host, { kind: 'mail', mail: checkpoint });
+    const inputs = finalityFor(host, envelope, random.chance(0.8));
+    if (inputs !== 'conflict')
+      for (const mail of inputs) sim.stepReplica(host, { kind: 'mail', mail });
     const received = random.chance(0.3) ? all.filter(() => random.chance(0.7)) : all;
     const messages = [...(this.#detached.get(host)?.values() ?? []), ...received];
     this.#detached.delete(host);

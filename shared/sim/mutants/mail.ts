@@ -9,9 +9,9 @@ export const mailMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/mail.ts',
-        find: '  if (!trustsCheckpointBy(s, by) && !isVouchedVoter(s, checkpoint)) return;',
+        find: '      onCheckpoint(s, mail);',
         replace:
-          '  if (!trustsCheckpointBy(s, by) && !isVouchedVoter(s, checkpoint)) return;\n  s.peers.get(voterIdOf(s, by) ?? 0)?.detector.onBytesReceived(s.now);',
+          'onCheckpoint(s, mail);\nfor (const peer of s.peers.values()) if (peer.key === mail.by) peer.detector.onBytesReceived(s.now);',
       },
     ],
     scheduleBudget: null,
@@ -50,52 +50,13 @@ export const mailMutants: readonly Mutant[] = [
     script: 'mail/checkpoint-of-a-stranger.txt',
     edits: [
       {
-        file: 'replication/mail.ts',
-        find: '  return s.log.voterSets.length === 0 || voterIdOf(s, by) !== null;',
+        file: '../mailbox/finality.ts',
+        find: '  return voters.has(key) && !isRemoved(key);',
         replace: '  return true;',
       },
     ],
     scheduleBudget: 200,
     mode: 'mail',
-  },
-  {
-    name: 'checkpoint-of-a-former-member',
-    breaks: 'A former member’s checkpoint is not believed (M3).',
-    script: 'mail/checkpoint-of-a-stranger.txt',
-    edits: [
-      {
-        file: 'replication/mail.ts',
-        find: 's.membership.former.has(by) || ',
-        replace: '',
-      },
-    ],
-    scheduleBudget: null,
-  },
-  {
-    name: 'empty-log-believes-anybody',
-    breaks: 'With an empty log, the signer must be a voter among the entries (M3).',
-    script: 'mail/checkpoint-for-an-empty-log.txt',
-    edits: [
-      {
-        file: 'replication/mail.ts',
-        find: '  if (s.log.voterSets.length === 0 && !hasVoter(segment?.entries ?? [], by)) return;',
-        replace: '',
-      },
-    ],
-    scheduleBudget: null,
-  },
-  {
-    name: 'vouched-signer-needs-no-vote',
-    breaks: 'A signer for whom the host vouches must be a voter among the entries (M3).',
-    script: 'mail/checkpoint-of-a-new-voter.txt',
-    edits: [
-      {
-        file: 'replication/mail.ts',
-        find: ' && hasVoter(segment?.entries ?? [], by)',
-        replace: '',
-      },
-    ],
-    scheduleBudget: null,
   },
   {
     name: 'mailed-entries-unchecked',
@@ -134,9 +95,9 @@ export const mailMutants: readonly Mutant[] = [
     script: 'mail/checkpoint-contradicts.txt',
     edits: [
       {
-        file: 'replication/mail.ts',
-        find: '    compareWithFinal(s, checkpoint);',
-        replace: '',
+        file: '../mailbox/finality.ts',
+        find: 'bytesEqual(ownHash, chain.start.hash)',
+        replace: 'true',
       },
     ],
     scheduleBudget: null,
@@ -191,24 +152,30 @@ export const mailMutants: readonly Mutant[] = [
   },
   {
     name: 'confirmation-is-ignored',
-    breaks: 'Receipts end the staleness of the only voter (M11).',
+    breaks: 'Other members’ answers end a backup’s staleness (M11).',
     script: 'mail/confirmed-backup.txt',
-    edits: [
-      { file: 'replication/mail.ts', find: 'if (isSoleVoter(s)) endStaleness(s);', replace: '' },
-    ],
+    edits: [{ file: 'replication/mail.ts', find: 'endStaleness(s);', replace: '' }],
     scheduleBudget: null,
   },
   {
-    name: 'receipts-confirm-any-voter',
-    breaks: 'Receipts end the staleness of no other voter (M11).',
-    script: 'mail/confirmed-backup-of-a-pair.txt',
-    edits: [
-      {
-        file: 'replication/mail.ts',
-        find: 'if (isSoleVoter(s)) endStaleness(s);',
-        replace: 'endStaleness(s);',
-      },
-    ],
+    name: 'learners-give-nothing-back',
+    breaks: 'A restored sole voter fetches its entries from any member (M12).',
+    script: 'mail/recovers-from-a-learner.txt',
+    edits: [{ file: 'trust.ts', find: ' || isRolledBackAlone(s)', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'letters-hand-out-votes',
+    breaks: 'No voter set changes by mail without a checkpoint (M12).',
+    script: 'mail/recovers-from-a-learner.txt',
+    edits: [{ file: 'replication/stale.ts', find: ' || !keepsVoters(entry)', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
+    name: 'anybody-takes-unproven-entries',
+    breaks: 'Only a rolled-back sole voter takes entries without proof (M12).',
+    script: 'mail/unproven-entries.txt',
+    edits: [{ file: 'replication/stale.ts', find: 'isRolledBackAlone(s) ?', replace: 'true ?' }],
     scheduleBudget: null,
   },
   {
@@ -218,7 +185,7 @@ export const mailMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/mail.ts',
-        find: '      if (mail.promised !== null) restorePromise(s, mail.promised);',
+        find: '      restorePromise(s, mail.promised);',
         replace: '',
       },
     ],

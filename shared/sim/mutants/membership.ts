@@ -259,4 +259,17 @@ export const membershipMutants: readonly Mutant[] = [
     ],
     scheduleBudget: null,
   },
+  {
+    name: 'larger-set-counts-on-a-leaver',
+    breaks: 'The entry that adds a voter drops the leaving ones (E24).',
+    script: 'membership/newcomer-replaces-a-leaver.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: '(isGrowing && s.peers',
+        replace: '(false && s.peers',
+      },
+    ],
+    scheduleBudget: null,
+  },
 ];

@@ -142,4 +142,11 @@ export const paceMutants: readonly Mutant[] = [
     ],
     scheduleBudget: null,
   },
+  {
+    name: 'badge-wanders',
+    breaks: 'The status keeps a leader that is only slow (T9).',
+    script: 'pace/overdue-leader-is-shown.txt',
+    edits: [{ file: 'status.ts', find: 'overdue ?? leaderOf(s)', replace: 'leaderOf(s)' }],
+    scheduleBudget: null,
+  },
 ];

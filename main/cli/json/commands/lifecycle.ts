@@ -18,6 +18,7 @@ export function jsonLifecycleCommands(): JsonCommandTable {
   return {
     'go-on': forkCommand('create'),
     'come-along': forkCommand('follow'),
+    'use-group-order': forkCommand('repair'),
     status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
     check: fieldlessCommand(async ({ events, peer, correlationId }) => {
       const [findings, relays, fileServers] = await Promise.all([

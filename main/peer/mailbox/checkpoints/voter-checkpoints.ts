@@ -1,34 +1,29 @@
 /**
- * Makes the leader write a CHECKPOINT record for each voter set that adds a voter, because a peer that gets the log by mail trusts only the
- * checkpoints of voters that it knows.
+ * Writes the CHECKPOINT record that introduces a new voter (M3). It is owed until it is in the log: the leader writes it at once, and any
+ * earlier voter at its start and before it leaves.
  */
-import type { PeerKey } from '../../../../shared/model.ts';
-import type { Entry } from '../../../../shared/protocol/types.ts';
-import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
+import type { Seq } from '../../../../shared/model.ts';
 import { encodeCheckpointRecord } from '../../../../shared/record/mailbox.ts';
 import { CHECKPOINT } from '../../../../shared/record/record-types.ts';
 import type { GroupParts } from '../../group/parts.ts';
 
-export class VoterCheckpoints {
-  readonly #deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>;
-  /** The keys that have been voters. */
-  readonly #voters = new Set<PeerKey>();
+type VoterCheckpointsDeps = Pick<GroupParts, 'directories' | 'group' | 'outbox'>;
 
-  constructor(deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>) {
+export class VoterCheckpoints {
+  readonly #deps: VoterCheckpointsDeps;
+  /** The directory learns of a record only once it is durable. */
+  #writtenTo: Seq = 0;
+
+  constructor(deps: VoterCheckpointsDeps) {
     this.#deps = deps;
   }
 
-  trackStoredVoters(): void {
-    for (const [key, { bound }] of this.#deps.runner.knownPeers) if (bound) this.#voters.add(key);
-  }
-
-  onVoterSet(entry: Entry, isMailboxOn: boolean): void {
-    const { group, outbox } = this.#deps;
-    const newVoters = votersIn(entry).filter(
-      ({ key }) => key !== group.self && !this.#voters.has(key),
-    );
-    for (const { key } of newVoters) this.#voters.add(key);
-    if (newVoters.length > 0 && entry.author === group.self && isMailboxOn)
-      void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(entry));
+  writeIfOwed(): void {
+    const { directories, group, outbox } = this.#deps;
+    const forkSeqs = group.forks.map(({ from }) => from);
+    const owed = directories.voters.owedBy(group.self, forkSeqs);
+    if (owed === null || owed.seq <= this.#writtenTo) return;
+    this.#writtenTo = owed.seq;
+    void outbox.sendWithoutEvent(CHECKPOINT, encodeCheckpointRecord(owed));
   }
 }

@@ -1,12 +1,18 @@
 /**
  * Loads the history that a history pointer names, in two passes. The first downloads it to disk (the spool) and verifies its hash chain.
- * The second gives the replica those entries that a trusted checkpoint covers, a part at a time.
+ * The second gives the replica those entries that shared/mailbox/finality.ts proves, a part at a time.
  */
 import {
   type HistoryPointer,
   historyPointerIdOf,
 } from '../../../../shared/mailbox/blob-section.ts';
-import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
+import { isHashChain } from '../../../../shared/mailbox/entry-buffer.ts';
+import {
+  type Chain,
+  isSigner,
+  verdictOf,
+  type VerifiedCheckpoint,
+} from '../../../../shared/mailbox/finality.ts';
 import {
   checkpointSignedBytes,
   decodeSegment,
@@ -14,17 +20,16 @@ import {
   type Letter,
 } from '../../../../shared/mailbox/letter.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
-import type { PeerKey, Seq } from '../../../../shared/model.ts';
-import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
-import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
+import type { Seq } from '../../../../shared/model.ts';
+import { bytesEqual, type Entry } from '../../../../shared/protocol/types.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
-import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { bytesOfHex } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { ReceivedHistoryPointer } from '../blob-state.ts';
-import type { LetterApplier } from '../letter-applier.ts';
+import type { MailedLog } from '../checkpoints/mailed-log.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
@@ -33,8 +38,11 @@ import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
 
-export interface HistoryDownloaderDeps extends BlobContext, Pick<ServiceParts, 'group' | 'runner'> {
-  readonly applier: Pick<LetterApplier, 'adopt' | 'checkpointsAmong' | 'trust'>;
+export interface HistoryDownloaderDeps
+  extends
+    BlobContext,
+    Pick<ServiceParts, 'directories' | 'divergence' | 'group' | 'history' | 'runner'> {
+  readonly mailedLog: MailedLog;
   readonly spool: PartSpool;
 }
 
@@ -43,8 +51,9 @@ type Failure = DownloadFailure | 'useless';
 
 /** The result of verifying that a history is one hash chain. */
 interface VerifiedHistory {
-  /** The voters' checkpoints that agree with the history, in log order. */
-  readonly checkpoints: readonly Omit<VerifiedCheckpoint, 'hash'>[];
+  /** Its part above the commit index. */
+  readonly chain: Chain;
+  readonly checkpoints: readonly VerifiedCheckpoint[];
   /** The last seq of each part. */
   readonly ends: readonly Seq[];
 }
@@ -106,7 +115,7 @@ export class HistoryDownloader {
   }
 
   async #download(received: ReceivedHistoryPointer): Promise<boolean> {
-    const { announce, group, isClosed, applier, runner, spool, mailStore } = this.#deps;
+    const { announce, group, isClosed, mailedLog, runner, spool, mailStore } = this.#deps;
     const { from, pointer } = received;
     const isUseful = pointer.checkpoint.seq > runner.commitIndex && group.roster.isAuthorised(from);
     const verified = isUseful ? await this.#verify(pointer) : 'useless';
@@ -115,7 +124,7 @@ export class HistoryDownloader {
     const { data } = mailStore;
     if (received.trustedTo === pointer.checkpoint.seq && runner.commitIndex >= received.trustedTo) {
       mailStore.saveCheckpoint(pointer.checkpoint, runner.commitIndex);
-      applier.adopt();
+      mailedLog.adopt();
       mailStore.closeGap(runner.commitIndex);
     }
     data.blobs.historyPointers = data.blobs.historyPointers.filter((other) => other !== received);
@@ -143,117 +152,82 @@ export class HistoryDownloader {
   }
 
   async #verify(pointer: HistoryPointer): Promise<VerifiedHistory | Failure> {
-    const { group, applier, runner } = this.#deps;
+    const { group, mailedLog, runner } = this.#deps;
     const { by, seq, signature } = pointer.checkpoint;
     const hash = bytesOfHex(pointer.checkpoint.hash);
     const signed = group.knownGroup && checkpointSignedBytes(group.knownGroup.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
-    const checkpoints: VerifiedHistory['checkpoints'][number][] = [];
+    const commit = runner.commitIndex;
+    const checkpoints: VerifiedCheckpoint[] = [{ by, seq, hash }];
     const ends: Seq[] = [];
-    const voterSets = new Map<Seq, string>();
-    const voters = new Set<PeerKey>();
+    const voterSets: Entry[] = [];
+    let startHash: Uint8Array | undefined;
     let last: Entry | undefined;
     for (const index of pointer.parts.keys()) {
       const segment = await this.#segmentAt(pointer, index);
       if (typeof segment === 'string') return segment;
       const records = segment.entries.filter(({ kind }) => kind === 'message');
-      const follows =
-        last === undefined
-          ? segment.prev.seq <= runner.commitIndex
-          : bytesEqual(last.hash, segment.prevHash);
+      const follows = last === undefined || bytesEqual(last.hash, segment.prevHash);
       last = segment.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, segment)) return 'useless';
       if (!records.every((record) => group.isIntact(record))) return 'useless';
-      for (const entry of segment.entries.filter(({ kind }) => kind === 'voters')) {
-        voterSets.set(entry.seq, hexOf(entry.hash));
-        for (const { key } of votersIn(entry)) voters.add(key);
-      }
-      for (const checkpoint of applier.checkpointsAmong(records))
-        if (voterSets.get(checkpoint.seq) === hexOf(checkpoint.hash))
-          checkpoints.push({ by: checkpoint.by, seq: checkpoint.seq, isRecord: true });
+      startHash ??=
+        segment.prev.seq === commit
+          ? segment.prevHash
+          : segment.entries.find((entry) => entry.seq === commit)?.hash;
+      // Copies, so that the part's memory can be freed.
+      for (const entry of segment.entries)
+        if (entry.kind === 'voters' && entry.seq > commit)
+          voterSets.push({
+            ...entry,
+            body: Uint8Array.from(entry.body),
+            hash: Uint8Array.from(entry.hash),
+          });
+      checkpoints.push(...mailedLog.recordsAmong(records));
       ends.push(last.seq);
       this.#reportProgress((index + 1) / pointer.parts.length / 2);
     }
-    if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
-    checkpoints.push({ by, seq });
-    return {
-      checkpoints: checkpoints.filter(
-        (checkpoint) => voters.has(checkpoint.by) || runner.wasEverVoter(checkpoint.by),
-      ),
-      ends,
-    };
+    if (last?.seq !== seq || !bytesEqual(last.hash, hash) || startHash === undefined)
+      return 'useless';
+    const chain = { start: { seq: commit, hash: startHash }, entries: [...voterSets, last] };
+    return { chain, checkpoints, ends };
   }
 
-  /**
-   * Whether a checkpoint in a history pointer from `sender` can be trusted. While the log lists no voters, its signer or `sender` must
-   * be a trust anchor, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
-   */
-  #trusts(checkpoint: Omit<VerifiedCheckpoint, 'hash'>, sender: PeerKey): boolean {
-    const { applier, mailStore } = this.#deps;
-    const mayStartLog = [checkpoint.by, sender].some(
-      (key) => applier.trust.isAnchor(key) || mailStore.data.blobs.welcomedBy.includes(key),
-    );
-    return applier.trust.beliefIn(checkpoint, mayStartLog) !== 'none';
-  }
-
-  /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
-  async #adopt(
+  /** Stores how far the history is final, or reports its conflict. */
+  async #judge(
     received: ReceivedHistoryPointer,
-    { checkpoints, ends }: VerifiedHistory,
+    { chain, checkpoints }: VerifiedHistory,
   ): Promise<void> {
-    const { isClosed, mailStore, runner } = this.#deps;
-    for (let before = -1; before < runner.commitIndex;) {
-      before = runner.commitIndex;
-      const trusted = checkpoints.findLast((checkpoint) => this.#trusts(checkpoint, received.from));
-      received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
-      mailStore.scheduleSave();
-      await mailStore.save();
-      let uncommitted: readonly Entry[] = [];
-      for (const [index, end] of ends.entries()) {
-        if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
-        const segment = await this.#segmentAt(received.pointer, index);
-        if (typeof segment === 'string' || isClosed()) return;
-        const commit = runner.commitIndex;
-        uncommitted = [...uncommitted, ...segment.entries].filter(
-          ({ seq }) => seq > commit && seq <= received.trustedTo,
-        );
-        if (this.#commitEntries(uncommitted) === 'refused') return;
-        await runner.whenDurable();
-        this.#reportProgress((1 + (index + 1) / ends.length) / 2);
-      }
-    }
+    const { directories, divergence, history, mailStore } = this.#deps;
+    const { from, pointer, receivedAt } = received;
+    const { welcomedBy } = mailStore.data.blobs;
+    const ownHash = await history.finalHashAt(chain.start.seq);
+    if (ownHash === undefined) return;
+    // A history from the sender of a welcome, or from a signer, completes the welcome.
+    const isWelcome = welcomedBy.includes(from) || isSigner(directories.trust(), from);
+    const trust = directories.trust(
+      isWelcome ? [...welcomedBy, pointer.checkpoint.by] : welcomedBy,
+    );
+    const verdict = verdictOf(trust, ownHash, chain, checkpoints);
+    if (verdict.kind === 'final') received.trustedTo = verdict.checkpoint.seq;
+    if (verdict.kind === 'conflict' && verdict.checkpoint.by === from)
+      divergence.onConflict(from, chain.start.seq, receivedAt);
+    mailStore.scheduleSave();
+    await mailStore.save();
   }
 
-  /**
-   * Commits entries that a trusted checkpoint covers, by giving the replica a synthetic checkpoint for the last entry. This is sound,
-   * because a checkpoint covers every earlier hash of its chain. The synthetic checkpoint names any voter that the replica already trusts,
-   * since the real signer may become a voter only later in the log. After a fork there may be no such voter until a later part.
-   */
-  #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
-    const { applier, runner } = this.#deps;
-    const last = entries.at(-1);
-    const log = runner.replica?.inspect();
-    if (last === undefined || log === undefined) return 'refused';
-    const listed = entries
-      .flatMap((entry) => (entry.kind === 'voters' ? votersIn(entry) : []))
-      .map(({ key }) => key);
-    const known = runner.replica?.status().voterSets.length === 0 ? [] : runner.knownPeers.keys();
-    const withBelief = (
-      keys: readonly PeerKey[],
-      belief: 'voter' | 'vouched',
-    ): PeerKey | undefined =>
-      keys.find((key) => applier.trust.beliefIn({ by: key }, true) === belief);
-    const voter = withBelief([...known, ...listed], 'voter');
-    const by = voter ?? withBelief(listed, 'vouched');
-    if (by === undefined) return 'no-voter';
-    const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
-    const { hash, seq } = last;
-    const segment = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
-    const isVouched = voter === undefined;
-    const mail = { kind: 'checkpoint', by, isVouched, seq, hash, promised: null, segment } as const;
-    runner.queueAndSchedule({ kind: 'mail', mail });
-    runner.runTurn();
-    return runner.commitIndex >= seq ? 'committed' : 'refused';
+  async #adopt(received: ReceivedHistoryPointer, verified: VerifiedHistory): Promise<void> {
+    const { isClosed, mailedLog, runner } = this.#deps;
+    const { ends } = verified;
+    await this.#judge(received, verified);
+    for (const [index, end] of ends.entries()) {
+      if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
+      const segment = await this.#segmentAt(received.pointer, index);
+      if (typeof segment === 'string' || isClosed()) return;
+      if (!mailedLog.commit(segment.entries, received.trustedTo)) return;
+      await runner.whenDurable();
+      this.#reportProgress((1 + (index + 1) / ends.length) / 2);
+    }
   }
 
   #reportProgress(fraction: number): void {

@@ -98,9 +98,8 @@ export class HistoryUploader {
   }
 
   step(isFlushing: boolean): void {
-    const { runner, topology, spool, mailStore, wakeWithin } = this.#deps;
-    const { blobs, checkpoint } = mailStore.data;
-    if (checkpoint !== null && checkpoint.seq <= runner.commitIndex) blobs.checkpoint = checkpoint;
+    const { topology, spool, mailStore, wakeWithin } = this.#deps;
+    const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;

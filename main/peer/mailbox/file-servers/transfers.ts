@@ -38,7 +38,10 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 export interface FileServerTransfersDeps
   extends
     Pick<FileUploaderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
-    Pick<HistoryDownloaderDeps, 'group' | 'applier' | 'runner'>,
+    Pick<
+      HistoryDownloaderDeps,
+      'directories' | 'divergence' | 'group' | 'history' | 'mailedLog' | 'runner'
+    >,
     Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly guard: Guard;

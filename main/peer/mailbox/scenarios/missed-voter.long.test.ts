@@ -25,7 +25,7 @@ const TAKES_OVER = { ...PHONE, takesOver: 'if-named-or-excluding' } as const;
 
 const keyOf = async (person: Person) => (await person.keys()).identity.publicKey;
 
-test('a phone believes an always-on peer that an admin knows as a voter', async () => {
+test('a phone believes an always-on peer that the earlier voter has introduced', async () => {
   const world = await World.create();
   const { ada, ben, cleo } = await club(world, {});
   const server = world.person(2 * APP_FOUNDER_ID, 'Always on');
@@ -85,7 +85,7 @@ async function asHistory(world: World, { entries, prev }, checkpoint, to: string
 /** Ben has removed Ada. The member Dan then mails Cleo a voter set that lists only `signer`. Resolves with whether it becomes final. */
 async function adopts(
   way: string,
-  signer: 'ben' | 'dan',
+  signer: 'ada' | 'ben' | 'dan',
   proof: 'checkpoint' | 'record',
 ): Promise<boolean> {
   const world = await World.withFileServers();
@@ -99,7 +99,7 @@ async function adopts(
   const [from, to, { identity }] = [
     await dan.keys(),
     await cleo.keys(),
-    await { ben, dan }[signer].keys(),
+    await { ada, ben, dan }[signer].keys(),
   ];
   const phone = await cleo.startAndRead(PHONE);
   const [prev] = await phone.history.entries(phone.status().commit, 1);
@@ -162,7 +162,8 @@ async function adopts(
 
 describe.each(['letter', 'history'])('in a %s', (way) => {
   test.each([
-    ['an admin’s checkpoint', true, 'ben', 'checkpoint'],
+    ['the checkpoint of a voter whose removal is not final', true, 'ada', 'checkpoint'],
+    ['an admin’s checkpoint', false, 'ben', 'checkpoint'],
     ['a member’s checkpoint', false, 'dan', 'checkpoint'],
     ['an admin’s record, which may come from another fork', false, 'ben', 'record'],
   ] as const)('a voter set with %s becomes final: %s', async (_, isFinal, signer, proof) => {

@@ -1,0 +1,153 @@
+/** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. */
+import { stanceOf } from './stance.ts';
+import { DAY_MS } from './util/durations.ts';
+import { expect, test } from 'vitest';
+
+const NOW = 1_000 * DAY_MS;
+const BACKUP = NOW - 100 * DAY_MS;
+const IDS = { ada: 4, ben: 3, cleo: 2, dan: 1 };
+
+function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...changes }) {
+  const members = Object.entries(IDS).map(([key, id]) => ({
+    id,
+    key,
+    voter: voters.includes(key),
+    admin: key === 'ada',
+    excluded: changes.isExcludedBySelf?.(key),
+  }));
+  const { abstains, action, awaited, commitLimit, doubt, hold } = stanceOf({
+    now: { wall: NOW, monotonic: 60_000 },
+    status: {
+      ...{ id: IDS[self], key: self, commit: 10, members, peers: [], progress: null },
+      ...{ established: false, stale: changes.doubt?.kind === 'restored' },
+      voterSets: [voters.map((key) => IDS[key]).sort((a, b) => a - b)],
+      succession: { isInformed: true, activeAt: {} },
+      ...status,
+    },
+    ...{ hasTypedIds: false, mail: 'read', isCaughtUp: true, activeAt: () => BACKUP },
+    ...{ doubt: null, forks: [], handover: null, repairedAfter: null },
+    ...{ withoutQuorumSince: 0, lastMessageSeq: 10, takesOver: 'if-named-or-excluding' },
+    ...{ hasForkFailed: false, hasHandedOver: false, isExcludedBySelf: () => false },
+    ...changes,
+  });
+  return [
+    hold,
+    abstains && 'abstains',
+    doubt === 'confirmed' && doubt,
+    awaited.length > 0 && `awaits ${awaited.join(' ')}`,
+    commitLimit < Infinity && `up to ${commitLimit}`,
+    action.kind !== 'none' && action.kind,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function doubting(kind, answers = {}, changes = {}) {
+  const witnesses = ['ben', 'cleo', 'dan'];
+  return { doubt: { kind, answers, witnesses, since: BACKUP, firstAnswerAt: NOW, ...changes } };
+}
+
+const restored = (answers = {}, changes = {}) => doubting('restored', answers, changes);
+
+function forked(changes = {}) {
+  const fork = { by: 'cleo', from: 11, sharedTo: 10, since: 0, heardAt: 60_000, partedAt: null };
+  return { forks: [{ ...fork, prevails: true, isEntitled: true, author: 'member', ...changes }] };
+}
+
+const ALL = { ben: 10, cleo: 8, dan: 10 };
+const OVERDUE = { firstAnswerAt: NOW - DAY_MS };
+const THREE = { voters: ['ada', 'ben', 'cleo'] };
+const NAMED = { self: 'ben', handover: { successor: 'ben', seq: 10 } };
+const WAITS = 'in-doubt, abstains';
+
+test.each([
+  ['a healthy voter', {}, ''],
+  ['before the mail is read', { mail: 'awaited' }, 'unread-mail'],
+  ['no relay answers', { mail: 'unread' }, ''],
+  ['after a handover', { hasHandedOver: true }, 'handed-over'],
+
+  ['a week away, without a relay', { ...doubting('away'), mail: 'unread' }, 'in-doubt'],
+  ['a week away, with a relay', doubting('away'), ''],
+  ['a week away, with a member', { ...doubting('away', { ben: 10 }), mail: 'unread' }, ''],
+  ['expired mail', doubting('mail-expired'), 'in-doubt'],
+  ['expired mail, one answer', doubting('mail-expired', { ben: 10 }), 'confirmed'],
+  ['expired mail, a longer log', doubting('mail-expired', { ben: 11 }), 'in-doubt, awaits ben'],
+  ['expired mail, alone', doubting('mail-expired', {}, { witnesses: [] }), ''],
+  [
+    'behind a checkpoint',
+    { ...doubting('behind', { ben: 9 }), status: { stale: true } },
+    'in-doubt, awaits cleo dan',
+  ],
+  ['no longer behind it', doubting('behind'), ''],
+
+  ['restored', restored(), `${WAITS}, awaits ben cleo dan`],
+  ['restored, alone', restored({}, { witnesses: [] }), WAITS],
+  ['one witness', restored({ cleo: 10 }), `${WAITS}, awaits ben dan`],
+  ['one witness, a day ago', restored({ cleo: 10 }, OVERDUE), 'confirmed'],
+  ['one witness without a log', restored({ cleo: 0 }, OVERDUE), WAITS],
+  ['the others were long gone', { ...restored({ cleo: 10 }), activeAt: () => 1 }, 'confirmed'],
+  [
+    'their activity is unknown',
+    { ...restored({ cleo: 10 }), activeAt: () => 0 },
+    `${WAITS}, awaits ben dan`,
+  ],
+  ['all witnesses', restored(ALL), 'confirmed'],
+  ['all, before the mail is read', { ...restored(ALL), mail: 'awaited' }, WAITS],
+  ['all, before the fork begins', { ...restored(ALL), status: { voterSets: [] } }, WAITS],
+  ['a longer log, however long', restored({ ...ALL, ben: 11 }, OVERDUE), `${WAITS}, awaits ben`],
+  ['one of three meets one', { ...THREE, ...restored({ ben: 10 }) }, `${WAITS}, awaits cleo`],
+  ['one of three meets both', { ...THREE, ...restored({ ben: 10, cleo: 9 }) }, 'confirmed'],
+  [
+    'one of three has caught up with a leader',
+    { ...THREE, ...restored(), status: { established: true, stale: false } },
+    '',
+  ],
+  [
+    'typed ids wait for a voter',
+    { voters: ['ada', 'ben'], hasTypedIds: true, ...restored({ dan: 10 }, OVERDUE) },
+    'in-doubt, awaits ben',
+  ],
+  ['no vote, one witness', { voters: ['ben'], ...restored({ cleo: 10 }) }, 'confirmed'],
+  [
+    'no vote, a new record is final',
+    { voters: ['ben'], ...restored({}, { isChallengeFinal: true }) },
+    'confirmed',
+  ],
+
+  ['an admin’s fork', forked(), 'forking, up to 10, follow'],
+  ['the same, amid the mail', { ...forked(), mail: 'awaited' }, 'forking, up to 10'],
+  ['a member’s fork', forked({ isEntitled: false }), 'ask'],
+  ['a dismissed admin’s fork', forked({ author: 'dismissed' }), 'ask'],
+  ['a removed member’s fork', forked({ author: 'removed', isEntitled: false }), ''],
+  ['the worse rival', forked({ prevails: false }), ''],
+  ['a fork that the store has refused', { ...forked(), hasForkFailed: true }, 'ask'],
+  ['a fork with typed ids', { ...forked(), hasTypedIds: true }, 'ask'],
+
+  ['the successor', NAMED, 'take-over'],
+  ['the successor lacks a message', { ...NAMED, status: { commit: 9 } }, ''],
+  ['the successor lacks mail', { ...NAMED, isCaughtUp: false }, ''],
+  ['the successor is in doubt', { ...NAMED, ...doubting('mail-expired') }, 'in-doubt'],
+  ['the successor keeps no log', { ...NAMED, takesOver: 'never' }, ''],
+  [
+    'the successor beside a member’s fork',
+    { ...NAMED, ...forked({ isEntitled: false }) },
+    'take-over',
+  ],
+  ['the successor after an admin’s fork', { ...NAMED, ...forked({ sharedTo: 9 }) }, 'ask'],
+  [
+    'an admin has removed the voter',
+    { voters: ['ben'], isExcludedBySelf: (key) => key === 'ben' },
+    'take-over',
+  ],
+
+  ['a log that differs', { status: { diverged: true } }, ''],
+  ['it is cut', { repairedAfter: 10 }, 'repairing'],
+  [
+    'it differs further back',
+    { repairedAfter: 10, status: { diverged: true } },
+    'repairing, repair',
+  ],
+  ['it grows again', { repairedAfter: 9 }, ''],
+])('%s', (_, situation, stance) => {
+  expect(describeStance(situation)).toBe(stance);
+});
