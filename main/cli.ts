@@ -22,6 +22,7 @@ import { createWebRtcAnswerer, forkWebRtcProcess } from './platform/webrtc/webrt
 import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
+import { asServiceLog } from './cli/service-log.ts';
 import { BufferedStdout } from './cli/output.ts';
 import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
 import { TerminalInput } from './cli/terminal/terminal-input.ts';
@@ -127,8 +128,8 @@ async function main(argv: readonly string[]): Promise<number> {
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));
   const ui = options.json
     ? new JsonInterface(output, headless, options.verify)
-    : new TerminalInterface(options.quiet ? withoutConversation(print) : print, headless, terminal);
-  const code = await headless.run(ui);
+    : new TerminalInterface(print, headless, terminal);
+  const code = await headless.run(options.quiet && !options.json ? asServiceLog(ui) : ui);
   (controlSocket as Server | null)?.close();
   nearby?.close();
   await club?.host.close();
@@ -169,13 +170,6 @@ async function printResult(
   await writeAndFlush(stream, `${output}\n`);
   if (typeof note === 'string') await writeAndFlush(process.stderr, `${note}\n`);
   return code;
-}
-
-/** For `--quiet`: drops the conversation's lines, which start with `#`. */
-function withoutConversation(print: (line: string) => void): (line: string) => void {
-  return (line) => {
-    if (!line.startsWith('#')) print(line);
-  };
 }
 
 /** Whether a write error means that the reader has closed stdout. A pipe, a socket and a Windows pipe each use a different code. */

@@ -7,9 +7,16 @@ import type { Hiding, MemberDevice, MessageId, SendOutcome } from '../../../shar
 import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { encodeFile } from '../../../shared/record/contents.ts';
+import { encodeFile, encodeList } from '../../../shared/record/contents.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { FILE, GROUP_NAME, MAILBOX_KEY, MEMBER_NAME } from '../../../shared/record/record-types.ts';
+import {
+  permissionOf,
+  LIST,
+  FILE,
+  GROUP_NAME,
+  MAILBOX_KEY,
+  MEMBER_NAME,
+} from '../../../shared/record/record-types.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import {
   answers,
@@ -24,10 +31,11 @@ import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.
 import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
+import { asServiceLog } from '../service-log.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { DecodedMessage } from '../../../shared/record/payload.ts';
+import { type DecodedMessage, payloadOf } from '../../../shared/record/payload.ts';
 
 const status: PeerStatus = {
   id: 1,
@@ -459,4 +467,35 @@ test('/save twice while the file is on its way writes both copies', async () => 
   terminal.show({ kind: 'file', ...file });
   await vi.waitFor(() => expect(printed).toHaveLength(4));
   expect(readdirSync(folder)).toEqual(['a', 'b']);
+});
+
+describe('a service’s log', () => {
+  const types = Array.from({ length: 256 }, (_, type) => type).filter(permissionOf);
+  const poll = encodeList(
+    { text: 'Where?' },
+    {
+      style: 'list',
+      isSingle: true,
+      options: ['Pier', 'Boathouse'].map((label) => ({ label, seats: 0 })),
+    },
+  );
+
+  test.each(types)('has nothing of a past, pending or final record of type %i', async (type) => {
+    vi.useFakeTimers();
+    const body = unsigned(type, type === LIST ? poll : encodeUtf8('Boathouse'));
+    log = chain(epoch(4, 2), [{ ...messageOf(1, 2), body }]);
+    const play = async (ui) => {
+      ui.show({ kind: 'ready', id: 1, host: 'here', port: 1, commit: 1 });
+      ui.show({ kind: 'status', status });
+      for (const kind of ['durable', 'pending'])
+        ui.show({ kind, message: { ...log[0], payload: payloadOf(body) } });
+      await vi.runAllTimersAsync();
+      ui.showFinal(log);
+    };
+    await play(asServiceLog(terminal));
+    expect(printed.splice(0)).toEqual([expect.stringContaining('listens at'), '-- Peer 2 leads']);
+    expect(asked).toEqual([]);
+    await play(terminal);
+    expect(printed.join()).toMatch(type === LIST ? /Boathouse/ : /#1 /);
+  });
 });
