@@ -27,8 +27,15 @@ afterEach(() => {
 
 /** Answers each CONNECT with `status`, or never. Every tunnel ends at the same server. */
 async function startProxy(status: number | null) {
-  const server = createSecureServer(createCertificate(), (_, response) => response.end());
-  new WebSocketServer({ server }).on('connection', (socket) => socket.close());
+  // Like Cloudflare, it refuses a request without a User-Agent.
+  const isNamed = ({ headers }) => 'user-agent' in headers;
+  const server = createSecureServer(createCertificate(), (request, response) =>
+    response.writeHead(isNamed(request) ? 200 : 403).end(),
+  );
+  new WebSocketServer({ server, verifyClient: ({ req }) => isNamed(req) }).on(
+    'connection',
+    (socket) => socket.close(),
+  );
   const asked = [];
   const proxy = createServer().on('connect', ({ url }, socket) => {
     asked.push({ url, socket });
@@ -62,7 +69,7 @@ function contactAll() {
 
 test('all three go through the proxy, and still check the certificate', async () => {
   const asked = await startProxy(200);
-  expect(await contactAll()).toEqual(['lost', 'lost', 'unreachable']);
+  expect(await contactAll()).toEqual(['lost', 'certificate', 'unreachable']);
   expect(new Set(asked.map(({ url }) => url))).toEqual(
     new Set(['files.test:443', 'push.test:443', 'relay.test:443']),
   );

@@ -14,6 +14,9 @@ const LOOKUP_BEHIND_PROXY_MS = 2_000;
 // By default Node abandons each of a host's addresses except the last after 250 ms, less than a round trip to a distant relay.
 setDefaultAutoSelectFamilyAttemptTimeout(2_000);
 
+/** Cloudflare challenges a request without this header. It has no version, which would help to tell members apart. */
+export const USER_AGENT = { 'User-Agent': 'Lockstep' } as const;
+
 /** Options for one request of `node:https` or `ws`. */
 export interface Route {
   readonly agent?: Agent;

@@ -1,7 +1,9 @@
 /** `WebSockets` on the `ws` package, which is loaded by the first connection. */
+import { once } from 'node:events';
 import type { WebSocket } from 'ws';
 import { watchNetwork } from './network/network-watch.ts';
-import { routeTo } from './route.ts';
+import { routeTo, USER_AGENT } from './route.ts';
+import { type Trust, withSystemAuthorities } from './system-authorities.ts';
 import type {
   WebSocketClient,
   WebSocketEnd,
@@ -32,7 +34,9 @@ class NodeWebSocket implements WebSocketClient {
 
   constructor(url: string, options: WebSocketOptions, listener: WebSocketListener) {
     this.#listener = listener;
-    this.#connect(url, options).catch(() => this.#end('lost'));
+    withSystemAuthorities((trust) => this.#connect(url, options, trust)).catch(() =>
+      this.#end('lost'),
+    );
   }
 
   get #isClosed(): boolean {
@@ -56,22 +60,30 @@ class NodeWebSocket implements WebSocketClient {
     setTimeout(() => socket.terminate(), CLOSE_MS).unref();
   }
 
-  async #connect(text: string, { isPublicOnly, messageBytesMax }: WebSocketOptions): Promise<void> {
+  async #connect(
+    text: string,
+    { isPublicOnly, messageBytesMax, origin }: WebSocketOptions,
+    trust: Trust,
+  ): Promise<void> {
     const { WebSocket: Client } = await import('ws');
     const url = new URL(text);
     const route = await routeTo(url, 'wss:', { isPublicOnly, signal: this.#closed.signal });
     if (route === null) this.#end('forbidden');
     if (route === null || this.#isClosed) return;
     const socket = new Client(url, {
+      origin,
+      headers: USER_AGENT,
       maxPayload: messageBytesMax,
       followRedirects: false,
       perMessageDeflate: false,
       // One message per turn of the event loop: TCP then slows a flooding server down.
       allowSynchronousEvents: false,
       ...route,
+      ...trust,
     });
     this.#socket = socket;
     socket.on('open', () => {
+      for (const event of ['error', 'close']) socket.on(event, () => this.#end('lost'));
       this.#keepalive = setTimeout(() => this.#ping(socket), KEEPALIVE_MS).unref();
       this.#listener.opened();
     });
@@ -81,7 +93,11 @@ class NodeWebSocket implements WebSocketClient {
       if (!this.#isClosed) this.#listener.message(data.toString());
     });
     for (const event of ['ping', 'pong']) socket.on(event, () => this.#onActivity(socket));
-    for (const event of ['error', 'close']) socket.on(event, () => this.#end('lost'));
+    // Until it opens, every failure is an `error` event, which rejects this.
+    await once(
+      socket.on('error', () => undefined),
+      'open',
+    );
   }
 
   #onActivity(socket: WebSocket): void {

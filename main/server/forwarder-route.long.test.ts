@@ -1,7 +1,10 @@
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import * as transport from '../platform/web-push/transport.ts';
 import { forwarderRoute } from './forwarder-route.ts';
+
+vi.mock('node:dns/promises', () => ({ lookup: () => Promise.reject(new Error('ENOTFOUND')) }));
 
 async function listen(handler) {
   const server = createServer(handler);
@@ -45,7 +48,7 @@ test('a displaced request ends its pushes, and one whose sender has left does no
   const { begin, server } = await start();
   const service = await listen(() => undefined);
   vi.stubEnv('LOCKSTEP_PUSH', service.origin);
-  const fetches = vi.spyOn(globalThis, 'fetch');
+  const posts = vi.spyOn(transport, 'postPush');
   onTestFinished(() => void vi.unstubAllEnvs().restoreAllMocks());
   const push = { endpoint: service.origin, authorization: 'vapid t', topic: 't', body: 'AAAA' };
   const sender = begin('a').end(JSON.stringify([push]));
@@ -55,11 +58,26 @@ test('a displaced request ends its pushes, and one whose sender has left does no
   ]);
   sender.destroy();
   await once(response, 'close');
-  const { signal } = fetches.mock.calls[0][1];
+  const signal = posts.mock.calls[0][2];
   expect(signal.aborted).toBe(false);
   for (const from of 'a'.repeat(32)) {
     begin(from).write('[');
     await once(server, 'request');
   }
   expect(signal.aborted).toBe(true);
+});
+
+test('pushes go through https_proxy', async () => {
+  const [{ begin }, proxy] = [await start(), await listen(() => undefined)];
+  const asked = [];
+  proxy.server.on('connect', ({ url }, socket) => {
+    asked.push(url);
+    socket.destroy();
+  });
+  const endpoint = 'https://push.test';
+  vi.stubEnv('LOCKSTEP_PUSH', endpoint).stubEnv('https_proxy', proxy.origin);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const push = { endpoint, authorization: 'vapid t', topic: 't', body: 'AAAA' };
+  (await once(begin('a').end(JSON.stringify([push])), 'response'))[0].resume();
+  expect(asked).toEqual(['push.test:443']);
 });

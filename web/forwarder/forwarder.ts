@@ -18,6 +18,13 @@ export interface ForwarderEnv {
   readonly LOCKSTEP_PUSH?: string | undefined;
 }
 
+/** Posts one push to an allowed endpoint. `setting` is `LOCKSTEP_PUSH`. Never rejects. */
+export type PostPush = (
+  push: SealedPush,
+  timeout: AbortSignal,
+  setting: string,
+) => Promise<PushStatus>;
+
 interface Refusal {
   readonly status: number;
   readonly cause: string;
@@ -50,19 +57,19 @@ const batch = v.pipe(
   v.maxLength(PUSHES_MAX, `must be at most ${PUSHES_MAX}`),
 );
 
-/** Handles one request: posts its pushes, and answers with their statuses. `signal` cancels the pushes. Never rejects. */
+/** Handles one request: posts its pushes, and answers with their statuses. Never rejects. */
 export async function forward(
   request: Request,
   env: ForwarderEnv,
   timeoutMs: number = TIMEOUT_MS,
-  signal?: AbortSignal,
+  post: PostPush = postByFetch,
 ): Promise<Response> {
   if (request.method !== 'POST')
     return refuse({ status: 405, cause: "Lockstep's push forwarder takes only POST" });
   const body = await readBody(request, timeoutMs);
   const pushes = body.ok ? parsePushes(body.value) : body;
   if (!pushes.ok) return refuse(pushes.error);
-  const statuses = await postAll(pushes.value, env.LOCKSTEP_PUSH ?? '', timeoutMs, signal);
+  const statuses = await postAll(pushes.value, env.LOCKSTEP_PUSH ?? '', timeoutMs, post);
   return Response.json(statuses, { headers: replyHeaders() });
 }
 
@@ -116,7 +123,7 @@ async function postAll(
   pushes: readonly SealedPush[],
   setting: string,
   timeoutMs: number,
-  signal?: AbortSignal,
+  post: PostPush,
 ): Promise<readonly PushStatus[]> {
   const statuses = pushes.map((): PushStatus => 'unreachable');
   const jobs = pushes.map((push, at) => ({ push, at, service: serviceOf(push, setting) }));
@@ -128,7 +135,9 @@ async function postAll(
       const [job] = jobs.splice(Math.max(0, next), 1);
       if (job === undefined) return;
       statuses[job.at] =
-        job.service === null ? 'forbidden' : await post(job.push, timeoutMs / 2, signal);
+        job.service === null
+          ? 'forbidden'
+          : await post(job.push, AbortSignal.timeout(Math.ceil(timeoutMs / 2)), setting);
     }
   };
   await Promise.all(
@@ -144,19 +153,14 @@ function serviceOf({ endpoint }: SealedPush, setting: string): string | null {
   return url.host.split('.').slice(-2).join('.');
 }
 
-async function post(
-  push: SealedPush,
-  timeoutMs: number,
-  signal?: AbortSignal,
-): Promise<PushStatus> {
-  const timeout = AbortSignal.timeout(timeoutMs);
+async function postByFetch(push: SealedPush, signal: AbortSignal): Promise<PushStatus> {
   try {
     const response = await fetch(new URL(push.endpoint), {
       method: 'POST',
       headers: pushHeadersOf(push),
       body: decodeBase64Url(push.body),
       redirect: 'manual',
-      signal: signal === undefined ? timeout : AbortSignal.any([timeout, signal]),
+      signal,
     });
     // Frees the connection, of which a Worker has few.
     void response.body?.cancel().catch(() => undefined);

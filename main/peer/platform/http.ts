@@ -22,8 +22,14 @@ export interface HttpResponse {
   readonly body: Uint8Array;
 }
 
-/** `forbidden`: the SSRF guard refused, and no connection was attempted. */
-export type HttpOutcome = HttpResponse | 'forbidden' | 'lost';
+/**
+ * - `forbidden`: the SSRF guard refused, and no connection was attempted.
+ * - `certificate`, `no-name`, `redirect`: TLS verification failed, DNS doesn't know the host, the answer is a redirect.
+ * - `lost`: any other failure. A browser hides the causes, so there it includes those three.
+ */
+export type HttpFailure = 'forbidden' | 'certificate' | 'no-name' | 'redirect' | 'lost';
 
-/** Never rejects, and sends no cookies. A redirect counts as `lost`, because code in a browser can't inspect its target. */
+export type HttpOutcome = HttpResponse | HttpFailure;
+
+/** Never rejects, and sends no cookies. It follows no redirect, because code in a browser can't inspect the target. */
 export declare function httpRequest(request: HttpRequest): Promise<HttpOutcome>;

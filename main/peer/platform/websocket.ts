@@ -8,6 +8,8 @@ export interface WebSocketOptions {
   readonly isPublicOnly: boolean;
   /** A larger message ends the connection. */
   readonly messageBytesMax: number;
+  /** The `Origin` header. A browser always sends its page's. */
+  readonly origin?: string;
 }
 
 /** `forbidden`: the SSRF guard refused, and no connection was attempted. */

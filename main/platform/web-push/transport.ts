@@ -8,7 +8,8 @@ import {
   type PushStatus,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
-import { routeTo } from '../route.ts';
+import { routeTo, USER_AGENT } from '../route.ts';
+import { withSystemAuthorities } from '../system-authorities.ts';
 
 const TIMEOUT_MS = 15_000;
 
@@ -22,37 +23,42 @@ export async function postPushes(
   pushes: readonly SealedPush[],
   setting: string,
 ): Promise<PushReply> {
-  const answers = await Promise.all(
-    pushes.map((push) =>
-      postIfAllowed(push, setting).catch((): Answer => ({ status: 'unreachable' })),
-    ),
-  );
+  const answers = await Promise.all(pushes.map((push) => postPush(push, setting)));
   return {
     statuses: answers.map(({ status }) => status),
     serverTime: answers.map(({ date = '' }) => Date.parse(date)).find(Number.isFinite) ?? null,
   };
 }
 
-async function postIfAllowed(push: SealedPush, setting: string): Promise<Answer> {
+/** Never rejects. */
+export function postPush(
+  push: SealedPush,
+  setting: string,
+  signal: AbortSignal = AbortSignal.timeout(TIMEOUT_MS),
+): Promise<Answer> {
+  return postIfAllowed(push, setting, signal).catch(() => ({ status: 'unreachable' }));
+}
+
+async function postIfAllowed(
+  push: SealedPush,
+  setting: string,
+  signal: AbortSignal,
+): Promise<Answer> {
   if (!URL.canParse(push.endpoint)) return { status: 'forbidden' };
   const url = new URL(push.endpoint);
   const verdict = classifyPushEndpoint(url, setting);
   if (verdict === 'forbidden') return { status: verdict };
-  const route = await routeTo(url, 'https:', {
-    isPublicOnly: verdict !== 'own',
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-  });
+  const route = await routeTo(url, 'https:', { isPublicOnly: verdict !== 'own', signal });
   // Report `unreachable` rather than `forbidden`: behind a captive portal, DNS temporarily returns a private address.
   if (route === null) return { status: 'unreachable' };
-  return post(url, push, route);
+  return withSystemAuthorities((trust) => post(url, push, { ...route, ...trust, signal }));
 }
 
 function post(url: URL, push: SealedPush, options: RequestOptions): Promise<Answer> {
   const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
-  const headers = pushHeadersOf(push);
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const headers = { ...USER_AGENT, ...pushHeadersOf(push) };
   return new Promise((resolve, reject) => {
-    request(url, { agent: false, ...options, method: 'POST', headers, signal }, (response) => {
+    request(url, { agent: false, ...options, method: 'POST', headers }, (response) => {
       resolve({ status: response.statusCode ?? 'unreachable', date: response.headers.date });
       response.destroy();
     })
