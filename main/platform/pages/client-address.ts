@@ -9,7 +9,7 @@ export function isLocalProxy(socketAddress: string): boolean {
 }
 
 /** Null unless a local proxy has named the client. The proxy writes the last hop of `X-Forwarded-For`; the client may have written the others. */
-export function forwardedAddressOf(
+function forwardedAddressOf(
   socketAddress: string,
   forwardedFor: string | string[] = '',
 ): string | null {
@@ -20,4 +20,11 @@ export function forwardedAddressOf(
 /** The client's IPv4 address or IPv6 /64 prefix. */
 export function clientOf(socketAddress: string, forwardedFor?: string | string[]): string {
   return sourceNameOf(forwardedAddressOf(socketAddress, forwardedFor) ?? socketAddress);
+}
+
+/** Whether {@link clientOf} seems to name a proxy. A proxy can also pass for a client, so no permission may depend on this. */
+export function isSharedHop(socketAddress: string, forwardedFor: string | string[] = ''): boolean {
+  const address = forwardedAddressOf(socketAddress, forwardedFor);
+  const firstHop = String(forwardedFor).split(',')[0]?.trim();
+  return address === null || isLocalProxy(address) || address !== firstHop;
 }

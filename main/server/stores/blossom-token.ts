@@ -1,5 +1,6 @@
 /** Parses the `Authorization` header of a Blossom request (BUD-01). */
 import * as v from 'valibot';
+import { PREFIX_TAG } from '../../../shared/mailbox/club-server.ts';
 import { count, hex } from '../../../shared/mailbox/state.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -10,6 +11,8 @@ export interface BlossomToken {
   readonly event: NostrEvent;
   /** The blob's SHA-256, hex. */
   readonly hash: string;
+  /** See {@link PREFIX_TAG}. */
+  readonly prefix: string | null;
 }
 
 const hex32 = v.pipe(hex, v.length(64));
@@ -37,6 +40,10 @@ export function parseToken(
   const hash = tagValueOf(event, 'x');
   if (tagValueOf(event, 't') !== verb || !v.is(hex32, hash))
     return err(`The token names no blob to ${verb}`);
+  const prefix = tagValueOf(event, PREFIX_TAG) ?? null;
+  if (!v.is(v.nullable(hex32), prefix)) return err('The prefix is no hash');
   const isCurrent = event.created_at <= now && Number(tagValueOf(event, 'expiration')) > now;
-  return isCurrent ? ok({ event, hash }) : err('The token has expired, or is from the future');
+  return isCurrent
+    ? ok({ event, hash, prefix })
+    : err('The token has expired, or is from the future');
 }

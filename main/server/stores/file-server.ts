@@ -59,7 +59,6 @@ export interface FileServerDeps {
   readonly folder: string;
   readonly pass: string | null;
   readonly thread: StoreThread;
-  readonly hasOlderAppAt: (address: string) => boolean;
 }
 
 interface Exchange {
@@ -131,7 +130,7 @@ export class FileServer {
 
   async #download(exchange: Exchange, hash: string): Promise<Refusal | null> {
     const { request, response } = exchange;
-    const file = join(this.#deps.folder, SERVED_BLOBS_FOLDER, hash);
+    const file = this.#fileOf(hash);
     // Before the limiter, so that strangers, who know no hash, can't use it up.
     const { size } = await stat(file);
     if (!tryEnter(this.#downloads, exchange)) return REFUSALS.busy;
@@ -142,46 +141,56 @@ export class FileServer {
   }
 
   async #upload(exchange: Exchange): Promise<Refusal | null> {
-    const { address, request, response, signal } = exchange;
+    const { request, response, signal } = exchange;
     const token = parseToken(request.headers.authorization, 'upload', secondsOf(Date.now()));
     if (!token.ok) return [401, token.error];
-    if (!this.#mayUpload(token.value, address)) return REFUSALS['no-pass'];
-    const size = lengthOf(request);
+    if (!this.#mayUpload(token.value)) return REFUSALS['no-pass'];
+    const { prefix } = token.value;
+    const stored =
+      prefix === null ? { size: 0 } : await stat(this.#fileOf(prefix)).catch(() => null);
+    if (stored === null) return REFUSALS.missing;
+    const size = stored.size + lengthOf(request);
     if (Number.isNaN(size)) return REFUSALS['no-length'];
     if (size > SEALED_PART_BYTES_MAX) return REFUSALS['too-large'];
     if (!tryEnter(this.#uploads, exchange)) return REFUSALS.busy;
     const refusal =
       (await this.#deps.thread.call('checkUpload', [token.value, size], signal)) ??
-      (await this.#storeBody(exchange, token.value));
+      (await this.#storeBody(exchange, token.value, size));
     if (refusal !== null) return REFUSALS[refusal];
     response.writeHead(200, { 'content-type': 'application/json' });
-    response.end(descriptorOf(request, token.value.hash));
+    response.end(descriptorOf(request, token.value.hash, size));
     return null;
   }
 
-  #mayUpload({ event }: BlossomToken, address: string): boolean {
-    const { hasOlderAppAt, pass } = this.#deps;
-    return (
-      pass === null || isPass(tagValueOf(event, PASS_TAG) ?? '', pass) || hasOlderAppAt(address)
-    );
+  /** The client's address counts for nothing: behind a tunnel or a second proxy, strangers share it with members. */
+  #mayUpload({ event }: BlossomToken): boolean {
+    const { pass } = this.#deps;
+    return pass === null || isPass(tagValueOf(event, PASS_TAG) ?? '', pass);
+  }
+
+  #fileOf(hash: string): string {
+    return join(this.#deps.folder, SERVED_BLOBS_FOLDER, hash);
   }
 
   async #storeBody(
     { request, signal }: Exchange,
     token: BlossomToken,
+    size: number,
   ): Promise<keyof typeof REFUSALS | null> {
     const file = join(this.#deps.folder, INCOMING_FOLDER, randomUUID());
     const hash = createHash('sha256');
+    const prefixFile = token.prefix === null ? null : this.#fileOf(token.prefix);
     async function* hashedBody(): AsyncIterable<Buffer> {
-      for await (const chunk of request as AsyncIterable<Buffer>) {
-        hash.update(chunk);
-        yield chunk;
-      }
+      for (const source of [prefixFile === null ? [] : createReadStream(prefixFile), request])
+        for await (const chunk of source as AsyncIterable<Buffer>) {
+          hash.update(chunk);
+          yield chunk;
+        }
     }
     await writeFileAtomically(file, hashedBody());
     const refusal =
       hash.digest('hex') === token.hash
-        ? await this.#deps.thread.call('addBlob', [token, lengthOf(request), file], signal)
+        ? await this.#deps.thread.call('addBlob', [token, size, file], signal)
         : 'wrong-hash';
     if (refusal !== null) await rm(file, { force: true });
     return refusal;
@@ -192,7 +201,7 @@ export class FileServer {
     const token = parseToken(request.headers.authorization, 'delete', secondsOf(Date.now()));
     if (!token.ok) return [401, token.error];
     if (token.value.hash !== hash) return REFUSALS['wrong-hash'];
-    await stat(join(this.#deps.folder, SERVED_BLOBS_FOLDER, hash));
+    await stat(this.#fileOf(hash));
     if (!tryEnter(this.#deletions, exchange)) return REFUSALS.busy;
     const refusal = await this.#deps.thread.call('deleteBlob', [token.value], signal);
     if (refusal !== null) return REFUSALS[refusal];
@@ -212,9 +221,9 @@ function lengthOf({ headers }: IncomingMessage): number {
   return Number(headers['content-length']);
 }
 
-function descriptorOf(request: IncomingMessage, sha256: string): string {
+function descriptorOf(request: IncomingMessage, sha256: string, size: number): string {
   const { host, 'x-forwarded-proto': scheme } = request.headers;
   const url = `${scheme === 'https' ? scheme : 'http'}://${host}/${sha256}.bin`;
   const uploaded = secondsOf(Date.now());
-  return JSON.stringify({ url, sha256, size: lengthOf(request), type: BLOB_TYPE, uploaded });
+  return JSON.stringify({ url, sha256, size, type: BLOB_TYPE, uploaded });
 }

@@ -44,8 +44,10 @@ export const PAGE_EVENTS_MAX = 500;
 export const CHUNK_BYTES = 32 * KIB;
 /** Subscriptions and unsent events of all connections. Beyond it the largest holder is disconnected, and catches up when it is back. */
 export const HELD_BYTES_MAX = 32 * MIB;
-/** A connection that shows no life from one ping to the next is closed. */
-export const PING_INTERVAL_MS = 120_000;
+/** Below the time after which a proxy closes a silent connection: nginx's is 60 s. */
+export const PING_INTERVAL_MS = 25_000;
+/** A connection that shows no life during this many pings is closed. */
+export const UNANSWERED_PINGS_MAX = 5;
 /** The events of one commit. Each takes milliseconds to verify, while the first waits for its acknowledgement. */
 export const BATCH_EVENTS_MAX = 16;
 

@@ -12,7 +12,7 @@ import { relayRefusalOf } from '../../peer/mailbox/nostr/reply.ts';
 import { ada, listen, post, silentLogger } from '../../peer/mailbox/nostr/testing/clients.ts';
 import * as clock from '../../util/clock.ts';
 import { beginUpload, blobOf, dial, letterOf, tokenOf, upload } from '../testing/store-clients.ts';
-import { SUBSCRIPTIONS_MAX } from './limits.ts';
+import { PING_INTERVAL_MS, SUBSCRIPTIONS_MAX, UNANSWERED_PINGS_MAX } from './limits.ts';
 import { serveLocalStores } from './local-stores.ts';
 
 const pass = 'ab'.repeat(16);
@@ -68,6 +68,30 @@ describe('the relay', () => {
     expect(late.events).toHaveLength(60);
     const uploads = Array.from({ length: 30 }, () => upload(server, blobOf()));
     expect(new Set(await Promise.all(uploads))).toEqual(new Set([200]));
+  });
+
+  test('pings twice within a proxy’s minute, and closes only after several unanswered pings', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { ask, closed, socket } = await dial(await start());
+    const onPing = vi.fn();
+    socket.on('ping', onPing);
+    vi.advanceTimersByTime(59_000);
+    expect(await ask('REQ', 'q', { ids: [tag] })).toContain('EOSE');
+    expect(onPing).toHaveBeenCalledTimes(2);
+    vi.advanceTimersByTime((UNANSWERED_PINGS_MAX + 1) * PING_INTERVAL_MS);
+    await closed;
+  });
+
+  test('a client learns why it can’t connect, until it can', async () => {
+    const server = await start({ pass: 'ba'.repeat(16) });
+    const { data, newPool, port, relays } = server;
+    const pool = newPool();
+    listen(pool, { relays });
+    await expect.poll(() => pool.statusOf(relays[0]).obstacle).toBe('refused');
+    await server.close();
+    onTestFinished((await serveLocalStores(join(data, 'server'), port, { pass })).close);
+    await expect.poll(() => pool.statusOf(relays[0])).toEqual({ url: relays[0], state: 'ok' });
   });
 
   test('refuses in words that the client classifies rightly', async () => {
@@ -134,6 +158,8 @@ describe('the file server', () => {
       [tokenOf({ ...valid, x: '../server.json' }), 10, 401],
       [tokenOf({ ...valid, expiration: '1' }), 10, 401],
       [tokenOf(valid, forged), 10, 401],
+      [tokenOf({ ...valid, prefix: '../server.json' }), 10, 401],
+      [tokenOf({ ...valid, prefix: tag }), 10, 404],
       [tokenOf(valid), null, 411],
       [tokenOf(valid), SEALED_PART_BYTES_MAX + 1, 413],
     ] as const)
@@ -146,31 +172,25 @@ describe('the file server', () => {
     outgoing.destroy();
     await expect.poll(files).toEqual([]);
     await upload(server, blob);
+    const extension = tokenOf({ x: tag, pass, prefix: blob.hash });
+    expect(await beginUpload(origin, extension, SEALED_PART_BYTES_MAX).status).toBe(413);
     const headers = { authorization: tokenOf({ ...valid, t: 'delete' }, forged) };
     expect((await fetch(`${origin}/${blob.hash}`, { method: 'DELETE', headers })).status).toBe(401);
     expect(files()).toEqual([blob.hash]);
   });
 
-  test('takes an upload without the pass only while an older app is on the relay', async () => {
-    const server = await start();
-    const probe = async () => (await probeFileServer(server.origin, [server.origin])).result;
-    await dial(server);
-    expect(await probe()).toBe('refusing');
-    const { socket } = await dial(server, '');
-    expect(await probe()).toBe('keeps');
-    socket.close();
-    await expect.poll(probe).toBe('refusing');
-  });
-
-  test('lets no older app vouch for all clients of a proxy that hides their addresses', async () => {
+  test.each([
+    [{}, []],
+    [{ 'x-forwarded-for': '192.0.2.1' }, []],
+    [{ origin: 'https://club.test' }, ['client-address-unknown']],
+    [{ 'x-forwarded-for': '127.0.0.1' }, ['client-address-unknown']],
+    [{ 'x-forwarded-for': '192.0.2.1, 192.0.2.2' }, ['client-address-unknown']],
+  ])('needs the pass also at the address of an older app with %j', async (headers, warnings) => {
     const warn = vi.fn();
     const server = await start({ isProxied: true, logger: { ...silentLogger, warn } });
-    const probe = async () => (await probeFileServer(server.origin, [server.origin])).result;
-    await dial(server, '');
-    expect(await probe()).toBe('refusing');
-    expect(warn.mock.calls).toEqual([['client-address-unknown', expect.anything()]]);
-    await dial(server, '', { 'x-forwarded-for': '127.0.0.1' });
-    expect(await probe()).toBe('keeps');
+    await dial(server, '', headers);
+    expect((await probeFileServer(server.origin, [server.origin])).result).toBe('refusing');
+    expect(warn.mock.calls.map(([event]) => event)).toEqual(['older-app', ...warnings]);
   });
 });
 

@@ -36,8 +36,7 @@ export async function openMailStores(
   await thread.call('deleteExpired', []);
   const sweeps = setInterval(() => void thread.call('deleteExpired', []), SWEEP_INTERVAL_MS);
   const relay = new Relay(thread, pass, isProxied);
-  const hasOlderAppAt = (address: string): boolean => relay.hasOlderAppAt(address);
-  const files = new FileServer({ folder, pass, thread, hasOlderAppAt });
+  const files = new FileServer({ folder, pass, thread });
   let closing: Promise<void> | null = null;
   const close = async (): Promise<void> => {
     clearInterval(sweeps);
@@ -47,7 +46,9 @@ export async function openMailStores(
   };
   return ok<MailStores>({
     route: {
-      answer: (...request) => closing === null && files.answer(...request),
+      answer: (request, response, client) =>
+        closing === null &&
+        (files.answer(request, response, client) || relay.answer(request, response)),
       upgrade: (...request) => closing === null && relay.upgrade(...request),
     },
     usage: () => thread.usage,

@@ -11,7 +11,7 @@ import {
   parseClientMessage,
   type Submission,
 } from './client-message.ts';
-import { EVENTS, FRAMES, SUBSCRIPTIONS_MAX } from './limits.ts';
+import { EVENTS, FRAMES, SUBSCRIPTIONS_MAX, UNANSWERED_PINGS_MAX } from './limits.ts';
 import type { StoreThread } from './store-thread.ts';
 
 /** A string of 64 digits in an array, on V8's heap. */
@@ -50,7 +50,7 @@ export class RelayClient {
   #lastTask = Promise.resolve();
   #lastWrite = Promise.resolve();
   #unhandledFrames = 0;
-  #isAlive = true;
+  #unansweredPings = 0;
 
   constructor(socket: WebSocket, owner: RelayClientOwner) {
     this.#socket = socket;
@@ -73,10 +73,9 @@ export class RelayClient {
       if (filters.some((filter) => matchesFilter(filter, event))) this.#sendEvent(id, json);
   }
 
-  /** Closes the connection if it has shown no life since the previous call. */
+  /** Closes the connection if it has shown no life for too many calls. */
   ping(): void {
-    if (!this.#isAlive) return this.close();
-    this.#isAlive = false;
+    if (this.#unansweredPings++ === UNANSWERED_PINGS_MAX) return this.close();
     this.#socket.ping();
   }
 
@@ -89,7 +88,7 @@ export class RelayClient {
   }
 
   #countFrame(): void {
-    this.#isAlive = true;
+    this.#unansweredPings = 0;
     if (!this.#frames.tryTake(1, performance.now())) this.close();
   }
 
@@ -109,7 +108,7 @@ export class RelayClient {
       if (this.#closed.signal.aborted) return;
       await task();
       await this.#lastWrite;
-      this.#isAlive = true;
+      this.#unansweredPings = 0;
     });
   }
 

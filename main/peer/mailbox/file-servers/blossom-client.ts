@@ -1,7 +1,12 @@
 /** A client for Blossom servers (BUD-01 and BUD-02). It trusts only bytes with the right hash, and bounds each request's time and size. */
 import { crypto } from '#platform/crypto';
 import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
-import { clubServersIn, PASS_TAG } from '../../../../shared/mailbox/club-server.ts';
+import {
+  type ClubServer,
+  clubServersIn,
+  PASS_TAG,
+  PREFIX_TAG,
+} from '../../../../shared/mailbox/club-server.ts';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
@@ -24,6 +29,8 @@ export const HEDGE_MS = 2_000;
 /** After a timeout the server is skipped for this long, so that not every file waits for it. */
 const COOLDOWN_MS = 30_000;
 const PROBE_MS = 10_000;
+/** A larger part may exceed a proxy's limit. nginx takes 1 MiB, and a full part has that much content plus its tag. */
+const SAFE_BODY_BYTES = 1_000_000;
 
 type Failure = Exclude<ServerProbe['result'], 'keeps'>;
 
@@ -43,6 +50,8 @@ export class BlossomClient {
   readonly #timedOutAt = new Map<string, number>();
   /** How long each server's last download took; Infinity if it failed. */
   readonly #downloadMs = new Map<string, number>();
+  /** The club servers that have taken a part only in halves. */
+  readonly #needHalves = new Set<string>();
   #isClosed = false;
 
   /**
@@ -96,11 +105,18 @@ export class BlossomClient {
 
   /** Resolves with null if the server has acknowledged the part. Only {@link readBack} shows that it is kept. */
   async upload(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
-    const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
-    const answer = await this.#signedRequest(server, hash, { method: 'PUT', headers, body });
-    if (typeof answer === 'string') return answer === 'lost' ? 'unreachable' : answer;
-    if (answer.status >= 400) return isTransient(answer.status) ? 'unreachable' : 'refusing';
-    return null;
+    const canHalve = body.length > SAFE_BODY_BYTES && this.#clubAt(server) !== undefined;
+    if (!canHalve || !this.needsHalves(server)) {
+      const answer = await this.#put(server, hash, body);
+      // A proxy's 413 is lost if it closes the connection first, and in a browser for lack of CORS headers.
+      const mayBeTooLarge = typeof answer === 'string' ? answer === 'lost' : answer.status === 413;
+      if (!canHalve || !mayBeTooLarge) return failureOf(answer);
+    }
+    return this.#uploadInHalves(server, hash, body);
+  }
+
+  needsHalves(server: string): boolean {
+    return this.#needHalves.has(server);
   }
 
   async readBack(server: string, hash: string, part: Uint8Array): Promise<ServerProbe['result']> {
@@ -115,9 +131,44 @@ export class BlossomClient {
     return typeof answer !== 'string' && !isTransient(answer.status);
   }
 
+  /** Uploads a part, reads it back and deletes it. After `timeoutMs` it closes this client. */
+  async probe(server: string, part: Uint8Array, timeoutMs: number): Promise<ServerProbe['result']> {
+    const hash = await hashOfPart(part);
+    const deadline = setTimeout(() => this.close(), timeoutMs);
+    const result =
+      (await this.upload(server, hash, part)) ?? (await this.readBack(server, hash, part));
+    if (result === 'keeps') await this.delete(server, hash);
+    clearTimeout(deadline);
+    return result;
+  }
+
   close(): void {
     this.#isClosed = true;
     for (const request of this.#running) request.abort();
+  }
+
+  /** The server joins the halves, so every version downloads the part as usual. */
+  async #uploadInHalves(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
+    const first = body.subarray(0, body.length >> 1);
+    const prefix = await hashOfPart(first);
+    const refusal = failureOf(await this.#put(server, prefix, first));
+    if (refusal !== null) return refusal;
+    const failure = failureOf(
+      await this.#put(server, hash, body.subarray(first.length), { [PREFIX_TAG]: prefix }),
+    );
+    await this.delete(server, prefix);
+    if (failure === null) this.#needHalves.add(server);
+    else this.#needHalves.delete(server);
+    return failure;
+  }
+
+  #put(server: string, hash: string, body: Uint8Array, tags?: Tags): Promise<HttpOutcome> {
+    const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
+    return this.#signedRequest(server, hash, { method: 'PUT', headers, body }, tags);
+  }
+
+  #clubAt(server: string): ClubServer | undefined {
+    return clubServersIn(this.#relays()).find(({ origin }) => origin === server);
   }
 
   async #getVerified(
@@ -140,19 +191,24 @@ export class BlossomClient {
    * Sends a signed request. A 400 or 401 may be due to a wrong clock, so it is retried once with the server's time. If that time is
    * unknown, as it may be in a browser, the retry uses a token with a wide validity margin, for servers that accept an old one.
    */
-  async #signedRequest(server: string, hash: string, request: RequestFields): Promise<HttpOutcome> {
+  async #signedRequest(
+    server: string,
+    hash: string,
+    request: RequestFields,
+    moreTags?: Tags,
+  ): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
     // Sign with a separate key per server, so that a token is useless at any other server. A `server` tag would do the same, but servers
     // that don't know their own name reject it.
     const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${server}\0${hash}`));
-    const club = clubServersIn(this.#relays()).find(({ origin }) => origin === server);
+    const club = this.#clubAt(server);
     const send = (
       now: number,
       backdateMs = TOKEN_BACKDATE_MS,
       expiryMs = TOKEN_EXPIRY_MS,
     ): Promise<HttpOutcome> => {
       const expiration = String(secondsOf(now + expiryMs));
-      const tags = Object.entries({ t: verb, x: hash, expiration });
+      const tags = Object.entries({ t: verb, x: hash, expiration, ...moreTags });
       if (club !== undefined) tags.push([PASS_TAG, club.pass]);
       const fields = {
         kind: BLOSSOM_TOKEN_KIND,
@@ -211,6 +267,13 @@ export class BlossomClient {
 }
 
 type RequestFields = Pick<HttpRequest, 'body' | 'headers' | 'method'>;
+type Tags = Readonly<Record<string, string>>;
+
+function failureOf(answer: HttpOutcome): Failure | null {
+  if (typeof answer === 'string') return answer === 'forbidden' ? answer : 'unreachable';
+  if (answer.status >= 400) return isTransient(answer.status) ? 'unreachable' : 'refusing';
+  return null;
+}
 
 function isTransient(status: number): boolean {
   return status === 429 || status >= 500;
@@ -226,10 +289,6 @@ export async function probeFileServer(
   const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES), () => relays, dial);
   const key = secureRandomBytes(BLOB_KEY_BYTES);
   const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(0));
-  const hash = await hashOfPart(part);
-  const deadline = setTimeout(() => client.close(), PROBE_MS);
-  const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash, part));
-  if (result === 'keeps') await client.delete(url, hash);
-  clearTimeout(deadline);
+  const result = await client.probe(url, part, PROBE_MS);
   return { url, result };
 }
