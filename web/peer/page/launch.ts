@@ -34,6 +34,7 @@ const BUILD = import.meta.url;
 /** What the page shows first. */
 export type Launch =
   | { readonly kind: 'unsupported' }
+  | { readonly kind: 'redirected' }
   | {
       readonly kind: 'storage-advice';
       readonly place: 'homeScreen' | 'usualBrowser';
@@ -94,6 +95,12 @@ function startPeers(client: WorkerClient, arrival: LaunchSource): void {
   for (const event of ['visibilitychange', 'online']) addEventListener(event, tellReturn);
 }
 
+/** A club server's proxy may answer to further names, under which the page can reach neither files nor mail. */
+function properOrigin(): string {
+  const forwarder = buildSetting('club-server') === null ? null : buildSetting('forwarder');
+  return new URL(forwarder ?? location.href).origin;
+}
+
 function launchPage(): Launch {
   const parcel = parcelInAddress();
   const inviteLink = invitationInAddress();
@@ -101,6 +108,11 @@ function launchPage(): Launch {
   if (decision !== null) history.replaceState(null, '');
   const isJoinedGroupLink = isLinkOfOwnGroup(inviteLink);
   const isNewInvite = inviteLink !== null && !isJoinedGroupLink && decision === null;
+  // A member stays, because the browser keeps their keys under this name.
+  if (isNewInvite && properOrigin() !== location.origin) {
+    location.replace(`${properOrigin()}/${location.hash}`);
+    return { kind: 'redirected' };
+  }
   // `acceptedAs` consumes the name typed on the site. Skip it in a web view, where the name must survive the reload that follows.
   const accepted = isNewInvite && isWebView ? null : acceptedAs(inviteLink);
   const offersHomeScreen =
