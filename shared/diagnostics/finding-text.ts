@@ -8,6 +8,8 @@ export function describeFinding(
   { invite, diagnostics }: Pick<Texts, 'invite' | 'diagnostics'>,
 ): string {
   switch (finding.kind) {
+    case 'server':
+      return diagnostics.server[finding.obstacle](finding.origin.replace(/^\w+:\/\//, ''));
     case 'all-linked':
       return diagnostics.allLinked;
     case 'alone':
@@ -40,6 +42,10 @@ export function findingDetails(
   finding: Finding,
   { diagnostics }: Pick<Texts, 'diagnostics'>,
 ): string {
+  if (finding.kind === 'server')
+    return finding.obstacle === 'private-address'
+      ? diagnostics.allowServer(finding.origin)
+      : diagnostics.checkServer;
   if ('port' in finding) return diagnostics.port(finding.port);
   const places = finding.kind === 'not-linked' ? (finding.places ?? []) : [];
   return places.length === 0 ? '' : diagnostics.tried(places.join(', '));

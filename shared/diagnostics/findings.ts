@@ -1,4 +1,5 @@
 /** Findings of the connection diagnostics. Each is shown as a sentence, most with a remedy. */
+import type { ServerObstacle } from '../status/mailbox.ts';
 
 /** The result of probing one address. */
 export type AddressProbeResult =
@@ -21,7 +22,32 @@ export type AddressProbeResult =
   /** A loopback address. */
   | 'for-itself';
 
+/** Why the club server at `origin` can't be reached. */
+export interface ServerFinding {
+  readonly kind: 'server';
+  readonly origin: string;
+  readonly obstacle: ServerObstacle;
+}
+
+/** What a club server finds when it tries its own public address. */
+export type PublicAddressFinding =
+  | { readonly kind: 'unreachable'; readonly obstacle: ServerObstacle }
+  /** The relay's WebSocket opens, but not the one that the page uses. */
+  | { readonly kind: 'no-peer-socket' }
+  | { readonly kind: 'no-upload' }
+  | { readonly kind: 'works' }
+  /** Follows `works`: a full part passes only in halves, which older apps don't send. */
+  | { readonly kind: 'body-limit' }
+  /** Follows `works`: here the name has a private address. Members may get another one. */
+  | { readonly kind: 'private-here' };
+
+export interface PublicAddressReport {
+  readonly origin: string;
+  readonly findings: readonly PublicAddressFinding[];
+}
+
 export type Finding =
+  | ServerFinding
   /** All members are connected. */
   | { readonly kind: 'all-linked' }
   /** This peer is the only member. */

@@ -2,6 +2,7 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
+import type { ServerFinding } from '../diagnostics/findings.ts';
 import type { InvitePeople } from '../invites/people.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type {
@@ -338,6 +339,8 @@ export type GroupPhase =
        * `hint` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
+      /** Why the join request can't go by mail. There is no `hint` then. */
+      readonly server?: ServerFinding;
       /** This is a browser, and an admin has forbidden browsers. */
       readonly isForbidden?: true;
       /** A member says that the group has no room for another device. */

@@ -52,10 +52,30 @@ export type RelayState =
 /** Why a relay refuses. `clock`: it rejects this computer's timestamps. */
 export type RelayRefusal = 'rate-limit' | 'clock' | 'too-large' | 'restricted' | 'other';
 
+/**
+ * Why a club server can't be reached. A browser reports `certificate` and `no-name` as `no-answer`.
+ * - `private-address`: the SSRF guard refuses it.
+ * - `no-upgrade`: it answers HTTP, but a WebSocket does not get through.
+ * - `not-running`: only its proxy answers.
+ * - `refused`: it has another pass, or its proxy demands a login.
+ * - `other-site`: what answers is no club server, or an older one.
+ */
+export type ServerObstacle =
+  | 'certificate'
+  | 'private-address'
+  | 'no-name'
+  | 'no-answer'
+  | 'no-upgrade'
+  | 'not-running'
+  | 'refused'
+  | 'other-site';
+
 export interface RelayStatus {
   readonly url: string;
   readonly state: RelayState;
   readonly detail?: RelayRefusal;
+  /** Only of a club server that is `unreachable` or `forbidden`. */
+  readonly obstacle?: ServerObstacle;
   /** An admin has replaced it. It stays in use while a member's device or an open invite may know no other. */
   readonly isReplaced?: true;
 }

@@ -1,8 +1,10 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
 import type { ServerProbe, RelayRefusal, RelayState } from '../../../shared/status/mailbox.ts';
+import { serverFindingOf } from '../../../shared/mailbox/availability.ts';
 import { withoutPass } from '../../../shared/mailbox/club-server.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { isFileServerUrl } from '../../../shared/record/file-servers.ts';
+import { findingLines } from './diagnostics.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -62,6 +64,12 @@ export function mailboxHeadline({ mailbox }: PeerStatus): string | null {
     : 'no member answers yet: leaving a request to join in the mailbox';
 }
 
+/** Why the club server can't be reached; empty if it can. */
+export function obstacleLines({ mailbox }: PeerStatus): readonly string[] {
+  const finding = serverFindingOf(mailbox);
+  return finding === null ? [] : findingLines(finding);
+}
+
 /** The mailbox's part of `/status` and `lockstep status`. Empty if the group does not use it. */
 export function mailboxLines(status: PeerStatus): readonly string[] {
   const { mailbox } = status;
@@ -72,6 +80,7 @@ export function mailboxLines(status: PeerStatus): readonly string[] {
   return [
     unposted === 0 ? headline : `${headline}; own messages not on two relays yet: ${unposted}`,
     ...relays.map(({ detail, state, url }) => relayLine(url, state, detail)),
+    ...obstacleLines(status),
     ...(fileServers.length === 0 ? [] : [`file servers: ${fileServers.join(', ')}`]),
     ...(mailbox.state === 'on' && mailbox.isFull ? ['full: no further device can join'] : []),
     ...(silent.length === 0 ? [] : [`silent for months: ${memberList(status, silent)}`]),

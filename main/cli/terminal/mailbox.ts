@@ -3,7 +3,7 @@ import type { MailDelivery } from '../../../shared/status/mailbox.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { asNotices, type Lines, report } from './command.ts';
-import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
+import { mailboxHeadline, mailboxLines, memberList, obstacleLines } from './mailbox-lines.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an admin names its relays, or switches it off with "off".
@@ -34,6 +34,7 @@ export class MailboxNotices {
   readonly #print: (line: string) => void;
   #status: PeerStatus | null = null;
   #headline = OFF;
+  #obstacle: string | undefined;
   /** The last message that the user has sent. */
   #lastOwnMessage: MessageId | null = null;
   /** That message's last delivery status line. Null until it is stored in the mailbox: direct deliveries alone are not printed. */
@@ -48,6 +49,9 @@ export class MailboxNotices {
     const headline = mailboxHeadline(status) ?? OFF;
     if (headline !== this.#headline) this.#print(`-- ${headline}`);
     this.#headline = headline;
+    const lines = status.mailbox?.state === 'joining' ? asNotices(obstacleLines(status)) : [];
+    if (lines[0] !== this.#obstacle) for (const line of lines) this.#print(line);
+    this.#obstacle = lines[0];
   }
 
   onOwnText(messageId: MessageId): void {

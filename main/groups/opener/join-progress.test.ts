@@ -12,3 +12,17 @@ test.each([
   progress.applyWarning({ code: 'UNREACHABLE', joinFailure: 'other-group' });
   expect(progress.phase).toMatchObject({ hint: null, isFull: true });
 });
+
+test('a club server’s obstacle shows until a relay is usable', () => {
+  const progress = new JoinProgress({ kind: 'address', parsedLink: null, seeds: [] });
+  const url = `wss://club.test/lockstep-relay/${'a'.repeat(32)}`;
+  const relays = [{ url, state: 'unreachable', obstacle: 'certificate' }];
+  expect(progress.applyMailboxStatus({ state: 'joining', relays })).toBe(true);
+  progress.applyWarning({ code: 'UNREACHABLE', joinFailure: 'other-group' });
+  expect(progress.phase.server).toMatchObject({
+    origin: 'https://club.test',
+    obstacle: 'certificate',
+  });
+  progress.applyMailboxStatus({ state: 'joining', relays: [...relays, { state: 'ok' }] });
+  expect(progress.phase.server).toBeUndefined();
+});

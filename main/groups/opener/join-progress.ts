@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseJoinText } from '../../../shared/invites/join-text.ts';
 import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
-import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
+import { hasUsableRelay, serverFindingOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
@@ -28,7 +28,7 @@ export class JoinProgress {
   /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
-    'mail' | 'hint' | 'isFull' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
+    'mail' | 'hint' | 'isFull' | 'notified' | 'otherGreetings' | 'preview' | 'server' | 'willNotify'
   > | null = null;
 
   constructor(target: JoinTarget) {
@@ -60,6 +60,8 @@ export class JoinProgress {
       ...(willNotify && { willNotify }),
       ...(otherGreetings && mail === 'posted' && { otherGreetings }),
     };
+    const server = mail === null ? serverFindingOf(mailbox) : null;
+    this.#byMail ??= server && { hint: null, server };
     return !isDeepEqual(this.#byMail, before);
   }
 

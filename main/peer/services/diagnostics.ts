@@ -4,6 +4,7 @@
  */
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../shared/diagnostics/findings.ts';
+import { serverFindingOf } from '../../../shared/mailbox/availability.ts';
 import { isCurrentMember, isAuthorised, type PeerId, type PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import {
@@ -98,7 +99,9 @@ export class Diagnostics {
         finding.kind === 'not-linked' &&
         (finding.answer === 'other-network' || finding.answer === 'behind-router'),
     );
+    const server = serverFindingOf(this.#deps.status.current().mailbox);
     return [
+      ...(server === null ? [] : [server]),
       ...(unconnected.length === 0 && role !== 'joining'
         ? [this.#findingIfAllConnected()]
         : outbound),

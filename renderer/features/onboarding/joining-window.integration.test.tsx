@@ -42,6 +42,13 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
   },
 );
 
+test('a club server that can’t be reached is named, with the cause', async () => {
+  const server = { kind: 'server', origin: 'https://club.test', obstacle: 'certificate' };
+  const phase = { kind: 'joining', joinLabel: '', hint: null, server };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByText(t.diagnostics.server.certificate('club.test'));
+});
+
 test('a forbidden browser is told so, also after a change of language', async () => {
   const hint = 'The notice in the earlier language.';
   const phase = { kind: 'joining', joinLabel: '', hint, isLocalProblem: true, isForbidden: true };

@@ -2,8 +2,9 @@
  * The screen of a group that has not admitted the user yet. It resembles the conversation that will replace it, says
  * which member must come online, and already accepts messages.
  */
-import { Bell, Clock, DoorClosed, LoaderCircle } from 'lucide-react';
+import { Bell, CircleAlert, Clock, DoorClosed, LoaderCircle } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
+import { describeFinding, findingDetails } from '../../../shared/diagnostics/finding-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -133,7 +134,8 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
 
 /** Rarely needed information and actions. Open from the start if the user has typed the address, or the obstacle is on this device. */
 function Details({ phase }: { readonly phase: JoiningPhase }) {
-  const { invited, isLocalProblem = false, mail, hint, joinLabel } = phase;
+  const { invited, isLocalProblem = false, mail, joinLabel, server } = phase;
+  const hint = server === undefined ? phase.hint : findingDetails(server, t);
   const { cancelJoin } = useActions();
   const today = useToday();
   // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
@@ -178,6 +180,13 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.full} />;
   if (phase.mail === 'refused')
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
+  if (phase.server !== undefined) {
+    return (
+      <AdviceHeading sign={<CircleAlert size={24} />} title={t.diagnostics.noServer}>
+        {describeFinding(phase.server, t)}
+      </AdviceHeading>
+    );
+  }
   if (phase.hint === null) {
     return (
       <AdviceHeading sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>

@@ -203,6 +203,28 @@ export const invite = {
     testing:
       'Lockstep versucht, die anderen zu erreichen, und bittet jemanden, sich mit diesem Computer zu verbinden …',
     again: 'Noch einmal testen',
+    noServer: 'Der Server der Gruppe ist nicht erreichbar',
+    server: {
+      certificate: (host) =>
+        `Dieses Gerät vertraut dem Zertifikat von ${host} nicht. Prüfe Datum und Uhrzeit, und ob dein WLAN eine Anmeldung verlangt. Sag sonst der Person Bescheid, die den Server betreibt.`,
+      'private-address': (host) =>
+        `${host} liegt in einem privaten Netz. Zu deiner Sicherheit folgt Lockstep keiner Einladung dorthin. Öffne sie im Browser, oder frag die Person, die den Server betreibt.`,
+      'no-name': (host) =>
+        `Der Name ${host} ist nicht zu finden. Prüfe deine Internetverbindung, oder frag nach, ob die Gruppe umgezogen ist.`,
+      'no-answer': (host) =>
+        `${host} antwortet nicht. Prüfe deine Internetverbindung, oder sag der Person Bescheid, die den Server betreibt.`,
+      'no-upgrade': (host) =>
+        `${host} antwortet, aber die Verbindung für den Chat (ein WebSocket) kommt nicht durch. Versuch ein anderes Netz, oder sag der Person Bescheid, die den Server betreibt.`,
+      'not-running': (host) =>
+        `Auf ${host} läuft Lockstep nicht. Sag der Person Bescheid, die den Server betreibt.`,
+      refused: (host) =>
+        `${host} lässt dich nicht herein. Bitte um eine neue Einladung, oder sag der Person Bescheid, die den Server betreibt.`,
+      'other-site': (host) =>
+        `${host} antwortet nicht wie der Server einer Gruppe. Frag nach, ob die Gruppe umgezogen ist, oder sag der Person Bescheid, die den Server betreibt.`,
+    },
+    checkServer: 'Auf dem Server nennt „lockstep status“ die Einstellung, die zu ändern ist.',
+    allowServer: (origin) =>
+      `Um diesen Server zu erlauben, starte Lockstep mit --file-server ${origin} sowie mit --mailbox und der Adresse des Relays aus der Einladung.`,
     allLinked: 'Du bist mit allen in dieser Gruppe verbunden.',
     notFound: (who: string) =>
       `${who} ist offline, oder zwei Router halten euch getrennt. Dann hilft eine dritte Person, die ihr beide erreicht.`,

@@ -208,6 +208,28 @@ export const invite = {
     title: 'Why can’t I connect?',
     testing: 'Trying to reach the others, and letting one of them call this computer…',
     again: 'Test again',
+    noServer: 'Can’t reach the group’s server',
+    server: {
+      certificate: (host: string) =>
+        `This device doesn’t trust the certificate of ${host}. Check your date and time, and whether your Wi-Fi wants you to sign in. Otherwise tell the person who runs the server.`,
+      'private-address': (host: string) =>
+        `${host} is in a private network. For your safety, Lockstep doesn’t follow invitations there. Open the invitation in a browser, or ask the person who runs the server.`,
+      'no-name': (host: string) =>
+        `The name ${host} can’t be found. Check your internet connection, or ask whether the group has moved.`,
+      'no-answer': (host: string) =>
+        `${host} doesn’t answer. Check your internet connection, or tell the person who runs the server.`,
+      'no-upgrade': (host: string) =>
+        `${host} answers, but the chat’s connection (a WebSocket) doesn’t get through. Try another network, or tell the person who runs the server.`,
+      'not-running': (host: string) =>
+        `Lockstep isn’t running at ${host}. Tell the person who runs the server.`,
+      refused: (host: string) =>
+        `${host} doesn’t let you in. Ask for a new invitation, or tell the person who runs the server.`,
+      'other-site': (host: string) =>
+        `${host} doesn’t answer the way a group’s server does. Ask whether the group has moved, or tell the person who runs the server.`,
+    },
+    checkServer: 'On the server, “lockstep status” names the setting to change.',
+    allowServer: (origin: string) =>
+      `To allow this server, start Lockstep with --file-server ${origin}, and with --mailbox and the relay’s address from the invitation.`,
     allLinked: 'You are connected with everybody in this group.',
     notFound: (who: string) =>
       `${who} is offline, or two routers keep you apart. Somebody whom you both reach brings you together, so a third member helps.`,

@@ -1,13 +1,19 @@
 /** The app's connection to one relay: open while it is retained, and reconnected with jittered exponential backoff. */
-import { withoutPass } from '../../../../shared/mailbox/club-server.ts';
+import { areClubRelays, withoutPass } from '../../../../shared/mailbox/club-server.ts';
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
-import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.ts';
+import {
+  isRelayUnavailable,
+  type RelayState,
+  type RelayStatus,
+  type ServerObstacle,
+} from '../../../../shared/status/mailbox.ts';
 import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
 import { RelaySession, type RelaySessionEnd } from './relay-session.ts';
 import type { RelayEndpoint } from './relay-socket.ts';
+import { findObstacle } from './server-obstacle.ts';
 import type { WriteFault, WriteLimiter } from './write-limiter.ts';
 
 const RECONNECT_MS = 1_000;
@@ -39,6 +45,9 @@ export class RelayConnection {
   readonly #reconnect = new Alarm(() => this.#connect());
   #state: Exclude<RelayState, WriteFault['state']>;
   #session: RelaySession | null = null;
+  #obstacle: ServerObstacle | null = null;
+  /** Aborts the search for the obstacle; null unless one is running. */
+  #diagnosis: AbortController | null = null;
   #retainCount = 0;
   #failures = 0;
   #dialledAt = 0;
@@ -55,11 +64,13 @@ export class RelayConnection {
     this.#logger = logger;
     this.#onChange = onChange;
     this.#state = endpoint === null ? 'forbidden' : 'connecting';
+    if (endpoint === null && areClubRelays([url])) this.#obstacle = 'private-address';
   }
 
   get status(): RelayStatus {
     const fault = this.#state === 'ok' || this.#state === 'connecting' ? this.limiter.fault : null;
-    return { url: this.url, state: this.#state, ...fault };
+    const obstacle = this.#obstacle;
+    return { url: this.url, state: this.#state, ...fault, ...(obstacle && { obstacle }) };
   }
 
   /** Null unless the connection is open. */
@@ -119,6 +130,7 @@ export class RelayConnection {
 
   close(): void {
     this.#isClosed = true;
+    this.#diagnosis?.abort();
     this.#disconnect();
   }
 
@@ -146,6 +158,7 @@ export class RelayConnection {
     this.#session = new RelaySession(this.endpoint, {
       onOpen: () => {
         this.#state = 'ok';
+        this.#obstacle = null;
         this.#onChange();
       },
       onEnd: (cause) => this.#onSessionEnd(cause),
@@ -158,10 +171,22 @@ export class RelayConnection {
       if (this.#state === 'ok') this.#state = 'connecting';
     } else {
       this.#logger.debug('relay-lost', { relay: withoutPass(this.url), cause });
+      if (this.#state !== 'ok') void this.#diagnose();
       this.#state = cause === 'forbidden' ? 'forbidden' : 'unreachable';
       this.#backOff(cause);
       this.#connect();
     }
+    this.#onChange();
+  }
+
+  /** Only for a club server: a group depends on it alone, and knows its operator. */
+  async #diagnose(): Promise<void> {
+    if (this.endpoint === null || this.#diagnosis !== null || !areClubRelays([this.url])) return;
+    this.#diagnosis = new AbortController();
+    const obstacle = await findObstacle(this.endpoint, this.#diagnosis);
+    this.#diagnosis = null;
+    if (this.#isClosed || !isRelayUnavailable(this.status)) return;
+    this.#obstacle = obstacle;
     this.#onChange();
   }
 
