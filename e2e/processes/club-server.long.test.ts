@@ -71,6 +71,7 @@ test('as a service it prints one link across restarts, and works while its proxy
   expect(await (await fetch(`${origin}/push`, { method: 'POST', body: '[]' })).json()).toEqual([]);
   const [check, status] = [run('check').text, run('status').text];
   expect(check.match(/keeps what it is given/g)).toHaveLength(2);
+  expect(check).toContain(`public address ${site}: does not answer`);
   expect(status).toContain('the quota is 5000 MB');
   expect(page + check + status).not.toContain(pass);
   expect(JSON.parse(run('status', '--json').text).disk.letterBytes).toBeGreaterThan(0);
@@ -179,12 +180,13 @@ test('a folder of --pages keeps its id, name and history', async () => {
   expect(run('members').text).toBe('5\tadmin\tAttic');
 });
 
-test('peers of 93946768 that are never online together pass a file through it, across its crash', async () => {
+test('a peer of 93946768 that is never online with the sender gets a file through it, across its crash', async () => {
   const { group, serve, serversOf } = await setUp();
   const server = serve();
   const args = serversOf((await server.event('admin-invite')).link);
   const old = released('93946768');
-  for (const id of [2, 1]) await group.startPeer(id, args, old);
+  await group.startPeer(2, args, old);
+  await group.startPeer(1, args);
   await group.allStatus('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
   await group.settled();
   await group.peer(2).quit();

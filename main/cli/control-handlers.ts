@@ -1,4 +1,5 @@
 /** The headless peer's answers on its control socket. */
+import { clubServersIn } from '../../shared/mailbox/club-server.ts';
 import { statusToJson } from '../../shared/status/json.ts';
 import { HOUR_MS } from '../../shared/util/durations.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
@@ -27,5 +28,11 @@ export function controlHandlersOf(
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
       (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
+    address: async () => {
+      const [server] = clubServersIn(club === null ? [] : [club.relayUrl]);
+      if (server === undefined) return null;
+      const { probePublicAddress } = await import('../server/public-address.ts');
+      return { origin: server.origin, findings: await probePublicAddress(server) };
+    },
   };
 }

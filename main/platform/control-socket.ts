@@ -11,6 +11,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import * as v from 'valibot';
+import type { PublicAddressReport } from '../../shared/diagnostics/findings.ts';
 import type { StatusJson } from '../../shared/status/json.ts';
 import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import { INVITE_USES_MAX, type Seq } from '../../shared/model.ts';
@@ -33,6 +34,8 @@ export interface ControlResponses {
   readonly log: ControlLogBatch | null;
   /** Empty unless the peer uses the mailbox. */
   readonly probe: readonly ServerProbe[];
+  /** Null without `--serve`. */
+  readonly address: PublicAddressReport | null;
 }
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
@@ -60,6 +63,7 @@ const ARGUMENTS = {
   /** The first sequence number. */
   log: v.optional(count, 1),
   probe: v.unknown(),
+  address: v.unknown(),
 };
 
 export type ControlArguments = {
@@ -72,7 +76,7 @@ export type ControlHandlers = {
   ) => ControlResponses[Q] | Promise<ControlResponses[Q]>;
 };
 
-const REQUEST = /^(status|invite|member|log|probe)(?: ([^\n]+))?\n$/;
+const REQUEST = /^(status|invite|member|log|probe|address)(?: ([^\n]+))?\n$/;
 /** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */
@@ -83,8 +87,8 @@ const PIN_MS = 3_600_000;
 const PIN_ANSWER_MS = 60_000;
 /** Timeout of other requests; a running peer answers at once. */
 const ANSWER_MS = 5_000;
-/** Timeout of a probe request: probing a server takes up to 10 s. */
-const PROBE_ANSWER_MS = 15_000;
+/** Timeout of a probe request: probing a server takes up to 14 s. */
+const PROBE_ANSWER_MS = 20_000;
 /** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;
 
@@ -115,7 +119,7 @@ export function serveControlSocket(
       if (isPin !== undefined) {
         void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
       } else if (request !== undefined && handlers !== null) {
-        if (request === 'probe') socket.setTimeout(PROBE_ANSWER_MS);
+        socket.setTimeout(answerMsOf(request));
         void answerRequest(socket, handlers, request as ControlRequest, json);
       } else if (received.includes('\n') || received.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
@@ -128,6 +132,10 @@ export function serveControlSocket(
     warnNotListening((error as Error).message);
   }
   return server;
+}
+
+function answerMsOf(request: string): number {
+  return request === 'probe' || request === 'address' ? PROBE_ANSWER_MS : ANSWER_MS;
 }
 
 async function answerRequest(
@@ -231,8 +239,7 @@ export async function queryControlSocket<Q extends ControlRequest>(
 ): Promise<Result<ControlResponses[Q], string>> {
   try {
     const socket = connectTo(folder);
-    const limitMs = request === 'probe' ? PROBE_ANSWER_MS : ANSWER_MS;
-    socket.setTimeout(limitMs, () => socket.destroy(new Error('no answer')));
+    socket.setTimeout(answerMsOf(request), () => socket.destroy(new Error('no answer')));
     socket.write(
       argument === undefined ? `${request}\n` : `${request} ${JSON.stringify(argument)}\n`,
     );

@@ -86,6 +86,8 @@ function missingInternet() {
     [findInPath('ip'), 'iproute2'],
     [findInPath('nft'), 'nftables'],
     [findInPath('caddy'), 'caddy'],
+    [existsSync('/usr/sbin/nginx'), 'nginx-light'],
+    [findInPath('openssl'), 'openssl'],
     [!isDebian || findInPath('firefox-esr'), 'firefox-esr'],
   ]);
 }
@@ -158,10 +160,11 @@ export async function installSystemPackages(reason, wanted) {
       await apt(['update']);
       const names = unique(await Promise.all(wanted.map(availableName)));
       await apt(['install', '-y', '--no-install-recommends', ...names]);
-      // Debian starts Caddy as a service on port 80. The tests run their own.
-      if (names.includes('caddy') && findInPath('systemctl')) {
-        await capture('systemctl', ['disable', 'caddy']);
-        await capture('systemctl', ['stop', 'caddy']);
+      // Debian starts each proxy as a service on port 80. The tests run their own.
+      for (const service of findInPath('systemctl') ? ['caddy', 'nginx'] : []) {
+        if (!names.some((name) => name.startsWith(service))) continue;
+        await capture('systemctl', ['disable', service]);
+        await capture('systemctl', ['stop', service]);
       }
     }),
   );

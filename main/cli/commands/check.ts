@@ -8,6 +8,7 @@ import { openRelayPool } from '../mailbox-options.ts';
 import { parseServerUrls } from '../server-urls.ts';
 import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
+import { publicAddressLines, queryPublicAddress } from './public-address.ts';
 import { parseDataFolder, type SubcommandResult } from './subcommand.ts';
 
 /** Succeeds if a peer accepts connections at the address, or if every server stores the probe's test data. */
@@ -48,13 +49,18 @@ async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResu
   const usage = 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR';
   const folder = parseDataFolder(args, usage);
   if (!folder.ok) return { code: 2, output: folder.error };
-  const probes = await queryControlSocket(folder.value, 'probe');
+  const [probes, address] = await Promise.all([
+    queryControlSocket(folder.value, 'probe'),
+    queryPublicAddress(folder.value),
+  ]);
   if (!probes.ok) return { code: 1, output: probes.error };
-  if (probes.value.length === 0) return { code: 1, output: 'This peer uses no mailbox.' };
-  return resultOf(probes.value);
+  const { code, output } = resultOf(probes.value);
+  const works = address?.findings.some(({ kind }) => kind === 'works') ?? true;
+  return { code: works ? code : 1, output: [output, ...publicAddressLines(address)].join('\n') };
 }
 
 function resultOf(probes: readonly ServerProbe[]): SubcommandResult {
+  if (probes.length === 0) return { code: 1, output: 'This peer uses no mailbox.' };
   const code = probes.every(({ result }) => result === 'keeps') ? 0 : 1;
   return { code, output: probes.map(probeLine).join('\n') };
 }

@@ -8,6 +8,7 @@ import {
 import { mailboxLines } from '../terminal/mailbox-lines.ts';
 import { localLinkWarning } from '../terminal/membership-commands.ts';
 import { peerLines, statusLines } from '../terminal/status-lines.ts';
+import { publicAddressLines, queryPublicAddress } from './public-address.ts';
 import type { SubcommandResult } from './subcommand.ts';
 
 /** `lockstep status`: the status of the peer that runs on this data folder. */
@@ -15,13 +16,15 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
   const status = await queryControlSocket(folder, 'status');
   if (!status.ok) return { code: 1, output: status.error };
   const value = statusFromJson(status.value);
+  const publicAddress = status.value.disk === undefined ? null : await queryPublicAddress(folder);
   const output = asJson
-    ? JSON.stringify(status.value)
+    ? JSON.stringify({ ...status.value, ...(publicAddress && { publicAddress }) })
     : [
         ...statusLines(value),
         ...mailboxLines(value),
         ...diskLines(status.value),
         ...peerLines(value),
+        ...publicAddressLines(publicAddress),
       ].join('\n');
   return { code: 0, output };
 }
