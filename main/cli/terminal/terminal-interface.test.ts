@@ -493,9 +493,9 @@ describe('a service’s log', () => {
       ui.showFinal(log);
     };
     await play(asServiceLog(terminal));
-    expect(printed.splice(0)).toEqual([expect.stringContaining('listens at'), '-- Peer 2 leads']);
+    expect(printed.splice(0)).toEqual([expect.stringContaining('listens at'), '-- peer_2 leads']);
     expect(asked).toEqual([]);
-    await play(terminal);
+    terminal.showFinal(log);
     expect(printed.join()).toMatch(type === LIST ? /Boathouse/ : /#1 /);
   });
 });
