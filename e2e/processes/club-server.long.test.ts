@@ -180,13 +180,12 @@ test('a folder of --pages keeps its id, name and history', async () => {
   expect(run('members').text).toBe('5\tadmin\tAttic');
 });
 
-test('a peer of 93946768 that is never online with the sender gets a file through it, across its crash', async () => {
+test('peers of 93946768 that are never online together pass a file through it, across its crash', async () => {
   const { group, serve, serversOf } = await setUp();
   const server = serve();
   const args = serversOf((await server.event('admin-invite')).link);
   const old = released('93946768');
-  await group.startPeer(2, args, old);
-  await group.startPeer(1, args);
+  for (const id of [2, 1]) await group.startPeer(id, args, old);
   await group.allStatus('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
   await group.settled();
   await group.peer(2).quit();

@@ -14,8 +14,8 @@ export const PASS_TAG = 'pass';
 /** In an upload's token: the hash of a stored blob, which the server puts before the body. So a blob can be larger than a proxy's limit. */
 export const PREFIX_TAG = 'prefix';
 /**
- * An app that sends {@link PASS_TAG} appends this when it dials the relay. Without it, an older server accepts all uploads from the app's
- * IP address.
+ * An app that sends {@link PASS_TAG} appends this when it dials the relay. An older app doesn't, so the server accepts uploads from its
+ * IP address while it is connected to the relay, unless that may be a shared hop.
  */
 export const SENDS_PASS_QUERY = '?uploads=pass';
 

@@ -36,7 +36,8 @@ export async function openMailStores(
   await thread.call('deleteExpired', []);
   const sweeps = setInterval(() => void thread.call('deleteExpired', []), SWEEP_INTERVAL_MS);
   const relay = new Relay(thread, pass, isProxied);
-  const files = new FileServer({ folder, pass, thread });
+  const hasOlderAppAt = (address: string): boolean => relay.hasOlderAppAt(address);
+  const files = new FileServer({ folder, pass, thread, hasOlderAppAt });
   let closing: Promise<void> | null = null;
   const close = async (): Promise<void> => {
     clearInterval(sweeps);

@@ -24,6 +24,8 @@ export class Relay {
   readonly #pass: string | null;
   readonly #isProxied: boolean;
   readonly #clients = new Set<RelayClient>();
+  /** The address of each connected app whose uploads lack the pass. */
+  readonly #olderApps = new Map<Duplex, string>();
   readonly #limiter = new ConnectionLimiter(() => performance.now(), RELAY_CONNECTIONS);
   readonly #events = new KeyedTokenBuckets<string>(EVENTS_PER_SOURCE);
   readonly #webSockets = new WebSocketServer({
@@ -57,10 +59,17 @@ export class Relay {
     const slot = this.#limiter.enter(address, () => socket.destroy());
     if (slot === null) return refuse(socket, 429);
     socket.once('close', () => slot.release());
-    this.#warnAbout(request);
     const source = sourceNameOf(address);
+    if (!url.endsWith(SENDS_PASS_QUERY) && this.#checkAddress(request)) {
+      this.#olderApps.set(socket, source);
+      socket.once('close', () => this.#olderApps.delete(socket));
+    }
     this.#webSockets.handleUpgrade(request, socket, head, (opened) => this.#accept(opened, source));
     return true;
+  }
+
+  hasOlderAppAt(address: string): boolean {
+    return [...this.#olderApps.values()].includes(sourceNameOf(address));
   }
 
   close(): void {
@@ -74,20 +83,14 @@ export class Relay {
     return this.#pass === null || isPass(presented, this.#pass);
   }
 
-  #warnAbout({ headers, socket, url = '' }: IncomingMessage): void {
-    if (!this.#isProxied) return;
-    if (!url.endsWith(SENDS_PASS_QUERY))
-      this.#thread.warn('older-app', 'a member can upload files only after updating Lockstep');
-    const { origin, 'x-forwarded-for': forwardedFor } = headers;
-    // The server's own peer bypasses the proxy, and sends neither header.
-    if (
-      (origin ?? forwardedFor) !== undefined &&
-      isSharedHop(socket.remoteAddress ?? '', forwardedFor)
-    )
-      this.#thread.warn(
-        'client-address-unknown',
-        "clients share the limits of one address, unless a proxy on loopback ends X-Forwarded-For with each one's own",
-      );
+  /** False, with a warning, if strangers may share the client's address. */
+  #checkAddress({ headers, socket }: IncomingMessage): boolean {
+    if (!this.#isProxied || !isSharedHop(socket.remoteAddress ?? '', headers)) return true;
+    this.#thread.warn(
+      'client-address-unknown',
+      'older apps can upload only through a single proxy on loopback that puts their public address into X-Forwarded-For',
+    );
+    return false;
   }
 
   #accept(socket: WebSocket, source: string): void {
