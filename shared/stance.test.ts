@@ -94,7 +94,17 @@ test.each([
   ['all witnesses', restored(ALL), 'confirmed'],
   ['all, before the mail is read', { ...restored(ALL), mail: 'awaited' }, WAITS],
   ['all, before the fork begins', { ...restored(ALL), status: { voterSets: [] } }, WAITS],
-  ['a longer log, however long', restored({ ...ALL, ben: 11 }, OVERDUE), `${WAITS}, awaits ben`],
+  [
+    'a day ago, but offline',
+    { ...restored({ cleo: 10 }, OVERDUE), mail: 'unread' },
+    `${WAITS}, awaits ben dan`,
+  ],
+  [
+    'a longer log never comes',
+    restored({ ben: 11 }, { firstAnswerAt: NOW - 7 * DAY_MS }),
+    'confirmed',
+  ],
+  ['a longer log is reported', restored({ ...ALL, ben: 11 }, OVERDUE), `${WAITS}, awaits ben`],
   ['one of three meets one', { ...THREE, ...restored({ ben: 10 }) }, `${WAITS}, awaits cleo`],
   ['one of three meets both', { ...THREE, ...restored({ ben: 10, cleo: 9 }) }, 'confirmed'],
   [

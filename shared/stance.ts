@@ -8,7 +8,7 @@ import {
   reactionToFork,
   reactionToTakeover,
 } from './fork-policy.ts';
-import type { PeerKey, Seq } from './model.ts';
+import { isLive, type PeerKey, type Seq } from './model.ts';
 import { isQuorumOfEach } from './quorum-view.ts';
 import type { PeerStatus } from './status/peer.ts';
 import { soleVoterOf, STALLED_AFTER_MS, stallOf } from './succession.ts';
@@ -144,15 +144,23 @@ function outcomeOf(
 
 /** The witnesses that have reported more final entries, and those whose answer is still needed. */
 function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
-  const { activeAt, hasTypedIds, now, status } = situation;
+  const { activeAt, hasTypedIds, mail, now, status } = situation;
   const { answers, firstAnswerAt, kind, since, witnesses } = doubt;
-  const ahead = Object.keys(answers).filter((key) => (answers[key] ?? 0) > status.commit);
+  // A deadline counts only once the answers that came meanwhile can have been read.
+  const isInTouch = mail === 'read' || status.peers.some(isLive);
+  const waitedMs = isInTouch ? Math.abs(now.wall - (firstAnswerAt ?? now.wall)) : 0;
+  // A witness may get lost before it delivers, or may lie.
+  const ahead = Object.keys(answers).filter(
+    (key) =>
+      (answers[key] ?? 0) > status.commit &&
+      (waitedMs < STALLED_AFTER_MS || status.progress !== null),
+  );
   const voterIds = status.voterSets.flat();
   const voters = status.members.filter(({ id }) => voterIds.includes(id));
   const answered = voters.flatMap(({ id, key }) => (key in answers ? id : []));
   const isVoteNeeded = voterIds.includes(status.id) && !isQuorumOfEach(answered, status.voterSets);
   if (!needsChallenge(kind) || !isVoteNeeded) return ahead;
-  const isOverdue = Math.abs(now.wall - (firstAnswerAt ?? now.wall)) >= ANSWERS_AWAITED_MS;
+  const isOverdue = waitedMs >= ANSWERS_AWAITED_MS;
   const isSole = soleVoterOf(status) === status.key;
   // One witness may have missed the same entries. Any device may hold a sole voter's; a quorum's are at another voter.
   const isNeeded = (key: PeerKey): boolean => {

@@ -1,4 +1,5 @@
 /** The group manager and window controller together, on fake peers that the test scripts. */
+import { answerRequest } from '../groups/window/request-router.ts';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -1135,6 +1136,22 @@ describe('an open group', () => {
     posted.open();
     await Promise.all(twice);
     expect([wasListed, manager.get(ref)]).toEqual([true, null]);
+  });
+
+  test('a fork waits for a slow peer to close, and a request waits for the fork', async () => {
+    const group = await openGroup();
+    const closed = gate();
+    fakePeer.stopped = closed.passed;
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const ask = (name, args) => answerRequest({ name, args }, { groups: manager }, logger);
+    const forked = ask('forkGroup', { group, how: 'create' });
+    const answered = vi.fn();
+    const asked = ask('renameGroup', { group, name: 'Choir' }).then(answered);
+    await vi.advanceTimersByTimeAsync(10_000);
+    const early = [fakePeer.opened.length, answered.mock.calls.length];
+    closed.open();
+    await Promise.all([forked, asked]);
+    expect([early, fakePeer.opened.length]).toEqual([[1, 0], 2]);
   });
 
   test('a diverged group is marked as such until it is repaired', async () => {

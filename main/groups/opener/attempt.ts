@@ -27,7 +27,7 @@ type AttemptStage =
 
 /** Timeout for stopping a peer. `Peer.stop` takes at most 3 s; the rest is for closing files. */
 const STOP_MAX_MS = 3_500;
-/** The same for a departure. A sole voter has 15 s to write its handover, and 15 s to post it. */
+/** The same for a departure. A sole voter has 15 s to write its handover, and 15 s to post it. Reopening waits as long, or it would meet its own lock. */
 const DEPART_MAX_MS = STOP_MAX_MS + 30_000;
 
 export class OpeningAttempt {
@@ -118,13 +118,13 @@ export class OpeningAttempt {
   }
 
   /** Stops the peer, gracefully if the others answer in time. If the peer is still starting, waits until its startup has finished. */
-  stop(mode?: StopMode): Promise<void> {
+  stop(mode?: StopMode | 'to-reopen'): Promise<void> {
     const { openGroup, peerHandle } = this;
     if (peerHandle === null) return waitAtMost(this.started, STOP_MAX_MS);
     return waitAtMost(
       Promise.all([
         openGroup?.files.discardFileImport(),
-        peerHandle.stop(mode),
+        peerHandle.stop(mode === 'to-reopen' ? undefined : mode),
         openGroup?.conversation.close(),
       ]),
       mode === undefined || mode === 'graceful' ? STOP_MAX_MS : DEPART_MAX_MS,

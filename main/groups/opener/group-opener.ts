@@ -182,7 +182,7 @@ export class GroupOpener implements OpenerState {
 
   /** Opens a stored group, after stopping its peer if that runs. */
   async reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
-    await this.#endAttempt();
+    await this.#endAttempt('to-reopen');
     const stored = this.#context.groupSettings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
@@ -193,18 +193,22 @@ export class GroupOpener implements OpenerState {
   /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
     // Between a fork's two attempts there is no peer to stop, or to write a departure.
-    while (this.#forking !== null) await this.#forking;
-    await this.#endAttempt(mode);
+    await this.betweenForks(() => this.#endAttempt(mode));
   }
 
-  async #endAttempt(mode?: StopMode): Promise<void> {
+  /** Runs `work` now or, while the peer restarts on a fork, afterwards. */
+  betweenForks<Value>(work: () => Value | Promise<Value>): Value | Promise<Value> {
+    return this.#forking === null ? work() : this.#forking.then(() => this.betweenForks(work));
+  }
+
+  async #endAttempt(mode?: StopMode | 'to-reopen'): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
     attempt?.asking.abort();
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
-  async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
+  async #stop(attempt: OpeningAttempt | null, mode?: StopMode | 'to-reopen'): Promise<void> {
     if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
     if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.

@@ -133,7 +133,12 @@ function withGroup(answer: RouteHandler<GroupSession>): RouteHandler<RequestHand
 }
 
 function withOpenGroup(answer: RouteHandler<OpenGroup>): RouteHandler<RequestHandlers> {
-  return withGroup(({ openGroup: open }, name, args) =>
-    open === null ? ipc.REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
+  return withGroup((session, name, args) =>
+    session.opener.betweenForks(() => {
+      const open = session.openGroup;
+      return open === null
+        ? ipc.REQUESTS[name].fallback(t.errors.notOpen)
+        : answer(open, name, args);
+    }),
   );
 }

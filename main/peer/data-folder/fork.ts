@@ -94,10 +94,6 @@ export async function forkGroup(
     );
   }
   const ops = [...(await cutAfter(store, durable, lastKeptSeq)), ...firstVoterSet];
-  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, lastKeptSeq, ops);
-  // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
-  if (request.kind === 'create' && metadata.stale)
-    await store.saveMetadata({ ...metadata, stale: null });
   const { doubt } = doubts.current;
   doubts.update({
     conflict: differs ? { seq: lastKeptSeq, by: [fork.by], differs } : null,
@@ -106,6 +102,11 @@ export async function forkGroup(
       request.kind === 'create' ? null : doubt && { ...doubt, answers: {}, firstAnswerAt: null },
     ...(request.kind === 'create' && { repair: null }),
   });
+  await doubts.whenSaved();
+  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, lastKeptSeq, ops);
+  // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
+  if (request.kind === 'create' && metadata.stale)
+    await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
 }
 

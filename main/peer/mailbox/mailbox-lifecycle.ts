@@ -117,8 +117,9 @@ export class MailboxLifecycle {
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
-    if (this.#deps.options.fork?.kind === 'repair') {
-      mailStore.forgetAfter(store.stored.durable?.commitIndex ?? 0);
+    const { repair } = this.#deps.doubts.current;
+    if (repair !== null && repair.after === store.stored.durable?.commitIndex) {
+      mailStore.forgetAfter(repair.after);
       mailStore.requireReceipt('refill');
     }
     this.#isFetching = this.isOn && this.isParticipating;

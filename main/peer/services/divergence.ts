@@ -17,9 +17,11 @@ type DivergenceDeps = Pick<
 export class Divergence implements StatusExtension {
   readonly #deps: DivergenceDeps;
   readonly #reported = new Set<PeerKey>();
+  readonly #isRepaired: boolean;
 
   constructor(deps: DivergenceDeps) {
     this.#deps = deps;
+    this.#isRepaired = deps.options.fork?.kind === 'repair' && deps.doubts.current.repair !== null;
   }
 
   /** Such a peer posts nothing, and sends no read receipt: its numbers mean other messages. */
@@ -28,10 +30,8 @@ export class Divergence implements StatusExtension {
   }
 
   extend(status: PeerStatus): PeerStatus {
-    const { doubts, options } = this.#deps;
     if (this.differs) return { ...status, diverged: true };
-    const isRepaired = options.fork?.kind === 'repair' && doubts.current.repair !== null;
-    return isRepaired ? { ...status, isRepaired } : status;
+    return this.#isRepaired ? { ...status, isRepaired: true } : status;
   }
 
   onDiverged({ peer, seq, stopped }: Extract<CoreEvent, { kind: 'diverged' }>): void {
@@ -45,7 +45,8 @@ export class Divergence implements StatusExtension {
     const { runner, status } = this.#deps;
     const endsAt = runner.replica?.inspect().entryAt(runner.commitIndex)?.sentAt ?? 0;
     if (sentAt < endsAt && endsAt <= wallNow()) return;
-    this.#track(by, seq, false);
+    // A signer that only the other history introduces shows that the vote has moved on there.
+    this.#track(by, seq, !isSigner(this.#deps.directories.trust(), by));
     const signer = status.current().members.find(({ key }) => key === by);
     if (signer !== undefined && !this.#reported.has(by)) this.#warn(signer.id, seq);
     this.#reported.add(by);
@@ -53,26 +54,29 @@ export class Divergence implements StatusExtension {
 
   /** A signer's newest word has this log's hash at `seq`. */
   onAgreement(by: PeerKey, seq: Seq): void {
-    const { doubts, status } = this.#deps;
-    const { conflict } = doubts.current;
+    const { directories, doubts, status } = this.#deps;
+    const { conflict, repair } = doubts.current;
+    // The user's consent ends with the repair.
+    if (repair !== null && seq > repair.after && isSigner(directories.trust(), by))
+      doubts.update({ repair: null });
     if (conflict === null || seq < conflict.seq || !conflict.by.includes(by)) return;
     doubts.update({ conflict: null });
     status.invalidate();
   }
 
-  #track(key: PeerKey, at: Seq, hasStopped: boolean): void {
+  #track(key: PeerKey, at: Seq, isDecisive: boolean): void {
     const { directories, doubts, status } = this.#deps;
     const { conflict, doubt } = doubts.current;
     if (doubt !== null && key in doubt.answers)
       doubts.update({ doubt: { ...doubt, answers: { ...doubt.answers, [key]: 0 } } });
-    if (!hasStopped && !isSigner(directories.trust(), key)) return;
+    if (!isDecisive && !isSigner(directories.trust(), key)) return;
     const { members, voterSets } = status.current();
     const by = [...new Set([...(conflict?.by ?? []), key])];
     const seq = Math.min(at, conflict?.seq ?? at);
     const ids = members.flatMap((member) => (by.includes(member.key) ? member.id : []));
     // A log that was cut, or that ends before its fork begins, doesn't know the present quorum.
     const isCut = seq <= (runningRepairOf(doubts.current)?.after ?? 0) || voterSets.length === 0;
-    const differs = this.differs || hasStopped || isCut || isQuorumOfEach(ids, voterSets);
+    const differs = this.differs || isDecisive || isCut || isQuorumOfEach(ids, voterSets);
     doubts.update({ conflict: { seq, by, differs } });
     status.invalidate();
   }

@@ -19,6 +19,7 @@ type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'runner'>;
 
 /** The oldest claims are dropped beyond this number: the holder of an invite can make up any number of authors. */
 const CLAIMS_MAX = 16;
+const NEWS_MS = 60_000;
 
 interface Claim extends ForkAnnouncement {
   readonly fork: GroupIdentity;
@@ -38,6 +39,7 @@ export class ForkAnnouncements {
   #withoutQuorumSince: number | null = monotonicNow();
   /** Each author's newest fork. */
   readonly #claims = new Map<PeerKey, Claim>();
+  #heardAt = 0;
 
   constructor(deps: ForkAnnouncementsDeps) {
     this.#deps = deps;
@@ -45,6 +47,11 @@ export class ForkAnnouncements {
 
   get isEmpty(): boolean {
     return this.#claims.size === 0;
+  }
+
+  /** Whether a claim was made or repeated lately. An older one matters again only when the status changes. */
+  get hasNews(): boolean {
+    return !this.isEmpty && monotonicNow() - this.#heardAt < NEWS_MS;
   }
 
   get withoutQuorumSince(): number | null {
@@ -67,7 +74,7 @@ export class ForkAnnouncements {
     const known = [...this.#claims.values()].find((claim) => bytesEqual(claim.evidence, evidence));
     const claim = known ?? this.#add(evidence, follower !== null);
     if (claim === null) return;
-    claim.heardAt = monotonicNow();
+    this.#heardAt = claim.heardAt = monotonicNow();
     if (follower !== null) claim.followers.add(follower);
     this.#deps.runner.schedule();
   }

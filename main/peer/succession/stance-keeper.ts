@@ -115,7 +115,7 @@ export class StanceKeeper implements StatusExtension {
   beforeTurn(): void {
     const { divergence, doubts, forkAnnouncements, mailbox, status, witnesses } = this.#deps;
     const isHealthy = doubts.current.doubt === null && !divergence.differs;
-    if (isHealthy && this.hold === null && forkAnnouncements.isEmpty && !this.#isHandingOver)
+    if (isHealthy && this.hold === null && !forkAnnouncements.hasNews && !this.#isHandingOver)
       return;
     const [before, stance] = [this.#applied, this.#decide()];
     this.#applied = stance;

@@ -58,7 +58,7 @@ test.each([
   ['is older than all that is known', { mail: left, row: { id: 'm4' } }, null],
   [
     'is read without a number',
-    { mail: received, presence: { readOwnTo: { [ben]: 'm6' } } },
+    { mail: { leftFor: [], deliveredTo: [ben] }, presence: { readOwnTo: { [ben]: 'm6' } } },
     'Read by 1 of 2',
   ],
   [

@@ -19,6 +19,9 @@ import { chainHash } from '../../record/verification.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { MailStore } from '../mail-store.ts';
 
+/** Each checkpoint costs a walk along its chain, and any member can sign any number. So one pass tries only this many of unknown signers. */
+const UNKNOWN_SIGNERS_MAX = 16;
+
 export interface MailedLogDeps extends Pick<
   ServiceParts,
   'directories' | 'group' | 'history' | 'runner'
@@ -37,10 +40,16 @@ export type Comparison = { readonly checkpoint: VerifiedCheckpoint } & (
 /** The final log's hashes at some seqs. */
 export type OwnHashes = ReadonlyMap<Seq, Uint8Array>;
 
+function keyOf({ by, hash }: VerifiedCheckpoint): string {
+  return by + hexOf(hash);
+}
+
 export class MailedLog {
   readonly #deps: MailedLogDeps;
   readonly #buffer = new EntryBuffer(chainHash);
   readonly #welcomed = new Set<PeerKey>();
+  /** The checkpoints whose chains the last {@link adopt} found to begin at another hash, each with that seq. */
+  readonly #conflicts = new Map<string, Seq>();
 
   constructor(deps: MailedLogDeps) {
     this.#deps = deps;
@@ -74,10 +83,19 @@ export class MailedLog {
 
   /** Commits the buffered entries that are proven. Call it again when the log has grown. */
   adopt(): void {
-    this.#buffer.prune(this.#deps.runner.commitIndex);
-    for (const checkpoint of this.#buffer.checkpoints) {
-      const chain = this.#buffer.chainTo(checkpoint, this.#deps.runner.commitIndex);
-      const verdict = chain && this.#verdictOn(chain, this.#buffer.checkpoints);
+    const { directories, runner } = this.#deps;
+    this.#buffer.prune(runner.commitIndex);
+    const { checkpoints } = this.#buffer;
+    this.#conflicts.clear();
+    let strangers = 0;
+    for (const checkpoint of checkpoints) {
+      if (checkpoint.isRecord === true || checkpoint.seq <= runner.commitIndex) continue;
+      if (!isSigner(directories.trust(), checkpoint.by) && ++strangers > UNKNOWN_SIGNERS_MAX)
+        continue;
+      const chain = this.#buffer.chainTo(checkpoint, runner.commitIndex);
+      const verdict = chain && this.#verdictOn(chain, checkpoints);
+      if (verdict?.kind === 'conflict')
+        this.#conflicts.set(keyOf(verdict.checkpoint), runner.commitIndex);
       if (chain !== null && verdict?.kind === 'final')
         this.commit(chain.entries, verdict.checkpoint.seq);
     }
@@ -135,7 +153,8 @@ export class MailedLog {
     const trust = directories.trust();
     return checkpoints.flatMap((checkpoint) => {
       const { by, hash, seq, signature } = checkpoint;
-      if (!isSigner(trust, by)) return [];
+      // The other history may introduce a signer that this log doesn't know.
+      if (!isSigner(trust, by) && !this.#conflicts.has(keyOf(checkpoint))) return [];
       const comparison = this.#comparisonOf(checkpoint, own);
       if (comparison.kind === 'conflict') this.#void(checkpoint);
       if (comparison.kind === 'ahead') this.#feed({ kind: 'checkpoint', by, hash, seq });
@@ -149,6 +168,8 @@ export class MailedLog {
   #comparisonOf(checkpoint: VerifiedCheckpoint, own: OwnHashes): Comparison {
     const { mailStore, runner } = this.#deps;
     const { by, seq } = checkpoint;
+    const at = this.#conflicts.get(keyOf(checkpoint));
+    if (at !== undefined) return { kind: 'conflict', checkpoint, at };
     const isWithinLog = seq <= runner.commitIndex;
     const chain = isWithinLog
       ? { start: checkpoint, entries: [] }
