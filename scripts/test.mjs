@@ -1,11 +1,11 @@
 /**
  * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order, continuing
  * after a failed tier. Finally prints the slowest files, each flaky test, each failure, each tier's duration, and the total
- * `N passed, N failed`.
+ * `N passed, N failed`. `--tier NAME` runs only that tier.
  */
 import { describeSlowest } from './lib/file-times.mjs';
 import { targets } from './lib/freshness.mjs';
-import { readOptions } from './lib/options.mjs';
+import { oneOf, readOptions } from './lib/options.mjs';
 import { describeFailure } from './lib/report.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
 import { tiers, tiersOf } from './lib/tiers.mjs';
@@ -13,8 +13,12 @@ import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
 runScript(async () => {
-  const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
+  const { values } = readOptions({
+    options: { long: { type: 'boolean', default: false }, tier: { type: 'string' } },
+  });
   const suite = values.long ? 'long' : 'short';
+  const chosen =
+    values.tier === undefined ? tiersOf[suite] : [oneOf('tier', values.tier, tiersOf[suite])];
   const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
   const ofLongSuite = values.long && { internet: true, webKit: true, wine: true, workerd: true };
   await setUp({
@@ -31,7 +35,7 @@ runScript(async () => {
   /** @type {import('./lib/file-times.mjs').FileTime[]} */
   const times = [];
   const total = { passed: 0, skipped: 0 };
-  for (const name of tiersOf[suite]) {
+  for (const name of chosen) {
     console.log(`\n━━ ${name} ━━`);
     const begin = performance.now();
     const outcome = await tiers[name](suite, []);

@@ -27,6 +27,21 @@ jobs:
           node-version-file: .nvmrc
       # Root may cut networks and mount small disks for the tests, and install the libraries that are missing.
       - if: runner.os == 'Linux'
-        run: sudo env "PATH=$PATH" CI=true .ci/run
+        run: sudo env "PATH=$PATH" CI=true npm test
       - if: runner.os != 'Linux'
         run: npm test
+
+  long:
+    strategy:
+      fail-fast: false
+      matrix:
+        # `tiersOf.long` in scripts/lib/tiers.mjs.
+        tier: [integration, sim, fuzz, processes, app]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .nvmrc
+      - run: sudo env "PATH=$PATH" CI=true npm run test:long -- --tier ${{ matrix.tier }}
