@@ -21,7 +21,7 @@ import { printable } from './status-lines.ts';
 
 export const LIST_AND_TOPIC_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
   /task QUESTION     something that one person takes; /queue is a line of raised hands
-  /event TITLE | START[/END] [| PLACE]   START is like 2027-03-27 18:00, or a day; "TITLE =8" has eight seats
+  /event TITLE | START[/END] [| PLACE]   START is like 2027-03-27 18:00[-20:00], or a day; "TITLE =8" has eight seats
   /move-event #SEQ START[/END] [| PLACE]   gives it another time and place; /cancel-event #SEQ cancels it
   /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
   /result #SEQ       who is on that list
@@ -160,11 +160,32 @@ function parseOption(typed: string, defaultSeats: number): NewOption {
   return { label, seats: Number(seats) };
 }
 
-/** Parses `START[/END] [| PLACE]`. */
-function parseSchedule(typed: string): Result<Schedule, PeerError> {
+/** Parses `START[/END] [| PLACE]`, or `DAY 18:00-20:00 [| PLACE]`. A dash after a time is never an offset from UTC. */
+export function parseSchedule(typed: string): Result<Schedule, PeerError> {
   const [times = '', ...place] = typed.split('|');
-  const [start = '', ...end] = times.split('/').map((time) => time.trim());
+  const [, day, from = '', to = ''] =
+    /^(\S+) (\d\d:\d\d) *[-–/] *(\d\d:\d\d)$/.exec(times.trim()) ?? [];
+  const until = to === '00:00' ? '24:00' : to;
+  const moments =
+    from < until
+      ? [`${day} ${from}`, `${day} ${until}`]
+      : times.split('/').map((time) => time.trim());
+  if (moments.some((moment) => /:[\d.,]+ *[-–]/.test(moment)))
+    return badCommand(
+      'invalid-argument',
+      'write local times, as 2027-03-27 18:00-20:00 or 2027-03-27 22:00/2027-03-28 02:00',
+    );
+  const skipped = moments.find(isSkippedByClocks);
+  if (skipped !== undefined)
+    return badCommand('invalid-argument', `there is no ${skipped}: the clocks go forward`);
+  const [start = '', ...end] = moments;
   return parseIsoSchedule({ start, end: end.join('/') || null, place: place.join('|').trim() });
+}
+
+function isSkippedByClocks(moment: string): boolean {
+  const [, day, time = ''] = /^([\d-]+)[T ]((?!24)\d\d:\d\d)[\d:.,]*$/i.exec(moment) ?? [];
+  const date = new Date(`${day}T${time}`);
+  return !Number.isNaN(date.getTime()) && !date.toTimeString().startsWith(time);
 }
 
 function topicLine({ isClosed, name }: TopicView): string {

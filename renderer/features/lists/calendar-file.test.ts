@@ -30,6 +30,7 @@ function readBack(part, title = 'Tour') {
     expect(line).not.toMatch(/[\p{Cc}\p{Surrogate}]/u);
     expect(Buffer.byteLength(line)).toBeLessThanOrEqual(75);
   }
+  expect(text).not.toMatch(/END:VALARM\r\n(?!END:VEVENT)/);
   const events = ICAL.Component.fromString(text).getAllSubcomponents();
   expect(events).toHaveLength(1);
   const fieldsOf = (component) =>
@@ -62,10 +63,14 @@ test.each(['Europe/Berlin', 'Pacific/Kiritimati', 'Pacific/Pago_Pago'])(
   },
 );
 
+test('an end at 00:00 is the midnight after the start', () => {
+  expect(typed('2027-03-28 01:00', ' 00:00').value?.end).toBe(Date.parse('2027-03-29T00:00+02:00'));
+});
+
 test('a changed event keeps its UID', () => {
   expect([{}, { sequence: 2, isCancelled: true }].map((part) => readBack(part))).toMatchObject([
     { uid: ID, sequence: '0', status: 'CONFIRMED' },
-    { uid: ID, sequence: '2', status: 'CANCELLED', alarms: [] },
+    { uid: ID, sequence: '2', status: 'CANCELLED', summary: 'Cancelled: Tour', alarms: [] },
   ]);
 });
 
@@ -101,7 +106,8 @@ test.each([
   ['', '', form.noDate],
   ['2027-03-27', '', form.noStartTime],
   ['2027-03-27 18:00', '2027-03-28', form.noEndTime],
-  ['2027-03-27 18:00', ' 17:59', form.endsEarly],
+  ['2027-03-27 18:00', ' 02:00', form.noEndDate],
+  ['2027-03-27 18:00', '2027-03-27 17:59', form.endsEarly],
   ['2027-03-28 02:30', '', form.skippedTime('02:30')],
   ['2027-03-28 01:00', ' 02:00', form.skippedTime('02:00')],
   ['0027-03-27 18:00', '', form.wrongYear],

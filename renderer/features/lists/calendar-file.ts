@@ -1,5 +1,6 @@
 /** An event as an iCalendar file (RFC 5545). Loaded on demand. */
 import { ICalAlarmType, ICalCalendar, ICalEventStatus } from 'ical-generator';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -28,7 +29,8 @@ export function calendarFileOf(
   calendar.createEvent({
     id,
     sequence,
-    summary: title,
+    // Some calendars ignore UID and STATUS, and add the file as a new event.
+    summary: isCancelled ? t.events.notices.cancelled(title) : title,
     location: place || null,
     allDay: isAllDay,
     start: new Date(start),
@@ -36,7 +38,11 @@ export function calendarFileOf(
     status: isCancelled ? ICalEventStatus.CANCELLED : ICalEventStatus.CONFIRMED,
     alarms: isCancelled ? [] : [alarm],
   });
-  return { title, text: `${calendar.toString().trimEnd()}\r\n` };
+  // The library writes STATUS after the alarm, but RFC 5545 puts all properties first.
+  const text = calendar
+    .toString()
+    .replace(/(\r\nBEGIN:VALARM.*\r\nEND:VALARM)(.*)(?=\r\nEND:VEVENT)/s, '$2$1');
+  return { title, text: `${text.trimEnd()}\r\n` };
 }
 
 /** A blob's URL ends with a new UUID. */

@@ -1,6 +1,7 @@
 /** Converts between a schedule and the fields of the event form, which are in this device's zone. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { EVENT_TIME_MAX, type Schedule, scheduleProblem } from '../../../shared/record/schedule.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { zoneMsAt } from '../../text/dates.ts';
 
@@ -13,9 +14,11 @@ interface MomentDraft {
 export interface ScheduleDraft {
   readonly isAllDay: boolean;
   readonly start: MomentDraft;
-  /** Without a date it is on the day of the start. */
+  /** Without a date it is on the day of the start, or at the midnight that ends that day. */
   readonly end: MomentDraft;
   readonly place: string;
+  /** The last complete start date. A date input passes through empty values and early years while the user types. */
+  readonly lastStartDate?: string;
 }
 
 type Validated<Value> = Result<Value, { readonly message: string }>;
@@ -42,6 +45,16 @@ export function draftOf(schedule: Schedule): ScheduleDraft {
   };
 }
 
+/** The end date follows the start date, so that the event keeps its length. */
+export function withStartDate(draft: ScheduleDraft, date: string): ScheduleDraft {
+  const { end, start, lastStartDate = start.date } = draft;
+  const changed = { ...draft, start: { ...start, date }, lastStartDate };
+  if (!isEventTime(Date.parse(date))) return changed;
+  const length = Date.parse(end.date) - Date.parse(lastStartDate);
+  const endDate = length >= 0 ? dateAfter(date, length) : end.date;
+  return { ...changed, end: { ...end, date: endDate }, lastStartDate: date };
+}
+
 /** `before` is the schedule that the form changes. The error is user-facing text. */
 export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Validated<Schedule> {
   const { form } = t.events;
@@ -51,14 +64,24 @@ export function validateSchedule(draft: ScheduleDraft, before?: Schedule): Valid
   if (!isAllDay && draft.start.time === '') return err({ message: form.noStartTime });
   if (!isAllDay && hasEnd && draft.end.time === '') return err({ message: form.noEndTime });
   const start = timeOf(draft.start, isAllDay, before?.start ?? null);
-  const endMoment = { ...draft.end, date: draft.end.date || draft.start.date };
-  const end = hasEnd ? timeOf(endMoment, isAllDay, before?.end ?? null) : ok(null);
   if (!start.ok) return start;
+  const impliedDate = dateAfter(draft.start.date, draft.end.time === '00:00' ? DAY_MS : 0);
+  const endMoment = { ...draft.end, date: draft.end.date || impliedDate };
+  const end = hasEnd ? timeOf(endMoment, isAllDay, before?.end ?? null) : ok(null);
   if (!end.ok) return end;
-  if (end.value !== null && end.value < start.value) return err({ message: form.endsEarly });
+  if (end.value !== null && end.value < start.value)
+    return err({ message: draft.end.date === '' ? form.noEndDate : form.endsEarly });
   const place = draft.place.replaceAll(/[\s\p{Cc}\p{Surrogate}]+/gu, ' ').trim();
   const schedule = { isAllDay, start: start.value, end: end.value, place };
   return scheduleProblem(schedule) === null ? ok(schedule) : err({ message: form.longPlace });
+}
+
+function isEventTime(time: number): boolean {
+  return time >= 0 && time < EVENT_TIME_MAX;
+}
+
+function dateAfter(date: string, ms: number): string {
+  return momentOf(Date.parse(date) + ms, true).date;
 }
 
 function momentOf(time: number, isAllDay: boolean): MomentDraft {
@@ -74,7 +97,7 @@ function timeOf(
 ): Validated<number> {
   // A date alone is parsed in UTC, and one with a time in this device's zone.
   const parsed = Date.parse(isAllDay ? date : `${date}T${time}`);
-  if (!(parsed >= 0 && parsed < EVENT_TIME_MAX)) return err({ message: t.events.form.wrongYear });
+  if (!isEventTime(parsed)) return err({ message: t.events.form.wrongYear });
   if (isAllDay) return ok(parsed);
   const found = [before ?? parsed, parsed].find((candidate) => {
     const moment = momentOf(candidate, false);

@@ -10,7 +10,13 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTextMessage } from '../message-text/quote.tsx';
-import { BLANK_SCHEDULE, draftOf, type ScheduleDraft, validateSchedule } from './event-draft.ts';
+import {
+  BLANK_SCHEDULE,
+  draftOf,
+  type ScheduleDraft,
+  validateSchedule,
+  withStartDate,
+} from './event-draft.ts';
 import { validateOptions } from './list-draft.ts';
 import { Form, OlderAppsHint, SeatsField } from './list-form.tsx';
 import { useListDraft } from './use-list-draft.ts';
@@ -151,7 +157,13 @@ function ScheduleFields(props: {
       max={type === 'date' ? '2999-12-31' : undefined}
       aria-label={form[moment][type]}
       value={typed[moment][type]}
-      onChange={({ target }) => onChange({ [moment]: { ...typed[moment], [type]: target.value } })}
+      onChange={({ target }) =>
+        onChange(
+          moment === 'start' && type === 'date'
+            ? withStartDate(typed, target.value)
+            : { [moment]: { ...typed[moment], [type]: target.value } },
+        )
+      }
     />
   );
   return (

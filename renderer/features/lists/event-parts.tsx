@@ -1,8 +1,9 @@
 /** An event in the conversation: the head and the actions of its card, and the replies that tell of its changes. */
 import { CalendarDays, MapPin } from 'lucide-react';
-import type { ComponentProps } from 'react';
+import { type ComponentProps, useState } from 'react';
 import {
   describeEventTime,
+  describeSchedule,
   describeScheduleChange,
   placeLineOf,
 } from '../../../shared/i18n/event-text.ts';
@@ -10,10 +11,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { CalendarEvent } from '../../../shared/record/schedule.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage } from '../../store/topics.ts';
-import { MessageText } from '../message-text/message-text.tsx';
+import { LinkedLine, MessageText } from '../message-text/message-text.tsx';
 import { useMessage } from '../message-text/quote.tsx';
 
 interface EventProps {
@@ -34,7 +36,9 @@ export function EventHead({ event, hasEnded }: EventProps) {
       {event.place !== '' && (
         <>
           <MapPin size={16} aria-hidden />
-          <bdi>{placeLineOf(event)}</bdi>
+          <bdi>
+            <LinkedLine text={placeLineOf(event)} />
+          </bdi>
         </>
       )}
     </div>
@@ -47,14 +51,23 @@ export function EventActions(
 ) {
   const { event, hasEnded } = props;
   const { author, content, id } = props.message;
-  const { openDialog, saveCalendarFile, showWarning } = useActions();
+  const { copyText, openDialog, saveCalendarFile, showWarning } = useActions();
   const mayChange = useChat(({ status }) => mayManage(status, author)) && !event.isCancelled;
+  const [step, setStep] = useState<'none' | 'saved' | 'copied'>('none');
+  // On iOS only Safari hands the file to the calendar, and a page can't tell whether that has worked.
+  const offersCopy = useCapabilities().host === 'browser' && step !== 'none' && !hasEnded;
 
   async function save(): Promise<void> {
     const loaded = await import('./calendar-file.ts').catch(() => null);
     if (loaded === null) return showWarning(t.cards.notLoaded.body);
     const saved = await saveCalendarFile(loaded.calendarFileOf(id, plainText(content.text), event));
     if (!saved.ok) showWarning(saved.error.message);
+    else if (saved.value) setStep('saved');
+  }
+
+  async function copy(): Promise<void> {
+    const text = `${plainText(content.text)}\n${describeSchedule(event, 'here')}`;
+    if (await copyText({ text })) setStep('copied');
   }
 
   const button = (label: string, onClick: () => void) => (
@@ -65,11 +78,15 @@ export function EventActions(
   return (
     <>
       {!hasEnded && button(t.events.addToCalendar, () => void save())}
+      {offersCopy && button(step === 'copied' ? t.events.copied : t.events.copy, () => void copy())}
       {event.isCancelled && button(t.events.updateCalendar, () => void save())}
       {mayChange && button(t.events.move, () => openDialog({ kind: 'move-event', messageId: id }))}
       {mayChange &&
         !hasEnded &&
         button(t.events.cancel.open, () => openDialog({ kind: 'cancel-event', messageId: id }))}
+      {step !== 'none' && (event.isCancelled || event.sequence > 0) && (
+        <span role="status">{t.events.deleteOld}</span>
+      )}
     </>
   );
 }
@@ -92,7 +109,9 @@ export function ReplyText({
   // A place is no markup.
   return (
     <div className="text">
-      <p>{describeScheduleChange(change, 'here')}</p>
+      <p>
+        <LinkedLine text={describeScheduleChange(change, 'here')} />
+      </p>
     </div>
   );
 }

@@ -4,11 +4,13 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventListOf } from '../../../shared/i18n/event-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { forwardDialogFor } from '../../store/conversation/references.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
+  appView,
   changeTo,
   conversationOf,
   keyOf,
@@ -106,6 +108,37 @@ test.each([
     !actions.includes(t.events.addToCalendar),
   );
   expect(textsOf('.seats-foot > *')).toEqual(actions);
+});
+
+test('the end of a weekend follows its start date, also while that is typed', async () => {
+  const days = (start, end) => ({ isAllDay: true, start: Date.parse(start), end: Date.parse(end) });
+  show(eventRow(1, days('2099-07-18', '2099-07-20'), ann));
+  await press(t.events.move);
+  for (const date of ['', '2099-07-01', '0002-07-11', '2099-07-11'])
+    await fill(form.start.date, date);
+  await press(t.lists.form.send);
+  expect(asked('moveEvent')).toMatchObject([{ schedule: days('2099-07-11', '2099-07-13') }]);
+});
+
+test('an address in the place is a link, and the rest is no markup', async () => {
+  const place = '*Hall* 2 or https://call.example.org/a_b_c, later';
+  show(eventRow(1, { place }));
+  await press('https://call.example.org/a_b_c', 'link');
+  expect(asked('openLink')).toEqual([{ url: 'https://call.example.org/a_b_c' }]);
+  expect(textsOf('.event-head bdi')).toEqual([place]);
+});
+
+test('a page that has saved a moved event warns of the old entry, and offers to copy it', async () => {
+  fake = createFakeBridge({
+    app: appView({ capabilities: BROWSER_CAPABILITIES }),
+    snapshot: snapshot({ conversation: conversationOf([eventRow(1, { sequence: 1 })]) }),
+  });
+  fake.bridge.saveCalendarFile = async () => ({ ok: true, value: true });
+  renderApp(fake);
+  await press(t.events.addToCalendar);
+  await press(t.events.copy);
+  screen.getByText(t.events.deleteOld);
+  expect(asked('copyText')[0].text).toMatch(/^Tour 1\n.*2099/);
 });
 
 test('cancelling asks first', async () => {

@@ -10,6 +10,7 @@ import { windowNamesOf } from '../../../shared/names.ts';
 import { isSelfPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import { linksIn } from '../../../shared/markup/links.ts';
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { withReferences } from '../../../shared/markup/references.ts';
 import type { TextNode, TextTag } from '../../../shared/markup/text-node.ts';
@@ -92,6 +93,17 @@ export const MessageText = memo(function MessageText(props: {
     </div>
   );
 });
+
+/** A line that is no markup, but whose addresses are links. */
+export function LinkedLine({ text }: { readonly text: string }): ReactNode {
+  return text
+    .split(/(\s+)/)
+    .flatMap((word) => {
+      const [block = word] = parseText(word);
+      return typeof block === 'string' || linksIn([block]).length === 0 ? word : block.children;
+    })
+    .map(render);
+}
 
 function render(node: TextNode, key: number): ReactNode {
   if (typeof node === 'string') return node;

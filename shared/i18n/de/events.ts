@@ -13,6 +13,9 @@ export const events = {
     going: (people: number) => `${count(people)} dabei`,
     addToCalendar: 'In den Kalender',
     updateCalendar: 'Kalender aktualisieren',
+    deleteOld: 'Steht der alte Eintrag noch in deinem Kalender, lösche ihn.',
+    copy: 'Angaben kopieren',
+    copied: 'Kopiert',
     move: 'Verlegen …',
     cancel: {
       open: 'Absagen …',
@@ -34,6 +37,7 @@ export const events = {
       noDate: 'Wähle den Tag.',
       noStartTime: 'Wähle eine Uhrzeit für den Beginn oder „Ganztägig“.',
       noEndTime: 'Wähle auch für das Ende eine Uhrzeit.',
+      noEndDate: 'Das Ende liegt vor dem Beginn. Ist es am nächsten Tag, wähle auch sein Datum.',
       incomplete: 'Ein Datum oder eine Uhrzeit ist unvollständig oder ungültig.',
       wrongYear: 'Prüfe das Jahr.',
       skippedTime: (time: string) =>

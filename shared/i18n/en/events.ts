@@ -12,6 +12,9 @@ export const events = {
     going: (people: number) => `${count(people)} going`,
     addToCalendar: 'Add to calendar',
     updateCalendar: 'Update calendar',
+    deleteOld: 'If your calendar still has the old entry, delete it.',
+    copy: 'Copy details',
+    copied: 'Copied',
     move: 'Move…',
     cancel: {
       open: 'Cancel…',
@@ -33,6 +36,7 @@ export const events = {
       noDate: 'Choose the day.',
       noStartTime: 'Choose the start time, or tick “All day”.',
       noEndTime: 'Choose the end time too.',
+      noEndDate: 'It can’t end before it starts. For the next day, choose an end date.',
       incomplete: 'A date or time is incomplete or doesn’t exist.',
       wrongYear: 'Check the year.',
       skippedTime: (time: string) => `There is no ${time} on that day: the clocks go forward.`,
