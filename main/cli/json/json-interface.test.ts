@@ -87,13 +87,17 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
     react: say('react'),
     deleteMessage: say('delete'),
   };
+  const lookedUp = new Set<string>();
   const peer = {
     messages,
     status: () => ({ members: [], key: keyOf(1) }),
     history: {
-      find: (id: string) =>
-        Promise.resolve([messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null),
-      mayStillArrive: (id: string) => id === idOf(9),
+      find: async (id: string) => {
+        lookedUp.add(id);
+        return [messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null;
+      },
+      // Message 9 arrives while the disk is read.
+      mayStillArrive: (id: string) => id === idOf(9) && !lookedUp.has(id),
     },
   } as unknown as Peer;
   const output = {

@@ -26,8 +26,10 @@ export function withTarget(field: string, command: JsonCommand, check?: TargetCh
     context: JsonCommandContext,
   ): Promise<void> {
     const { events, peer, correlationId } = context;
+    // Asked first: a message that arrives during the read is not found, and is no longer awaited afterwards.
+    const ifUnknown = errorIfUnknown(id, peer);
     const target = await peer.history.find(id);
-    const error = target === null ? errorIfUnknown(id, peer) : (check?.(target, peer) ?? null);
+    const error = target === null ? ifUnknown : (check?.(target, peer) ?? null);
     if (error !== null) return events.answer(error, correlationId);
     const running = command(fields, context);
     if (running !== null) await running;
