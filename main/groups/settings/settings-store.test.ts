@@ -125,6 +125,15 @@ test('rejects a ref that escapes the groups folder', () => {
   expect(openSettingsStore(root, logger).groups()).toEqual([]);
 });
 
+test('a sent draft is gone from the file without a last write', () => {
+  const groups = openSettingsStore(root, logger);
+  groups.saveDraft('a', 'some words');
+  groups.flush();
+  expect(openSettingsStore(root, logger).draft('a')).toBe('some words');
+  groups.saveDraft('a', '');
+  expect(openSettingsStore(root, logger).draft('a')).toBe('');
+});
+
 test('an emptied draft leaves nothing behind', () => {
   const groups = openSettingsStore(root, logger);
   groups.saveDraft('a-group', 'some words');

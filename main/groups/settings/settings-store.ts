@@ -35,6 +35,7 @@ export class SettingsStore {
   readonly #root: string;
   readonly #logger: Logger;
   #content: SettingsContent;
+  #writtenDrafts: SettingsContent['drafts'];
   readonly #writeDue = new Alarm(() => this.#write());
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
@@ -43,6 +44,7 @@ export class SettingsStore {
   constructor(root: string, content: SettingsContent, logger: Logger, isNew = false) {
     this.#root = root;
     this.#content = withTopicDrafts(content);
+    this.#writtenDrafts = this.#content.drafts;
     this.#logger = logger;
     this.#isNew = isNew;
   }
@@ -189,11 +191,13 @@ export class SettingsStore {
     this.#change({ windowBounds });
   }
 
+  /** An emptied draft leaves the file at once: a page closes without a last write, and a sent text would come back. */
   saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
     if (text === this.draft(ref, topic)) return;
     const key = draftKey(ref, topic);
     const { [key]: _old, ...others } = this.#content.drafts;
     this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
+    if (text === '' && key in this.#writtenDrafts) this.flush();
   }
 
   saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
@@ -238,6 +242,7 @@ export class SettingsStore {
 
   #write(): void {
     this.#writeDue.clear();
+    this.#writtenDrafts = this.#content.drafts;
     writeSettings(this.#root, this.#content, this.#logger);
   }
 
