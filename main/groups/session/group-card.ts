@@ -11,7 +11,7 @@ import {
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { devicesOf, selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
 import type { Conversation } from '../conversation/conversation.ts';
@@ -53,7 +53,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ref,
     crossDeviceId: settings?.origin ?? target?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
-    ...(phase.kind === 'open' && status !== null && pictureOf(status)),
+    ...(phase.kind === 'open' && status !== null && picturesOf(status)),
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
     ...source.directChat,
@@ -82,10 +82,14 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 }
 
 /** A chat of two shows the other person's picture. */
-function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
+function picturesOf(status: PeerStatus): Pick<GroupCard, 'ownPicture' | 'picture'> {
   const other = status.members.find((member) => personKeyOf(member) !== personKeyOf(status));
   const picture = status.direct === undefined ? status.picture : other?.picture;
-  return picture?.isDownloaded === true ? { picture: picture.message } : {};
+  const own = devicesOf(personKeyOf(status), status.members)[0]?.picture;
+  return {
+    ...(picture?.isDownloaded === true && { picture: picture.message }),
+    ...(own?.isDownloaded === true && { ownPicture: own.message }),
+  };
 }
 
 /** A short description of the group's problem; null if it has none. */

@@ -3,7 +3,10 @@ import { Camera } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { attachmentUrl } from '../../store/files/file-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
+import { pictureFileAt } from '../../store/files/picture-copy.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -39,6 +42,7 @@ export function PictureEditor({
         <Camera size={16} aria-hidden />
         {hasPicture ? t.pictures.change : t.pictures.add}
       </Button>
+      {of === 'self' && !hasPicture && <PictureFromElsewhere onChoose={setFile} />}
       {hasPicture && <Button onClick={() => void remove()}>{t.pictures.remove}</Button>}
       {problem !== null && <p role="alert">{problem}</p>}
       {file !== null && (
@@ -52,5 +56,26 @@ export function PictureEditor({
         </OnDemand>
       )}
     </>
+  );
+}
+
+/** Offers the user's picture of another group. It is never copied unasked, because it would link the two memberships. */
+function PictureFromElsewhere({ onChoose }: { readonly onChoose: (file: File) => void }) {
+  const { showWarning } = useActions();
+  const group = useChat(({ app }) =>
+    app.groups.find(({ ownPicture, ref }) => ownPicture !== undefined && ref !== app.selected),
+  );
+  const url = useLoadableUrl(
+    group?.ownPicture === undefined ? null : attachmentUrl(group.ref, group.ownPicture, ['avatar']),
+  );
+  if (url === undefined) return null;
+  return (
+    <Button
+      onClick={() =>
+        void pictureFileAt(url).then(onChoose, () => showWarning(t.pictures.unreadable))
+      }
+    >
+      {t.pictures.reuse}
+    </Button>
   );
 }

@@ -1,9 +1,9 @@
-/** Decodes a picture to raw pixels for the clipboard, so that none of the file's metadata is copied. */
+/** Decodes a picture for the clipboard or for another group, so that none of the file's metadata is copied. */
 
 import { type Args, COPIED_PIXELS_MAX } from '../../../shared/ipc/requests.ts';
 
 /** Downscales a picture that is too large. Throws if it cannot be decoded. */
-export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
+async function drawPictureAt(address: string): Promise<OffscreenCanvasRenderingContext2D> {
   const picture = new Image();
   // Without CORS the canvas would be tainted and unreadable.
   picture.crossOrigin = 'anonymous';
@@ -18,6 +18,17 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   if (context === null) throw new Error('could not create a 2D canvas context');
   context.imageSmoothingQuality = 'high';
   context.drawImage(picture, 0, 0, width, height);
+  return context;
+}
+
+export async function pictureFileAt(address: string): Promise<File> {
+  const blob = await (await drawPictureAt(address)).canvas.convertToBlob();
+  return new File([blob], 'picture.png', { type: blob.type });
+}
+
+export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
+  const context = await drawPictureAt(address);
+  const { height, width } = context.canvas;
   const { data } = context.getImageData(0, 0, width, height);
   // The native clipboard expects BGRA with premultiplied alpha.
   for (let at = 0; at < data.length; at += 4) {
