@@ -46,7 +46,7 @@ test('a chat goes to the share sheet or is downloaded, also after its peer has s
   const asText = /Ada: Who brings .*crêpes.*Ben \(not final\): I do/s;
 
   await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
-  await tap('menuitem', t.common.more);
+  await tap('menuitem', t.group.manage);
   await tap('menuitem', t.group.export);
   await expect.poll(() => page.getByRole('radio').count()).toBe(2);
   await phone.app.saveScreenshots('browser-export');

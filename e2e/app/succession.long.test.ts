@@ -88,8 +88,8 @@ async function joinAs(name: string, invitation: string): Promise<Phone> {
 
 /** Links a new phone, and retires the old one. */
 async function replacePhone(old: Phone): Promise<Phone> {
-  const { addPhone, move, needsGroup, offer, open, request } = t.devices;
-  await press(old, t.groups.title, t.settings.title, open, addPhone);
+  const { linkPhone, move, needsGroup, offer, open, request } = t.devices;
+  await press(old, t.groups.title, t.settings.title, open, linkPhone);
   const fresh = await Phone.open(launcher, await scanCode(old.app, offer.code));
   await look(old, '1-code');
   await fresh.app.page.getByLabel(t.devices.name).fill('New phone');
@@ -140,7 +140,7 @@ test.runIf(process.platform === 'linux')(
     await look(ben, '1-member');
 
     await close(ben);
-    await chooseInMenu(ada, t.common.more, t.group.leave);
+    await chooseInMenu(ada, t.group.manage, t.group.leave);
     await ada.tap(ada.app.page.getByRole('combobox', { name: t.leaving.successor }));
     await look(ada, '2-choices');
     await ada.tap(ada.app.page.getByRole('option', { name: 'Ben' }));

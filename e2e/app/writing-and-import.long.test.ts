@@ -77,7 +77,7 @@ async function importFile(
 async function openImport(app: AppDriver): Promise<void> {
   await button(app, t.common.more).first().click();
   if ((await app.page.locator(':root[data-touch]').count()) > 0)
-    await app.page.getByRole('menuitem', { name: t.common.more, exact: true }).click();
+    await app.page.getByRole('menuitem', { name: t.group.manage }).click();
   await app.page.getByRole('menuitem', { name: t.commands.import }).click();
   await button(app, t.importing.choose).waitFor();
 }

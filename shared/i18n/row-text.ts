@@ -22,17 +22,18 @@ export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): s
   return file.media === 'picture' ? t.files.media.picture : file.name;
 }
 
-/** “2 of 4 seats”, “3 votes”: how many people are on an option. */
+/** “2 of 4 seats”, “3 votes”: how many people are on an option. Empty in place of “0 people”. */
 export function describeCount({ style }: List, option: ListOption): string {
   const people = option.by.length;
   if (option.seats > 0) return t.lists.seats(seatedIn(option).length, option.seats);
-  return style === 'poll' ? t.lists.votes(people) : t.lists.people(people);
+  if (style === 'poll') return t.lists.votes(people);
+  return people === 0 ? '' : t.lists.people(people);
 }
 
 /** A list's result as text, one line per option, below an event's time and place. `nameOf` returns a person's display name. */
 export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
-    const count = describeCount(list, option);
+    const count = describeCount(list, option) || t.lists.nobody;
     const seated = seatedIn(option).map(nameOf);
     const waiting = waitingListOf(option).map(nameOf);
     return [

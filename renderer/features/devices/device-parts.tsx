@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { formatSince } from '../../text/dates.ts';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import './devices.css';
 
 export function deviceName({ name }: Pick<DeviceView, 'name'>): string {
@@ -53,4 +54,8 @@ export function PairingNumber({ number }: { readonly number: string }) {
       {number.slice(0, 3)} {number.slice(3)}
     </output>
   );
+}
+
+export function usePhoneLinkLabel(): string {
+  return useIsTouch() ? t.devices.linkPhone : t.devices.addPhone;
 }

@@ -10,7 +10,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { BackupSection } from '../recovery/backup-section.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
-import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
+import { deviceFacts, deviceName, LeftOutGroups, usePhoneLinkLabel } from './device-parts.tsx';
 import { PairingDialog } from './pairing-dialog.tsx';
 import { RetireSelfDialog, RetireDialog } from './retire-dialog.tsx';
 
@@ -86,6 +86,7 @@ function DeviceActions(props: {
 
 function LinkButtons({ media }: Pick<DevicesView, 'media'>) {
   const { createPairingLink } = useActions();
+  const phoneLabel = usePhoneLinkLabel();
   const hasGroups = useChat(({ app }) => app.groups.some(({ phase }) => phase === 'open'));
   if (media.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
@@ -96,7 +97,7 @@ function LinkButtons({ media }: Pick<DevicesView, 'media'>) {
       {forPhone !== undefined && (
         <Button onClick={() => void createPairingLink({ medium: forPhone })}>
           <Smartphone size={18} aria-hidden />
-          {t.devices.addPhone}
+          {phoneLabel}
         </Button>
       )}
       <Button onClick={() => void createPairingLink({ medium: 'computer' })}>

@@ -11,7 +11,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { deviceName, LeftOutGroups, PairingNumber } from './device-parts.tsx';
+import { deviceName, LeftOutGroups, PairingNumber, usePhoneLinkLabel } from './device-parts.tsx';
 
 interface OfferProps {
   readonly devices: DevicesView;
@@ -23,7 +23,8 @@ interface OfferProps {
 export function PairingDialog(props: OfferProps & { readonly onClose: () => void }) {
   const { endLinking } = useActions();
   const { kind, medium } = props.offer;
-  const title = medium === 'computer' ? t.devices.linkComputer : t.devices.addPhone;
+  const phoneLabel = usePhoneLinkLabel();
+  const title = medium === 'computer' ? t.devices.linkComputer : phoneLabel;
   const close = (): void => {
     if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endLinking();
     props.onClose();
@@ -73,7 +74,6 @@ function Step({ devices, offer, onRetire }: OfferProps) {
             <PhoneCode link={offer.link} medium={offer.medium} media={devices.media} />
           )}
           <p>{texts.terms(formatTime(offer.until))}</p>
-          <p className="field-hint">{texts.olderApps}</p>
           {devices.withheld.length > 0 && (
             <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
           )}

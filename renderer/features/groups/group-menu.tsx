@@ -13,6 +13,7 @@ import {
   Mailbox,
   PenLine,
   ShieldCheck,
+  Settings2,
   Upload,
   UserPen,
 } from 'lucide-react';
@@ -86,7 +87,7 @@ export function GroupMenuItems(props: {
       </Menu.Group>
       <Menu.Group className="menu-group">
         {isShort ? (
-          <Submenu label={t.common.more} icon={<Ellipsis size={16} aria-hidden />}>
+          <Submenu label={t.group.manage} icon={<Settings2 size={16} aria-hidden />}>
             <GroupItems group={group} />
           </Submenu>
         ) : (

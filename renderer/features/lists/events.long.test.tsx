@@ -141,6 +141,14 @@ test('a page that has saved a moved event warns of the old entry, and offers to 
   expect(asked('copyText')[0].text).toMatch(/^Tour 1\n.*2099/);
 });
 
+test('an answer that nobody has given shows no count', async () => {
+  const row = eventRow(1);
+  row.list.options[0].seats = 0;
+  show(row);
+  await screen.findByRole('button', { name: /^Going/ });
+  expect(textsOf('.seat-count')).toEqual(['']);
+});
+
 test('cancelling asks first', async () => {
   show(eventRow(1, {}, ann));
   await press(t.events.cancel.open);

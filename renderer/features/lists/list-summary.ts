@@ -73,11 +73,13 @@ export function describeList(list: List): string {
   const isLimited = options.every(({ seats }) => seats > 0);
   const sum = (count: (option: ListOption) => number): number =>
     options.reduce((total, option) => total + count(option), 0);
+  const people = new Set(options.flatMap(({ by }) => by)).size;
+  const count = people === 0 ? t.lists.nobody : t.lists.people(people);
   const result = isLimited
     ? t.lists.seats(
         sum((option) => seatedIn(option).length),
         sum(({ seats }) => seats),
       )
-    : t.lists.people(new Set(options.flatMap(({ by }) => by)).size);
+    : count;
   return [t.lists.styles[style], result, ...(isClosed ? [t.lists.closed] : [])].join(' · ');
 }

@@ -43,7 +43,7 @@ export function MessageActions({ message }: { readonly message: ShownText }) {
         Icon={Ellipsis}
         size={16}
         label={t.message.moreActions}
-        title={t.common.more}
+        title={t.message.moreActions}
         aria-haspopup="menu"
         onClick={({ currentTarget }) => open({ kind: 'menu', message, anchor: currentTarget })}
       />

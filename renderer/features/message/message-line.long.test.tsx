@@ -134,7 +134,7 @@ test.each([
 test('a message’s popup closes when its author deletes it', async () => {
   const line = await lineOf('Who drives?');
   await userEvent.hover(line);
-  await press('More actions', line);
+  await press('Actions', line);
   expect(screen.getByRole('menu')).toBeDefined();
   const deletion = waitingMessage('', {
     payload: { kind: 'deletion', message: 'm41' },

@@ -25,6 +25,13 @@ function renderGroup(learner: number, admin: number, app = appView()) {
   return fake;
 }
 
+test('People marks nobody if all are in a browser', async () => {
+  const members = [1, 2, 3].map((id) => ({ ...member(id), learner: true }));
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ members }) }) }));
+  await screen.findByRole('list', { name: t.people.here });
+  expect(screen.queryAllByRole('img', { name: t.browser.mark })).toEqual([]);
+});
+
 test('People marks only the member in a browser, and the quorum leaves that member out', async () => {
   renderGroup(2, 3);
   const people = within(await screen.findByRole('list', { name: t.people.here }));

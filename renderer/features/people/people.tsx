@@ -1,6 +1,7 @@
 /** The People tab: all members, online ones first. Large groups get a search field. */
 import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
+import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
@@ -193,7 +194,9 @@ function PersonRow({ note, person }: { readonly person: Person; readonly note?: 
   const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
   const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
-  const isInBrowser = useChat(({ status }) => isLearner(status, key));
+  const isInBrowser = useChat(
+    ({ status }) => status !== null && isLearner(status, key) && hasPersonWithApp(status),
+  );
   return (
     <li className="person" data-peer={id} data-here={isOnline}>
       <MemberAvatar who={key} size="medium" />
@@ -228,6 +231,16 @@ function PersonRow({ note, person }: { readonly person: Person; readonly note?: 
         <span className="person-note">{note}</span>
       )}
     </li>
+  );
+}
+
+/** Without such a person, a mark for browsers would tell nobody apart. A club server is no person. */
+function hasPersonWithApp({ members }: PeerStatus): boolean {
+  return members.some(
+    (device) =>
+      device.learner !== true &&
+      !isFormerMember(device) &&
+      !hasFeature(device.features ?? 0, LIMITATION.oneGroup),
   );
 }
 

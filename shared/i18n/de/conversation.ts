@@ -69,7 +69,7 @@ export const conversation = {
     react: 'Reagieren',
     reactWith: 'Reagieren mit',
     reply: 'Antworten',
-    moreActions: 'Weitere Aktionen',
+    moreActions: 'Aktionen',
     edit: 'Bearbeiten',
     forward: 'Weiterleiten …',
     copyText: 'Text kopieren',

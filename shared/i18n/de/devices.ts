@@ -25,6 +25,7 @@ export const devices = {
     nameHint: 'Nur deine eigenen Geräte sehen ihn.',
     rename: 'Umbenennen',
     addPhone: 'Auf meinem Handy nutzen',
+    linkPhone: 'Weiteres Handy verknüpfen',
     linkComputer: 'Weiteren Computer verknüpfen',
     needsGroup: 'Gründe erst eine Gruppe oder tritt einer bei. Dann kannst du Geräte verknüpfen.',
     needsComputer: 'Weitere Geräte verknüpfst du in Lockstep auf einem Computer.',
@@ -58,8 +59,6 @@ export const devices = {
         `Der Link gilt für ein eigenes Gerät, bis ${time}. Nichts wird geteilt, bevor du es hier bestätigst.`,
       allowNotifications:
         'Erlaube dort jetzt Benachrichtigungen, damit es bei Nachrichten und Gästen klingeln kann.',
-      olderApps:
-        'Wer ein älteres Lockstep hat, braucht danach ein Update, um deinen Gruppen beizutreten.',
       question: 'Ist das dein Gerät?',
       compare: (name: string) =>
         `„${name}“ möchte eines deiner Geräte werden. Es könnte all deine Gruppen lesen und in deinem Namen schreiben. Sag nur ja, wenn es vor dir liegt und diese Zahl zeigt:`,
@@ -82,7 +81,7 @@ export const devices = {
     request: {
       door: 'Das ist ein weiteres Gerät von mir',
       where:
-        'Öffne auf dem Gerät mit deinen Gruppen die Einstellungen, dann „Meine Geräte“, und wähle „Weiteren Computer verknüpfen“ oder „Auf meinem Handy nutzen“.',
+        'Öffne auf dem Gerät mit deinen Gruppen die Einstellungen, dann „Meine Geräte“, und wähle den Knopf für ein Handy oder einen Computer.',
       link: 'Link von deinem anderen Gerät',
       next: 'Weiter',
       notInvitation:

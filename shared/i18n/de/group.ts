@@ -24,6 +24,7 @@ export const group = {
   },
 
   group: {
+    manage: 'Chat verwalten',
     rename: 'Gruppe umbenennen …',
     changeName: 'Deinen Namen ändern …',
     likeSettings: (choice: string) => `Standard (${choice})`,

@@ -68,7 +68,7 @@ export const conversation = {
     react: 'React',
     reactWith: 'React with',
     reply: 'Reply',
-    moreActions: 'More actions',
+    moreActions: 'Actions',
     edit: 'Edit',
     forward: 'Forward…',
     copyText: 'Copy text',

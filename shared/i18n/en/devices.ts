@@ -21,6 +21,7 @@ export const devices = {
     nameHint: 'Only your own devices see it.',
     rename: 'Rename',
     addPhone: 'Use on my phone',
+    linkPhone: 'Link another phone',
     linkComputer: 'Link another computer',
     needsGroup: 'Start or join a group first. Then you can link other devices.',
     needsComputer: 'To link another device, use Lockstep on your computer.',
@@ -53,8 +54,6 @@ export const devices = {
         `The link is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
       allowNotifications:
         'Allow notifications there now, so that it can ring for messages and guests.',
-      olderApps:
-        'Afterwards, people with an older Lockstep must update before they can join your groups.',
       question: 'Is this your device?',
       compare: (name: string) =>
         `“${name}” wants to become one of your devices. It could read all your groups and write in your name. Say yes only if you have it in front of you, and it shows this number:`,
@@ -76,7 +75,7 @@ export const devices = {
     request: {
       door: 'This is another device of mine',
       where:
-        'On the device that has your groups, open Settings, then “My devices”, and choose “Link another computer” or “Use on my phone”.',
+        'On the device that has your groups, open Settings, then “My devices”, and choose the button for a phone or for a computer.',
       link: 'Link from your other device',
       next: 'Continue',
       notInvitation: 'This is not an invitation. It is a link between two devices of one person.',

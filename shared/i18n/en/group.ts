@@ -26,6 +26,7 @@ export const group = {
   },
 
   group: {
+    manage: 'Manage chat',
     rename: 'Rename group…',
     changeName: 'Change your name…',
     likeSettings: (choice: string) => `Default (${choice})`,
