@@ -191,6 +191,8 @@ export interface MemberDevice extends PeerInfo {
   readonly excluded?: true;
   /** The person who removed its person or retired the device. */
   readonly excludedBy?: PersonKey;
+  /** The admin who removed its person has confirmed that they have joined again as this person. */
+  readonly replacedBy?: PersonKey;
   /** The log has no admission for this device. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
   /** Features of the device's app (features.ts); absent if it has none. */

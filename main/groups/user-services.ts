@@ -149,14 +149,17 @@ export class UserServices implements GroupListener, DraftListener {
 }
 
 function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
-  const people = members.map(({ departed, features, key, name, person, picture, excluded }) => [
-    key,
-    name,
-    person,
-    picture,
-    features,
-    departed,
-    excluded,
-  ]);
+  const people = members.map(
+    ({ departed, features, key, name, person, picture, excluded, replacedBy }) => [
+      key,
+      name,
+      person,
+      picture,
+      features,
+      departed,
+      excluded,
+      replacedBy,
+    ],
+  );
   return JSON.stringify([direct, mailbox?.state, progress === null, people]);
 }

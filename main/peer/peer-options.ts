@@ -108,6 +108,8 @@ export interface PeerOptions {
    * one does not start.
    */
   readonly staysOpenIfExcluded?: boolean;
+  /** Asked at each start, also after a sleep. If true, the peer contacts nobody, as after `Peer.becomeReadOnly`. */
+  readonly startsReadOnly?: () => boolean;
   /**
    * This peer is a learner: it never asks to become a voter, which suits a browser. If it founds or forks a group, it is the only voter
    * until another peer can take over.

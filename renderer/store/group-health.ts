@@ -68,6 +68,8 @@ function describeChatWithoutPartner(
   status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> | null {
   if (status.direct === undefined) return null;
+  const closed = t.direct.replaced.label;
+  if (status.isPartnerReplaced === true) return { label: closed, headline: closed, detail: '' };
   const partner = partnerOf(status);
   if (partner === null) {
     const { empty } = t.direct;

@@ -216,7 +216,9 @@ export function removerName(status: PeerStatus | null): string | null {
 
 /** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
 export function canSendToGroup(status: PeerStatus | null): boolean {
-  return status?.diverged !== true && removerName(status) === null;
+  return (
+    status?.diverged !== true && status?.isPartnerReplaced !== true && removerName(status) === null
+  );
 }
 
 /** Whether no other member is online. */
@@ -406,7 +408,10 @@ export function groupTitle({ app }: ChatState): string {
 
 /** The open groups, except the selected one. */
 export function otherGroups({ app }: ChatState): readonly GroupCard[] {
-  return app.groups.filter(({ ref, phase }) => ref !== app.selected && phase === 'open');
+  return app.groups.filter(
+    ({ ref, phase, replacement }) =>
+      ref !== app.selected && phase === 'open' && replacement === undefined,
+  );
 }
 
 /** Group colours. All members see the same one, unless it collides with another of their groups. */

@@ -110,6 +110,12 @@ export interface GroupCard {
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
+  /** The direct chat is closed: the admin named `admin` has confirmed that its other person is now `who` in `group`. */
+  readonly replacement?: {
+    readonly admin: string;
+    readonly group: GroupRef;
+    readonly who: PersonKey;
+  };
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
   /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */

@@ -165,5 +165,5 @@ export const HANDOVER = define(99, 'custom');
 export const ADMIN_SCHEDULE = define(100, 'admin');
 /** A voter tells a person who has moved up to a seat. It has a row and causes a push, but changes no list. */
 export const SEAT_NOTICE = define(101, 'custom', ['bookkeeping']);
-/** The author's next record, a removal, ends the earlier membership of the person with this key. It only changes how that removal reads. */
+/** The author's next record, a removal, ends the earlier membership of the person with this key. It grants nothing: the removal reads differently, and closes direct chats. */
 export const REPLACEMENT = define(102, 'admin');

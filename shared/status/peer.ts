@@ -54,6 +54,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly topics?: readonly TopicView[];
   /** Present in a direct chat: its founder, and the addressee's name. */
   readonly direct?: { readonly founder: PersonKey; readonly to: string };
+  /** This direct chat is read-only: see `GroupCard.replacement`. */
+  readonly isPartnerReplaced?: true;
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */

@@ -17,6 +17,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   allActiveMemberships,
+  openMembershipOf,
   rankedForDelivery,
   type ActiveMembership,
 } from '../user/active-membership.ts';
@@ -118,6 +119,39 @@ export class ChatFinder {
       ) &&
       !this.#deps.devices.isUntrusted(session.ref)
     );
+  }
+
+  /** The running chats and joins with the owner of `device`, which may have been removed from `carrier`. */
+  sessionsWithDevice(carrier: ActiveMembership, device: PeerKey): readonly GroupSession[] {
+    const chats = this.chats.filter((chat) => {
+      const addressee = this.addresseeOf(chat);
+      if (addressee?.carrier === carrier)
+        return addressee.person === personOf(device, carrier.status.members);
+      const person = partnerOf(chat.status)?.key;
+      return (
+        person !== undefined &&
+        provesAlias(chat.peer.direct.aliases, {
+          chat: chat.origin,
+          person,
+          origin: carrier.origin,
+          device,
+        })
+      );
+    });
+    const accepted = (this.#deps.directStore.data.inboxes[carrier.origin]?.invitations ?? [])
+      .filter(({ author, isAccepted }) => author === device && isAccepted === true)
+      .flatMap(({ chat }) => this.sessionWithOrigin(chat) ?? [])
+      .filter(({ peerHandle }) => peerHandle !== null);
+    return [...chats.map(({ session }) => session), ...accepted];
+  }
+
+  /** The closed chat with a contact whom another group has replaced. A new one would lead to the same lost devices. */
+  closedChatWith(contact: Contact): ActiveMembership | undefined {
+    return this.#deps.manager
+      .list()
+      .filter(({ directChat }) => directChat.replacement !== undefined)
+      .flatMap((session) => openMembershipOf(session) ?? [])
+      .find((chat) => this.#isWith(chat, contact));
   }
 
   /** All invitations from a contact, whatever their state. */

@@ -112,7 +112,7 @@ export class DirectService {
       const carrier = finder.groups.find(({ session }) => session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       const contact = { carrier, person: who };
-      const [existingChat] = finder.chatsWith(contact);
+      const [existingChat = finder.closedChatWith(contact)] = finder.chatsWith(contact);
       if (existingChat !== undefined) return this.#show(ok(existingChat.session.ref));
       const invited = finder.usableInvitationsOf(contact).at(-1);
       return this.#show(
@@ -217,6 +217,7 @@ export class DirectService {
 
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
+    this.#closeReplacedChats(this.#finder());
     await this.#inbox.notes.listen(this.#finder().groups);
     const finder = this.#finder();
     this.#isMerging = false;
@@ -233,6 +234,20 @@ export class DirectService {
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
+  }
+
+  /** Closes the chats with each person whom an admin has replaced. Nothing moves to the new person, whom only the admin vouches for. */
+  #closeReplacedChats(finder: ChatFinder): void {
+    for (const carrier of finder.groups) {
+      for (const { excludedBy, key, replacedBy: who } of carrier.status.members) {
+        if (who === undefined || excludedBy === undefined) continue;
+        const admin = personNameOf(excludedBy, carrier.status);
+        for (const { directChat } of finder.sessionsWithDevice(carrier, key)) {
+          if (directChat.replacement === undefined)
+            directChat.onPartnerReplaced({ admin, group: carrier.session.ref, who });
+        }
+      }
+    }
   }
 
   /**
@@ -344,12 +359,15 @@ export class DirectService {
     await this.#deps.manager.leavePermanently(from.session);
   }
 
-  /** Withdraws the invitations to chats that the user has left. */
+  /** Withdraws the invitations to chats that the user has left, and forgets those to closed chats. */
   async #withdrawAbandonedInvitations(finder: ChatFinder): Promise<void> {
     const { sentInvitations } = this.#directStore;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const carrier = finder.groups.find(({ origin }) => origin === group);
-      if (finder.sessionWithOrigin(chat) !== null || carrier === undefined) continue;
+      const session = finder.sessionWithOrigin(chat);
+      if (session?.directChat.replacement !== undefined)
+        await this.#forgetSentInvitation(chat, finder);
+      if (session !== null || carrier === undefined) continue;
       if (
         told.length === 0 ||
         (await sendNote(carrier, { kind: 'withdrawal', chat }, told)) !== null

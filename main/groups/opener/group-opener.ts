@@ -62,7 +62,8 @@ export interface GroupOpenerDeps {
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
   readonly readMark: () => OwnReadMark;
-  /** Adds the departure of a direct chat's partner to each status of the peer. */
+  readonly startsReadOnly: () => boolean;
+  /** Adds the departure or replacement of a direct chat's partner to each status of the peer. */
   readonly amendStatus: (status: PeerStatus) => PeerStatus;
 }
 
@@ -248,6 +249,7 @@ export class GroupOpener implements OpenerState {
           inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
         readMark,
+        startsReadOnly: this.#deps.startsReadOnly,
         staysOpenIfExcluded: true,
         takesOver: 'if-named-or-excluding',
         ...(target.kind === 'invite' && { earlyMessages }),

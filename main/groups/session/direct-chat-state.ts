@@ -1,4 +1,4 @@
-/** What this device knows about a direct chat apart from its log: its colours, the texts sent ahead, and the partner's departure. */
+/** What this device knows about a direct chat apart from its log: its colours, the texts sent ahead, and the partner's departure or replacement. */
 import type { ChatColours, GroupCard } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
@@ -6,7 +6,10 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from '../session-context.ts';
 
-export type DirectCardFields = Pick<GroupCard, 'colours' | 'isDirect' | 'sentAhead'>;
+export type DirectCardFields = Pick<
+  GroupCard,
+  'colours' | 'isDirect' | 'replacement' | 'sentAhead'
+>;
 
 export class DirectChatState {
   readonly #context: SessionContext;
@@ -30,7 +33,20 @@ export class DirectChatState {
     const { lastStatus, groupSettings } = this.#context;
     const colours = this.#storedColours ?? (lastStatus?.direct && defaultColoursOf(lastStatus));
     const sentAhead = groupSettings?.sentAhead;
-    return colours ? { isDirect: true, colours, ...(sentAhead && { sentAhead }) } : {};
+    const { replacement } = this;
+    return colours
+      ? {
+          isDirect: true,
+          colours,
+          ...(sentAhead && { sentAhead }),
+          ...(replacement && { replacement }),
+        }
+      : {};
+  }
+
+  get replacement(): GroupCard['replacement'] {
+    const { ref, groupSettings, settingsStore } = this.#context;
+    return (groupSettings ?? settingsStore.join(ref))?.replacement;
   }
 
   get #storedColours(): ChatColours | undefined {
@@ -60,8 +76,19 @@ export class DirectChatState {
     if (openGroup !== null) this.#onStatus(openGroup.peerHandle.status());
   }
 
+  /** Closes the chat for good, also while it is being joined: the partner's devices may be in other hands. */
+  onPartnerReplaced(replacement: NonNullable<GroupCard['replacement']>): void {
+    const { onCardChanged, peerHandle, ref, settingsStore } = this.#context;
+    const join = settingsStore.join(ref);
+    if (join !== null) settingsStore.saveJoin({ ...join, replacement });
+    this.#context.updateSettingsNow({ replacement });
+    void peerHandle?.whenRunning().then((peer) => peer.becomeReadOnly());
+    onCardChanged();
+  }
+
   /** Marks the partner as departed in a peer's status if a note said so, because the departure record may never reach this log. */
   amendStatus(status: PeerStatus): PeerStatus {
+    if (this.replacement !== undefined) return { ...status, isPartnerReplaced: true };
     if (this.#context.groupSettings?.hasPartnerLeft !== true) return status;
     const own = devicesOf(personKeyOf(status), status.members);
     const members = status.members.map((member) =>

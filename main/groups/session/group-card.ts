@@ -58,7 +58,10 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     phase: phase.kind,
     ...source.directChat,
     ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
-    problem: error?.message ?? groupProblemOf(phase, status, diverged),
+    problem:
+      error?.message ??
+      (source.directChat.replacement && t.direct.replaced.label) ??
+      groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,
     mentions,

@@ -111,6 +111,7 @@ export class GroupSession {
       inviteRequests: deps.inviteRequests,
       earlyMessages: this.earlyMessages,
       amendStatus: (status) => this.directChat.amendStatus(status),
+      startsReadOnly: () => this.directChat.replacement !== undefined,
       readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
@@ -171,14 +172,19 @@ export class GroupSession {
 
   /**
    * The user's membership has ended: the local data is corrupt, stale or diverged, or an admin has removed them. They can
-   * join as a new member with an invite.
+   * join as a new member with an invite. A direct chat also ends when its other person is replaced.
    */
   get hasMembershipEnded(): boolean {
     const { lastStatus, groupSettings } = this.#context;
     const isExcluded = lastStatus !== null && selfMemberOf(lastStatus)?.excluded === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isExcluded || groupSettings?.diverged === true;
+    return (
+      isRefused ||
+      isExcluded ||
+      groupSettings?.diverged === true ||
+      this.directChat.replacement !== undefined
+    );
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {

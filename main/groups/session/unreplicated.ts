@@ -31,10 +31,17 @@ export interface ReplicationState {
 }
 
 /** Whether any other member could still receive the user's messages. */
-export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
+export function hasRecipients({
+  diverged,
+  isPartnerReplaced,
+  key: self,
+  members,
+}: PeerStatus): boolean {
   const hasOtherMember = members.some((member) => member.key !== self && isCurrentMember(member));
   const isCutOff =
-    diverged || members.some((member) => member.key === self && member.excluded === true);
+    diverged ||
+    isPartnerReplaced === true ||
+    members.some((member) => member.key === self && member.excluded === true);
   return hasOtherMember && !isCutOff;
 }
 
@@ -49,7 +56,7 @@ export function unreplicatedMessagesOf({
   if (openGroup === null) return { messages: 0 };
   const status = openGroup.peerHandle.status();
   const { reposting = 0, unposted = 0, unwelcomed } = status.mailbox ?? {};
-  if (hasMailRecipients(status))
+  if (hasMailRecipients(status) && status.isPartnerReplaced !== true)
     return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
   const lastKnownMembers = Object.values(groupSettings?.people ?? {});

@@ -8,6 +8,7 @@ import {
   notificationLevel,
   inviteReach,
   group,
+  key,
   message,
   settings,
   topic,
@@ -96,6 +97,8 @@ export const groupSchema = v.object({
   answer: v.optional(v.object({ seq: number, sentAt: number })),
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
+  /** See `GroupCard.replacement`. Stored because the chat may open before the group whose log says so. */
+  replacement: v.optional(v.object({ admin: v.string(), group, who: key })),
   /** Which messages cause a notification; null follows the global setting. */
   announced: v.nullable(notificationLevel),
   /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
@@ -174,6 +177,7 @@ export const joinSchema = v.object({
   pickedId: v.optional(groupSchema.entries.id),
   /** Only for a direct chat. */
   colours: groupSchema.entries.colours,
+  replacement: groupSchema.entries.replacement,
   readAsGuestUntil: groupSchema.entries.readAsGuestUntil,
 });
 

@@ -21,8 +21,16 @@ export function activeMembershipOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
 ): ActiveMembership | null {
-  const handle = session?.peerHandle ?? null;
-  if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
+  return session?.hasMembershipEnded === false ? openMembershipOf(session, reported) : null;
+}
+
+/** Like {@link activeMembershipOf}, also if the membership has ended. */
+export function openMembershipOf(
+  session: GroupSession,
+  reported?: PeerStatus | null,
+): ActiveMembership | null {
+  const handle = session.peerHandle;
+  if (session.phase.kind !== 'open' || handle === null) return null;
   const status = reported ?? handle.status();
   return { session, origin: session.phase.origin, peer: handle.newestInstance, status };
 }

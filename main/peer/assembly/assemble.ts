@@ -294,7 +294,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   // assembly/
   const shutdown = new Shutdown(parts);
   const applier = new RecordApplier({ ...parts, shutdown });
-  const startup = new Startup({ ...parts, applier });
+  const startup = new Startup({ ...parts, applier, shutdown });
   const incoming = routeIncoming({ ...parts, startup });
   return { ...parts, shutdown, startup };
 }

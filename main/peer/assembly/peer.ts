@@ -190,6 +190,11 @@ function publicApiOf(parts: AssembledPeer) {
       parts.mailbox.onReadMarkAdvanced();
     },
 
+    /** Closes the connections and the mailbox without sending what is pending, and rejects commands. The history stays readable. */
+    becomeReadOnly(): void {
+      parts.shutdown.becomeReadOnly();
+    },
+
     /** Tests connectivity to and from the other members. It takes a few seconds. */
     diagnose(): Promise<readonly Finding[]> {
       return parts.diagnostics.test();

@@ -78,7 +78,7 @@ export class Shutdown {
   stopAsExcluded(): void {
     const { group, lifecycle, options, status } = this.#deps;
     if (options.staysOpenIfExcluded === true) {
-      this.#becomeReadOnly();
+      this.becomeReadOnly();
       return;
     }
     const removal = group.roster.excluded.get(group.self);
@@ -89,7 +89,8 @@ export class Shutdown {
     lifecycle.fail({ code: 'REMOVED', message, fatal: true, ...(by !== null && { about: by }) });
   }
 
-  #becomeReadOnly(): void {
+  /** See `Peer.becomeReadOnly`. */
+  becomeReadOnly(): void {
     const { lifecycle, network, outbox, runner, status } = this.#deps;
     if (lifecycle.isReadOnly) return;
     lifecycle.enter('read-only');

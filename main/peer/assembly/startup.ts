@@ -25,6 +25,7 @@ import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { RecordApplier } from './record-applier.ts';
+import type { Shutdown } from './shutdown.ts';
 
 /** The error for starting a peer that has left its group. Without it, a service that restarts automatically would rejoin the group. */
 const LEFT_PERMANENTLY: PeerError = {
@@ -36,6 +37,7 @@ const LEFT_PERMANENTLY: PeerError = {
 
 export interface StartupDeps extends TopLayerParts {
   readonly applier: Pick<RecordApplier, 'replay'>;
+  readonly shutdown: Pick<Shutdown, 'becomeReadOnly'>;
 }
 
 export class Startup {
@@ -63,8 +65,10 @@ export class Startup {
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;
+    const isReadOnly = options.startsReadOnly?.() === true;
+    if (isReadOnly) await network.close();
     await metadata.update({ port: must(network.listening, 'the peer is listening').port });
-    await this.#deps.mailbox.open();
+    await (isReadOnly ? this.#deps.mailbox.close() : this.#deps.mailbox.open());
     await this.#deps.stance.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     this.#deps.guard(() => files.load(durable === null ? [] : this.#fileRecords(durable)));
@@ -83,6 +87,7 @@ export class Startup {
         first === undefined ? durable : { ...durable, founderId: first.epoch.leader },
       );
     }
+    if (isReadOnly) this.#deps.shutdown.becomeReadOnly();
     return ok(null);
   }
 

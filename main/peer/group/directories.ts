@@ -10,6 +10,7 @@ import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
+import { ReplacementDirectory } from '../../../shared/record/replacement-directory.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { VoterDirectory } from '../../../shared/record/voter-directory.ts';
@@ -33,6 +34,7 @@ export class Directories {
   readonly push: PushDirectory;
   readonly handovers: HandoverDirectory;
   readonly voters: VoterDirectory;
+  readonly replacements: ReplacementDirectory;
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
   readonly #group: GroupState;
@@ -47,6 +49,7 @@ export class Directories {
     this.push = new PushDirectory(hasValidSignature);
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
     this.voters = new VoterDirectory(hasValidSignature);
+    this.replacements = new ReplacementDirectory(hasValidSignature);
     const { aliases, blobPointers, handovers, mail, profiles, push, topics, voters } = this;
     this.#all = [
       aliases,
@@ -56,6 +59,7 @@ export class Directories {
       mail,
       profiles,
       push,
+      this.replacements,
       topics,
       voters,
     ];

@@ -16,7 +16,7 @@ import type { GroupState } from './group-state.ts';
 import type { OnlinePeers } from './online-peers.ts';
 
 export interface MemberDescriberDeps extends Pick<RuntimeParts, 'checkedOptions'> {
-  readonly directories: Pick<Directories, 'mail' | 'profiles'>;
+  readonly directories: Pick<Directories, 'mail' | 'profiles' | 'replacements'>;
   readonly group: GroupState;
   readonly onlinePeers: OnlinePeers;
 }
@@ -94,6 +94,7 @@ export class MemberDescriber {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
     const removal = roster.excluded.get(key);
+    const replacedBy = removal && this.#deps.directories.replacements.replacementFor(removal);
     const maker = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission?.invite
       .maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
@@ -103,6 +104,7 @@ export class MemberDescriber {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { excluded: true, excludedBy: roster.personOf(removal.author) }),
       ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
+      ...(replacedBy !== undefined && { replacedBy }),
       ...(isUninvited && { uninvited: true }),
       ...(maker !== undefined && { invitedBy: roster.personOf(maker) }),
       ...(device?.admission && { invitedWith: device.admission.invite.key }),

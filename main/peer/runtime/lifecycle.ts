@@ -36,7 +36,7 @@ export class Lifecycle {
     this.timeouts = new Timeouts(owner.guard);
   }
 
-  /** The peer was removed from its group, and stays open for reading only. */
+  /** The peer stays open for reading only, as after its removal from the group. */
   get isReadOnly(): boolean {
     return this.#entered.has('read-only');
   }

@@ -176,3 +176,20 @@ test('once the chat is accepted, a text that has left beside the invitation is d
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
   expect(tickOf(await screen.findByRole('article'))).toBe('delivered');
 });
+
+test('a chat with a replaced person says so, and offers the new one in place of the field', async () => {
+  const contact = { group: 'choir', who: keyOf(9) };
+  const card = groupCard({
+    name: 'Ben',
+    isDirect: true,
+    replacement: { admin: 'Ada', ...contact },
+  });
+  const { asked } = show(
+    { members: [ann, ben], direct: { founder: ann.key, to: 'Ben' }, isPartnerReplaced: true },
+    appView({ groups: [card] }),
+  );
+  await screen.findByText(/^Ada confirmed Ben’s new phone/);
+  expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
+  await userEvent.click(await button(t.direct.replaced.write));
+  expect(asked('openDirectChat')).toEqual([contact]);
+});

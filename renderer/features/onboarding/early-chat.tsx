@@ -17,6 +17,7 @@ import { EarlyComposer, EarlyMessageList } from './early-messages.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { PartnerAvatar } from '../direct/chat-invitation.tsx';
+import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import '../direct/direct.css';
 
 export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
@@ -59,7 +60,8 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
             </div>
           </div>
           {card === undefined && chat && <InvitationAnswers {...chat} />}
-          {phase.kind === 'joining' && (
+          <ReplacedPartner />
+          {phase.kind === 'joining' && card?.replacement === undefined && (
             <>
               {phase.mail === 'posted' && hostHint}
               <EarlyComposer phase={phase} />

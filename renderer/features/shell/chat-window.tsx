@@ -16,6 +16,7 @@ import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
+import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
@@ -91,7 +92,8 @@ export function ChatWindow(props: {
           />
           {isSelecting && <SelectionBar />}
           {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
-          {!isRemoved && (
+          <ReplacedPartner />
+          {!isRemoved && status?.isPartnerReplaced !== true && (
             <>
               <AlwaysOnPrompt health={health} />
               <MailboxPrompt key={phase.origin} />

@@ -41,6 +41,12 @@ export const direct = {
       headline: (name: string) => `${name} hat diesen Chat verlassen.`,
       detail: 'Was du hier schreibst, bekommt niemand.',
     },
+    replaced: {
+      label: 'Altes Handy',
+      body: (admin: string, name: string) =>
+        `${admin} hat das neue Handy von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
+      write: 'An das neue Handy schreiben',
+    },
     began: (who: string) => `${who} hat diesen Chat begonnen`,
     accepted: (who: string) => `${who} hat angenommen`,
     mailboxOn: 'Ist einer von euch weg, warten Nachrichten verschlüsselt auf Servern',

@@ -43,6 +43,12 @@ export const direct = {
       headline: (name: string) => `${name} has left this chat.`,
       detail: 'Nobody gets what you write here.',
     },
+    replaced: {
+      label: 'Old phone',
+      body: (admin: string, name: string) =>
+        `${admin} confirmed ${name}’s new phone. This chat led to the old one, so it is closed. Unsent messages stay here.`,
+      write: 'Write to the new phone',
+    },
     began: (who: string) => `${who} began this chat`,
     accepted: (who: string) => `${who} accepted`,
     mailboxOn: 'While one of you is away, messages wait sealed on servers',
