@@ -21,8 +21,8 @@ const LISTS_MAX = 100;
 /** Throttle interval for reloading while messages arrive. */
 const RELOAD_INTERVAL_MS = 500;
 
-export function OpenLists() {
-  const { goTo, goToMessage, run } = useActions();
+/** The lists that are neither closed nor over. */
+export function useOpenLists() {
   const conversation = useChat((state) => state.conversation);
   const now = useMinute();
   const final = useFinalLists();
@@ -33,10 +33,16 @@ export function OpenLists() {
     .flatMap((row) => (row.content.list ? [{ row, list: row.content.list }] : []))
     .filter(({ list }) => isCurrentHere(list, now))
     .sort((a, b) => byStart(a.list, b.list));
+  return { open, isLoaded: final !== null };
+}
+
+export function OpenLists() {
+  const { goTo, goToMessage, run } = useActions();
+  const { isLoaded, open } = useOpenLists();
   const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
   return (
     <>
-      {final !== null && open.length === 0 && <p className="open-lists-none">{t.lists.none}</p>}
+      {isLoaded && open.length === 0 && <p className="open-lists-none">{t.lists.none}</p>}
       {open.length > 0 && (
         <ul className="open-lists">
           {open.map(({ list, row }) => (

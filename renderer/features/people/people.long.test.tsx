@@ -14,9 +14,15 @@ const rows = [
   textRow(42, { text: 'Not me', author: keyOf(2) }),
 ];
 
+const lists = Object.entries({ Regatta: [2, 3], Dinner: [3, 2] }).map(([text, ids], at) => {
+  const options = [{ number: 1, label: '', seats: 1, by: ids.map((id) => keyOf(id)) }];
+  return textRow(at + 1, { text, list: { style: 'task', isClosed: false, options } });
+});
+
 async function openClub(now = club()): Promise<FakeBridge> {
   const fake = createFakeBridge({
     snapshot: snapshot({ status: now, conversation: conversationOf(rows) }),
+    far: lists,
     found: { hits: rows.toReversed().map((row) => ({ row, marks: [] })), isComplete: true },
     row: (rowIndex) => textRow(rowIndex, { writtenAt: Date.UTC(2025, 4, 3, 12) }),
   });
@@ -76,7 +82,9 @@ test('an admin replaces a member who has joined again, and the other invitations
   const fake = await openClub({ ...club(), members });
   await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
   await userEvent.click(screen.getByRole('button', { name: 'Replace the earlier Ben…' }));
-  await userEvent.click(screen.getByRole('button', { name: 'Remove' }));
+  const question = within(screen.getByRole('dialog', { name: 'Confirm Ben’s new phone?' }));
+  expect((await question.findByRole('listitem')).textContent).toBe('Regatta');
+  await userEvent.click(question.getByRole('button', { name: 'Confirm' }));
   expect(fake.requests.at(-1)).toMatchObject({
     name: 'removeMember',
     args: { who: keyOf(2), revokesInvites: false, replacedBy: keyOf(9) },

@@ -146,6 +146,14 @@ export const group = {
     appoint: 'Zum Admin machen',
     dismiss: 'Admin-Rechte entziehen',
     remove: 'Entfernen …',
+    freedSeats: 'Diese Plätze werden frei oder gehen an die Nächsten in der Reihe:',
+    replacing: {
+      title: (name: string) => `Neues Handy von ${name} bestätigen?`,
+      namesake: 'Das ist der frühere Eintrag:',
+      body: (name: string) =>
+        `Die früheren Geräte bekommen nichts Neues, und Chats zu zweit mit ihnen werden geschlossen. Der erste Einladungslink von ${name} gilt nicht mehr. Das lässt sich nicht zurücknehmen.`,
+      remove: 'Bestätigen',
+    },
     removing: {
       title: (name: string) => `${name} entfernen?`,
       body: (name: string) =>

@@ -153,6 +153,14 @@ export const group = {
     appoint: 'Make admin',
     dismiss: 'No longer an admin',
     remove: 'Remove…',
+    freedSeats: 'These seats become free, or go to the next in line:',
+    replacing: {
+      title: (name: string) => `Confirm ${name}’s new phone?`,
+      namesake: 'This is the earlier entry:',
+      body: (name: string) =>
+        `The earlier devices get nothing new, and chats of two with them close. The link that ${name} first came with stops working. You can’t undo this.`,
+      remove: 'Confirm',
+    },
     removing: {
       title: (name: string) => `Remove ${name}?`,
       body: (name: string) =>
