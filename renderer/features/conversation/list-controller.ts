@@ -14,13 +14,16 @@ import {
   windowAt,
 } from '../../store/conversation/row-window.ts';
 import type { RowRange } from '../../store/conversation/rows.ts';
-import { ListLayout } from './list-layout.ts';
+import { ListLayout, type Motion } from './list-layout.ts';
 
 /** Distance from the end that still counts as being at the end, px. */
 const END_THRESHOLD = 48;
 
 /** Margin above the first missed message, px. It shows that there are earlier rows. */
 const MARGIN_ABOVE = 32;
+
+/** The share of the viewport that Page Up and Page Down scroll, as in browsers. */
+const PAGE = 0.875;
 
 /** The list is at rest this long after it last moved. */
 const REST_MS = 150;
@@ -31,7 +34,13 @@ const PASSES_MAX = 16;
 export type ScrollTarget =
   | { readonly kind: 'start' | 'end' | 'missed' }
   /** `offsetTop` is the row's distance from the top of the viewport, px; null centres it. */
-  | { readonly kind: 'row'; readonly rowIndex: RowIndex; readonly offsetTop: number | null };
+  | {
+      readonly kind: 'row';
+      readonly rowIndex: RowIndex;
+      readonly offsetTop: number | null;
+      /** The part to centre in a row that is taller than the viewport. */
+      readonly partIn?: (slot: Element) => Range | undefined;
+    };
 
 /** What React has rendered. */
 interface ListContent {
@@ -47,8 +56,6 @@ export interface ScrollState {
   /** The last row whose end is in or above the viewport; null while the list moves or is at its end. */
   readonly lastSeen: RowIndex | null;
 }
-
-export const FIRST_SCROLL_STATE: ScrollState = { atEnd: true, isMoving: false, lastSeen: null };
 
 interface ListOwner {
   readonly setRange: (range: RowRange) => void;
@@ -69,20 +76,22 @@ export class ListController {
    */
   #target: ScrollTarget | null;
   #hasLanded = false;
-  #atEnd = true;
-  #isMoving = false;
+  #atEnd: boolean;
+  #motion: Motion = 'rest';
+  #isDragged = false;
   /** The margins stay empty at first, so that they don't delay the first paint. */
   #fillsMargins = false;
-  #reported = FIRST_SCROLL_STATE;
+  #reported: ScrollState | null = null;
   #passes = 0;
   #zoom = devicePixelRatio;
   #restTimer = setTimeout(() => this.#rest(), REST_MS);
 
-  constructor(scroller: HTMLElement, content: ListContent, owner: ListOwner) {
+  constructor(scroller: HTMLElement, content: ListContent, owner: ListOwner, start?: ScrollTarget) {
     this.#layout = new ListLayout(scroller);
     this.#owner = owner;
     this.#content = content;
-    this.#target = { kind: content.missed === null ? 'end' : 'missed' };
+    this.#atEnd = start === undefined;
+    this.#target = start ?? { kind: content.missed === null ? 'end' : 'missed' };
     this.#spacerObserver = new IntersectionObserver(() => this.#fillMargins(), {
       root: scroller,
       rootMargin: `${100 * MARGINS.scrolling}% 0px`,
@@ -93,6 +102,7 @@ export class ListController {
     for (const element of [scroller, this.#layout.rows]) this.#sizeObserver.observe(element);
     const options = { passive: true, signal: this.#listeners.signal };
     scroller.addEventListener('scroll', () => this.#onScroll(), options);
+    scroller.addEventListener('touchstart', ({ target }) => this.#trackTouch(target), options);
     for (const type of ['wheel', 'pointerdown', 'keydown'])
       scroller.addEventListener(type, () => this.releaseTarget(), options);
   }
@@ -112,7 +122,7 @@ export class ListController {
     if (content.total === 0 || layout.isHidden()) return;
     this.#trackScroll();
     const { distanceToEnd, height } = layout;
-    layout.update(content.range, content.total, this.#isMoving);
+    layout.update(content.range, content.total, this.#motion);
     // A batch above must not pull back a user who has just begun to scroll up.
     const hasEndChanged =
       content.total !== total ||
@@ -128,10 +138,18 @@ export class ListController {
   }
 
   jump(target: ScrollTarget): void {
+    // Hiding the overflow stops a fling, which would override the jump.
+    if (this.#motion === 'gesture') this.#layout.scroller.style.overflowY = 'hidden';
+    this.#motion = 'moving';
+    this.#isDragged = false;
     this.#target = target;
     this.#hasLanded = false;
     this.#markMoving();
     this.update();
+  }
+
+  scrollByPages(pages: number): void {
+    this.#layout.scroller.scrollTop += pages * PAGE * this.#layout.height;
   }
 
   /** Goes to the end, unless the list is following it already. */
@@ -178,18 +196,32 @@ export class ListController {
 
   /** Returns the window to render first, if the target is not mounted. */
   #scrollToTarget(): RowRange | null {
-    if (this.#target === null) return null;
+    if (this.#target === null || this.#motion === 'gesture') return null;
     const layout = this.#layout;
     const { offsetTop, rowIndex } = placeOf(this.#target, this.#content);
     const box = layout.boxOf(rowIndex);
     if (box === undefined) return windowAt(rowIndex, layout.total, layout.height);
-    layout.scrollTo(box.top - (offsetTop ?? (layout.height - box.bottom + box.top) / 2));
+    const height = box.bottom - box.top;
+    const part =
+      this.#target.kind === 'row' && height > layout.height
+        ? this.#target.partIn?.(box.slot)
+        : undefined;
+    const centre =
+      part === undefined
+        ? height / 2
+        : part.getBoundingClientRect().top - box.slot.getBoundingClientRect().top;
+    const top = box.top - (offsetTop ?? layout.height / 2 - centre);
+    // Stopping just short of the end would cut the last line, such as “Read by”, in half.
+    const isNearEnd = layout.top + layout.distanceToEnd - top <= MARGIN_ABOVE;
+    layout.scrollTo(isNearEnd ? Infinity : top);
     return null;
   }
 
   #land(): void {
     this.#passes = 0;
     this.#hasLanded = true;
+    // The target waits for the end of the gesture, unless that scrolls.
+    if (this.#motion === 'gesture' && this.#target !== null) return;
     if (this.#target?.kind === 'start' || this.#target?.kind === 'end') this.#target = null;
     this.#atEnd = this.showsEnd();
     this.#report();
@@ -199,8 +231,9 @@ export class ListController {
     const layout = this.#layout;
     const rowIndex = this.#target === null ? rowInSpacer(layout) : null;
     if (rowIndex === null) return nextWindow(layout, margin);
-    if (rowIndex === 1) this.#target = { kind: 'start' };
-    else if (rowIndex === layout.total) this.#target = { kind: 'end' };
+    const isEdge = rowIndex === 1 || rowIndex === layout.total;
+    if (isEdge && this.#motion !== 'gesture')
+      this.#target = { kind: rowIndex === 1 ? 'start' : 'end' };
     else layout.place(rowIndex);
     return windowAt(rowIndex, layout.total, layout.height);
   }
@@ -215,7 +248,7 @@ export class ListController {
     if (this.#layout.isHidden()) return;
     this.#passes = 0;
     this.#trackScroll();
-    const margin = this.#isMoving ? MARGINS.scrolling : MARGINS.idle;
+    const margin = this.#motion === 'rest' ? MARGINS.idle : MARGINS.scrolling;
     const range = this.#scrollToTarget() ?? this.#windowFor(margin);
     if (range !== this.#content.range) flushSync(() => this.#owner.setRange(range));
   }
@@ -225,6 +258,21 @@ export class ListController {
     // The observer would report this only after a blank frame, and not at all if low rows keep a spacer within its margin.
     if (showsSpacer(this.#layout, MARGINS.least)) this.#fillMargins();
   }
+
+  /** Listens on the touched element, which gets the touch's events even after its row has unmounted. */
+  #trackTouch(target: EventTarget | null): void {
+    const options = { passive: true, signal: this.#listeners.signal };
+    for (const type of ['touchmove', 'touchend', 'touchcancel'])
+      target?.addEventListener(type, this.#onTouch, options);
+  }
+
+  readonly #onTouch = ({ type }: Event): void => {
+    const isDragged = type === 'touchmove';
+    if (isDragged === this.#isDragged) return;
+    this.#isDragged = isDragged;
+    this.#motion = 'gesture';
+    this.#markMoving();
+  };
 
   /** Catches up with scrolling that this class has not caused. */
   #trackScroll(): void {
@@ -247,22 +295,28 @@ export class ListController {
   #markMoving(): void {
     if (!this.#fillsMargins) this.#observeSpacers();
     this.#fillsMargins = true;
-    this.#isMoving = true;
+    if (this.#motion === 'rest') this.#motion = 'moving';
     clearTimeout(this.#restTimer);
     this.#restTimer = setTimeout(() => this.#rest(), REST_MS);
     this.#report();
   }
 
   #rest(): void {
+    const layout = this.#layout;
+    const { scrollTop } = layout;
+    layout.scroller.style.overflowY = '';
+    // After a long task, the timer can fire before a fling's next scroll event.
+    if (this.#motion === 'gesture' && !layout.isHidden()) this.#trackScroll();
+    if (this.#isDragged || layout.scrollTop !== scrollTop) return this.#markMoving();
     this.#fillsMargins = true;
-    this.#isMoving = false;
+    this.#motion = 'rest';
     this.update();
     this.#report();
   }
 
   #report(): void {
     const { boxes, height, top } = this.#layout;
-    const [atEnd, isMoving] = [this.#atEnd, this.#isMoving];
+    const [atEnd, isMoving] = [this.#atEnd, this.#motion !== 'rest'];
     const last = atEnd || isMoving ? null : boxes.findLast(({ bottom }) => bottom <= top + height);
     const state = { atEnd, isMoving, lastSeen: last?.rowIndex ?? null };
     if (!shallow(state, this.#reported)) this.#owner.setState(state);

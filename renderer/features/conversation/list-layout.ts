@@ -17,6 +17,9 @@ interface SlotBox extends RowBox {
   readonly slot: Element;
 }
 
+/** `gesture`: a finger drags the list, or has flung it. iOS then ignores or overrides a write to `scrollTop`. */
+export type Motion = 'rest' | 'moving' | 'gesture';
+
 /** Its fields are as of the last {@link ListLayout.update}, so reading them forces no layout. */
 export class ListLayout implements ListGeometry {
   readonly scroller: HTMLElement;
@@ -54,7 +57,7 @@ export class ListLayout implements ListGeometry {
   }
 
   /** Undefined unless the row is in the window. */
-  boxOf(rowIndex: RowIndex): RowBox | undefined {
+  boxOf(rowIndex: RowIndex): SlotBox | undefined {
     return this.boxes[rowIndex - this.range.from];
   }
 
@@ -85,12 +88,14 @@ export class ListLayout implements ListGeometry {
   }
 
   /** Measures the mounted rows, and moves the anchor row back to where it was. */
-  update(range: RowRange, total: number, isMoving: boolean): void {
+  update(range: RowRange, total: number, motion: Motion): void {
     const boxes = this.#measure(range);
     const estimate = spacerHeight(range.from - 1, total);
     const drift = this.#driftIn(boxes);
     const absorbing = drift === null ? estimate : this.#upperHeight - drift;
-    const upper = toleratesSpacer(absorbing, estimate, isMoving) ? absorbing : estimate;
+    const absorbs =
+      motion === 'gesture' || toleratesSpacer(absorbing, estimate, motion === 'moving');
+    const upper = absorbs ? absorbing : estimate;
     const shift = upper - this.#upperHeight;
     this.boxes = boxes.map((box) => ({ ...box, top: box.top + shift, bottom: box.bottom + shift }));
     this.range = range;
@@ -99,7 +104,9 @@ export class ListLayout implements ListGeometry {
     this.#upperHeight = upper;
     this.#rowsHeight = this.rows.getBoundingClientRect().height;
     const height = upper + this.#rowsHeight + spacerHeight(total - range.to, total);
-    this.spacers[0].style.height = `${upper}px`;
+    this.spacers[0].style.height = `${Math.max(0, upper)}px`;
+    // A gesture can use the spacer up. The rows above the top are then out of reach until it ends.
+    this.spacers[0].style.marginTop = `${Math.min(0, upper)}px`;
     this.#sizer.style.height = `${height}px`;
     const { clientHeight, scrollHeight } = this.scroller;
     this.height = clientHeight;

@@ -1,7 +1,7 @@
 /**
- * The message list. It opens at the end or at the first *missed* message, one that arrived while the user was not looking. It
- * auto-scrolls while the user is at the end, but never past missed messages; otherwise it keeps its scroll position when rows arrive
- * above or below. Only the rows near the viewport are mounted (use-list.ts).
+ * The message list. It opens where the user left it, else at the end or at the first *missed* message, one that arrived while the user
+ * was not looking. It auto-scrolls while the user is at the end, but never past missed messages; otherwise it keeps its scroll position
+ * when rows arrive above or below. Only the rows near the viewport are mounted (use-list.ts).
  */
 import { ArrowDown } from 'lucide-react';
 import { useEffect, useState, type KeyboardEvent, type MouseEvent } from 'react';

@@ -1,5 +1,13 @@
 /** Connects the message list's controller (list-controller.ts) to React and to the store. */
-import { useCallback, useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type RefObject,
+} from 'react';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { useRecentKeystroke } from '../../hooks/use-recent-keystroke.ts';
@@ -7,12 +15,9 @@ import type { ConversationState } from '../../store/conversation/conversation.ts
 import { windowAfter, windowAt } from '../../store/conversation/row-window.ts';
 import { type RowRange, totalRowCount } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import {
-  FIRST_SCROLL_STATE,
-  ListController,
-  type ScrollState,
-  type ScrollTarget,
-} from './list-controller.ts';
+import { activeQueryOf, firstMatchIn } from '../search/use-highlights.ts';
+import { ListController, type ScrollState, type ScrollTarget } from './list-controller.ts';
+import { useListMemory } from './list-memory.ts';
 
 /** Number of rows to prefetch on each side of the row window. */
 const LOAD_AHEAD = 60;
@@ -33,23 +38,39 @@ export function useList(conversation: ConversationState, missed: RowIndex | null
   const scroller = useRef<HTMLDivElement>(null);
   const controller = useRef<ListController>(null);
   const isTyping = useRecentKeystroke();
-  const [state, setState] = useState(FIRST_SCROLL_STATE);
-  const [range, setRange] = useRowWindow(conversation, missed ?? total, controller);
+  const { positions } = useListMemory();
+  const group = useChat(({ app }) => app.selected);
+  const [place] = useState(`${group} ${conversation.topic}`);
+  const [start] = useState(positions.get(place));
+  const [state, setState] = useState<ScrollState>({
+    atEnd: start === undefined,
+    isMoving: false,
+    lastSeen: null,
+  });
+  const [range, setRange] = useRowWindow(
+    conversation,
+    start?.rowIndex ?? missed ?? total,
+    controller,
+  );
 
   useLayoutEffect(() => {
     if (scroller.current === null) return;
     const content = { range, total, missed };
     const owner = { setRange, setState, isTyping };
-    controller.current ??= new ListController(scroller.current, content, owner);
+    controller.current ??= new ListController(scroller.current, content, owner, start);
     controller.current.update(content);
-  }, [isTyping, missed, range, setRange, total]);
-  useLayoutEffect(
-    () => () => {
+  }, [isTyping, missed, range, setRange, start, total]);
+  useLayoutEffect(() => {
+    // A list that remounts in place must find no position: its rows may be renumbered.
+    positions.delete(place);
+    return () => {
+      const position = controller.current?.position();
+      if (position?.kind === 'row') positions.set(place, position);
       controller.current?.close();
       controller.current = null;
-    },
-    [],
-  );
+    };
+  }, [place, positions]);
+  usePageKeys(controller);
   useListener(document, 'input', ({ target }) => {
     if (target instanceof HTMLTextAreaElement) controller.current?.releaseTarget();
   });
@@ -92,6 +113,19 @@ function useLoadedRows({ from, to }: RowRange, rowCount: number): void {
   }, [from, rowCount, showRange, to]);
 }
 
+/** Page Up and Page Down in the composer scroll the list, unless the draft is long enough to scroll itself. */
+function usePageKeys(controller: ControllerRef): void {
+  useListener(document, 'keydown', (event) => {
+    const { altKey, ctrlKey, isComposing, key, metaKey, shiftKey, target } = event;
+    if (key !== 'PageUp' && key !== 'PageDown') return;
+    if (altKey || ctrlKey || isComposing || metaKey || shiftKey) return;
+    const isField = target instanceof Element && target.matches('.composer-field');
+    if (!isField || target.scrollHeight > target.clientHeight + 1) return;
+    event.preventDefault();
+    controller.current?.scrollByPages(key === 'PageUp' ? -1 : 1);
+  });
+}
+
 /** Scrolls to the end when the user sends a message. */
 function useJumpOnSending(controller: ControllerRef): void {
   const lastSent = useChat((state) => state.lastSent);
@@ -105,13 +139,17 @@ function useJumpOnSending(controller: ControllerRef): void {
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
 function useScrollRequest(controller: ControllerRef): void {
   const request = useChat((state) => state.scrollRequest);
+  const query = useChat(activeQueryOf);
+  const currentQuery = useEffectEvent(() => query);
   const origin = useRef<ScrollTarget>(null);
   useEffect(() => {
     const list = controller.current;
     if (request === null || list === null) return;
     if (request.kind === 'row') {
       if (!request.keepsReturnPosition) origin.current = list.position();
-      list.jump({ kind: 'row', rowIndex: request.rowIndex, offsetTop: null });
+      const sought = currentQuery();
+      const partIn = (slot: Element): Range | undefined => firstMatchIn(slot, sought);
+      list.jump({ kind: 'row', rowIndex: request.rowIndex, offsetTop: null, partIn });
       return;
     }
     if (origin.current !== null) list.jump(origin.current);

@@ -1,13 +1,15 @@
 /** Renders the message list's row window (row-window.ts) in normal flow, between the spacers that list-layout.ts sizes. */
-import { memo, useCallback, useState } from 'react';
+import { memo, useCallback, useLayoutEffect, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
-import type { ScrollRequest } from '../../store/chat-state.ts';
+import type { ChatState, ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import {
+  isText,
   latestTimestampsAbove,
   newestMessageIndex,
+  rowAt,
   type RowRange,
   totalRowCount,
   rowWithNeighbours,
@@ -15,11 +17,14 @@ import {
 import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
+import { foldText } from '../message-text/message-text.tsx';
+import { activeQueryOf } from '../search/use-highlights.ts';
 import {
   RowErrorFallback,
   ConversationRow,
   type ConversationRowProps,
 } from './conversation-row.tsx';
+import { useListMemory } from './list-memory.ts';
 import { useShowsProtocolRows } from './use-shows-protocol-rows.ts';
 import { endsOfSelection } from './text-selection.ts';
 import type { List } from './use-list.ts';
@@ -145,18 +150,29 @@ function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly f
 
 /** Tracks which long texts are expanded. */
 function useUnfolded(leaveEnd: () => void) {
-  const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(new Set());
+  const ids = useListMemory().unfolded;
+  const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(() => new Set(ids));
+  const request = useChat((state) => state.scrollRequest);
+  const hit = useChat(foldedHitOf);
+  useLayoutEffect(() => {
+    if (hit !== null) setUnfolded(new Set(ids.add(hit)));
+  }, [hit, ids, request]);
   const toggle = useCallback(
     (id: string) => {
       // An expanded text is read from its start, so stop auto-scrolling to the end.
       leaveEnd();
-      setUnfolded((ids) => {
-        const next = new Set(ids);
-        if (!next.delete(id)) next.add(id);
-        return next;
-      });
+      if (!ids.delete(id)) ids.add(id);
+      setUnfolded(new Set(ids));
     },
-    [leaveEnd],
+    [ids, leaveEnd],
   );
   return { toggle, unfolded };
+}
+
+/** The id of the message to which a search has jumped, if its text is long enough to be collapsed. */
+function foldedHitOf(state: ChatState): string | null {
+  const { conversation, scrollRequest } = state;
+  if (scrollRequest?.kind !== 'row' || activeQueryOf(state) === '') return null;
+  const row = rowAt(conversation, scrollRequest.rowIndex);
+  return isText(row) && foldText(row.content.text) !== row.content.text ? row.id : null;
 }

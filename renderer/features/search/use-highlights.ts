@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { matchSearchTerms, parseSearch } from '../../../shared/view/search-text.ts';
 import type { ParsedSearch } from '../../../shared/view/search-text.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** The highlight's name in the style sheet. */
@@ -28,7 +29,16 @@ export function useSearchHighlights(list: RefObject<HTMLElement | null>): void {
   }, [list, highlightedQuery]);
 }
 
-function rangesIn(list: HTMLElement, search: ParsedSearch): readonly Range[] {
+/** The query of the search in this group, or else of that in all groups. */
+export function activeQueryOf({ groupListSearch, highlightedQuery }: ChatState): string {
+  return highlightedQuery || groupListSearch.query;
+}
+
+export function firstMatchIn(row: Element, query: string): Range | undefined {
+  return rangesIn(row, parseSearch(query))[0];
+}
+
+function rangesIn(list: Element, search: ParsedSearch): readonly Range[] {
   return [...list.querySelectorAll('.text')].flatMap(textNodesIn).flatMap((node) =>
     matchSearchTerms(node.data, search).marks.map(([from, to]) => {
       const range = new Range();

@@ -50,8 +50,8 @@ export function spacerHeight(rows: number, total: number): number {
 }
 
 /**
- * Whether the upper spacer may have this height instead of its estimate. Resetting it needs a write to `scrollTop`, which ends a
- * fling on iOS, so a moving list puts up with any height until the top is near.
+ * Whether the upper spacer may have this height instead of its estimate. Resetting it needs a write to `scrollTop`, which disturbs a
+ * smooth scroll, so a moving list puts up with any height until the top is near.
  */
 export function toleratesSpacer(height: number, estimate: number, isMoving: boolean): boolean {
   if (!isMoving || estimate === 0) return Math.abs(height - estimate) <= estimate / 8;
