@@ -321,10 +321,12 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await hood.waitFor();
   expect(await hood.getByRole('region', { name: t.protocolPanel.quorum }).count()).toBe(0);
 
-  await alarm.getByRole('button', { name: t.cards.joinAgain }).click();
-  await again.page.getByRole('button', { name: t.start.invite.button, exact: true }).click();
-  await again.untilOpen();
-  await expect.poll(() => again.messages('final')).toEqual(['We meet at noon.', 'Noon it is.']);
+  await alarm.getByRole('button', { name: t.fork.useGroupOrder }).click();
+  await again.page.getByText(t.fork.repaired).waitFor();
+  await expect
+    .poll(() => again.messages('final'))
+    .toEqual(['We meet at noon.', 'Noon it is.', 'Did you not get this?']);
+  await again.saveScreenshots('repaired');
 });
 
 const KINDS: readonly EntryKind[] = ['message', 'voters', 'leader'];

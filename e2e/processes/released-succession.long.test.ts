@@ -1,15 +1,16 @@
-/** A released peer in a group whose vote moves twice. No two peers are ever online together, so all goes by mail. */
+/** Released peers in a group whose voter is restored, and whose vote moves twice. No two peers are ever online together, so all goes by mail. */
 import { expect, onTestFinished, test } from 'vitest';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
 import { Cluster } from './cluster.ts';
+import { backUp, restore } from './fixtures/backup.ts';
 import { leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';
 import { injectWait } from './injected-wait.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
-const [ADA, BEN, CLEO, OLDER] = [APP_FOUNDER_ID, 3, 2, 1];
+const [ADA, BEN, CLEO, NEWER, OLDER] = [APP_FOUNDER_ID, 4, 3, 2, 1];
 
-// The release declares it in the same words.
+// The releases declare it in the same words.
 injectWait('MISSING_MS', 100);
 
 /** Waits until this text is final. Its hash covers all earlier entries. */
@@ -21,21 +22,22 @@ async function numberOf(peer: PeerProcess, text: string): Promise<{ hash: string
 }
 
 test(
-  'a peer of 93946768 comes along after a handover and after a takeover, and learns of its removal',
+  'peers of 93946768 and 28ed89e6 stay through a restore, a handover and a takeover; the older learns of its removal',
   { timeout: 400_000 },
   async () => {
     const group = new Cluster((await twoRelays()).flatMap(({ url }) => ['--mailbox', url]));
     onTestFinished(() => group.close());
-    const older = released('93946768');
+    const [older, newer] = [released('93946768'), released('28ed89e6')];
     const optionsOf = (id: number, joinBy: readonly string[]) => ({
       ...(id === OLDER && older),
+      ...(id === NEWER && newer),
       joinBy,
     });
     const open = (id: number, joinBy: readonly string[] = []) =>
       group.startPeer(id, [], optionsOf(id, joinBy));
     const keyOf = async (id: number) => (await group.peer(id).event('ready')).key;
 
-    /** The released peer follows the running peer's fork, and both get the same numbers. */
+    /** The released peers follow the running peer's fork, the newer one unasked, and all get the same numbers. */
     async function comeAlongWith(id: number): Promise<void> {
       const [question, answer] = [`who follows ${id}?`, `I follow ${id}`];
       const forker = group.peer(id);
@@ -46,8 +48,11 @@ test(
       asked.send({ cmd: 'come-along' });
       await reads(asked, question);
       await leaves(asked, answer);
+      expect(await numberOf(await open(NEWER), question)).toEqual(await numberOf(forker, question));
+      await leaves(group.peer(NEWER), `so do I, ${id}`);
       // At a second fork the release cuts its log back to the first one, and so needs this visit's refill.
       const number = await numberOf(await open(id), answer);
+      await numberOf(group.peer(id), `so do I, ${id}`);
       await group.peer(id).quit();
       expect(await numberOf(await open(OLDER), answer)).toEqual(number);
       await group.peer(OLDER).quit();
@@ -57,22 +62,38 @@ test(
     await ada.statusWhere('the mailbox is on', (status) => mailboxOf(status)?.state === 'on');
     const invite = ['--invite', await ada.invite()];
     await ada.quit();
-    for (const id of [BEN, CLEO, OLDER]) {
+    for (const id of [BEN, CLEO, NEWER, OLDER]) {
       const asking = group.spawnPeer(id, [], optionsOf(id, invite));
       group.peers.set(id, asking);
       await asking.statusWhere('the request waits', (s) => mailboxOf(s)?.isRequestPosted === true);
       await asking.quit();
     }
     ada = await open(ADA);
-    await ada.statusWhere('all are admitted', ({ members }) => members.length === 4);
+    await ada.statusWhere('all are admitted', ({ members }) => members.length === 5);
     await leaves(ada, 'welcome');
-    for (const id of [BEN, CLEO, OLDER]) {
+    for (const id of [BEN, CLEO, NEWER, OLDER]) {
       await numberOf(await open(id, invite), 'welcome');
       await leaves(group.peer(id), `hello from ${id}`);
     }
 
     ada = await open(ADA);
-    await reads(ada, ...[BEN, CLEO, OLDER].map((id) => `hello from ${id}`));
+    await reads(ada, ...[BEN, CLEO, NEWER, OLDER].map((id) => `hello from ${id}`));
+    await backUp(group, ADA);
+    await leaves(ada, 'after the backup');
+    const lost = await numberOf(await open(OLDER), 'after the backup');
+    await group.peer(OLDER).quit();
+    await restore(group, ADA);
+    ada = await open(ADA);
+    expect(await numberOf(ada, 'after the backup')).toEqual(lost);
+    await leaves(ada, 'restored');
+    expect(ada.texts()).not.toContain('restored');
+    for (const id of [BEN, CLEO, NEWER, OLDER]) {
+      await reads(await open(id), 'restored');
+      await leaves(group.peer(id), `${id} is still here`);
+    }
+
+    ada = await open(ADA);
+    await numberOf(ada, `${OLDER} is still here`);
     await ada.say({ cmd: 'admin', member: await keyOf(BEN) });
     ada.send({ cmd: 'leave' });
     await ada.ended();

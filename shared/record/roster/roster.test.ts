@@ -133,3 +133,29 @@ test('verifies each of many pending admissions at most twice', () => {
   // An admission has two signatures.
   expect(checks).toBeLessThanOrEqual(2 * 2 * admissions.length);
 });
+
+function setsAdmin(by: number, who: PeerKey, isAdmin: boolean): Message & { seq: number } {
+  return act(by, APPOINTMENT, encodeAppointment({ who, isAdmin }));
+}
+
+test('two admins who dismiss each other both count as dismissed, until the log decides', () => {
+  const roster = rosterWith(admits(1, ben), setsAdmin(1, ben, true));
+  const dismissed = (): readonly PeerKey[] => [ada, ben].filter((key) => roster.isDismissed(key));
+  const [byAda, byBen] = [setsAdmin(1, ben, false), setsAdmin(2, ada, false)];
+  expect(dismissed()).toEqual([]);
+  for (const each of [byBen, byAda]) roster.applyPending(each);
+  expect(dismissed()).toEqual([ada, ben]);
+  roster.applyFinal(byAda);
+  expect(dismissed()).toEqual([ben]);
+  roster.applyFinal(byBen);
+  expect(dismissed()).toEqual([ben]);
+});
+
+test('only another admin of the final log takes a dismissal back', () => {
+  const roster = rosterWith(admits(1, ben), admits(1, cleo), setsAdmin(1, ben, true));
+  for (const each of [setsAdmin(1, ben, false), setsAdmin(2, ben, true), setsAdmin(3, ben, true)])
+    roster.applyPending(each);
+  expect([roster.isDismissed(ben), roster.isDismissed(cleo)]).toEqual([true, false]);
+  roster.applyPending(setsAdmin(1, ben, true));
+  expect(roster.isDismissed(ben)).toBe(false);
+});
