@@ -145,15 +145,31 @@ export class AdmissionControl {
     }
     if (this.#roster.isAuthorised(key)) return null;
     const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
-    // Reject a claimed seq at or below the commit index: the roster has every admission up to that index, and lacks this peer.
+    // The roster has every admission up to the commit index, and lacks this peer. So such a claim is false, or a restore has lost the record.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
-    if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
     const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
+    if (claimsCommittedSeq && !isOtherFork)
+      return this.#readmit(remote, inviteChain, credentials.voucher);
     const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
     // Check only the chain of a peer from another fork: the handshake will notify it of the fork instead of connecting it.
     return refusal !== null || isOtherFork
       ? refusal
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
+  }
+
+  /** Admits a peer that shows a member's record of its admission as a newcomer, if its invite still allows that. */
+  #readmit(
+    remote: AuthenticatedPeer,
+    [first]: readonly Admission[],
+    voucher: Message | undefined,
+  ): Refusal | Promise<Refusal | null> {
+    const { key } = remote.peer;
+    const isAllowed =
+      first?.joiner === key &&
+      voucher !== undefined &&
+      this.#roster.isVoucherFor(key, voucher) &&
+      this.#roster.admissionProblem(first, wallNow()) === null;
+    return isAllowed ? this.#admitOnce(remote, first) : NOT_INVITED;
   }
 
   /** Whether `device` is a member, or has an invite chain that starts at a member and whose first invite's terms allow the admission. */
