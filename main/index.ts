@@ -27,6 +27,7 @@ import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { createBackupHandlers } from './app/backup/backup-requests.ts';
+import { BackupRunner } from './app/backup/backup-runner.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
@@ -39,6 +40,7 @@ import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { handleInviteLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
+import { relaunchAfterQuit } from './app/relaunch.ts';
 import { WebClientHosting } from './app/web-client-hosting.ts';
 import {
   denyDownloads,
@@ -267,6 +269,7 @@ function boot(
     void quota.evictToLimit();
     applyToSystem(now, before, loginArgs);
   };
+  const backups = new BackupRunner(manager, settingsStore);
   const system = createSystemHandlers({
     inspectors,
     manager,
@@ -275,7 +278,7 @@ function boot(
     pages,
     quota,
     applySettings,
-    backups: createBackupHandlers(window, root, settingsStore),
+    backups: createBackupHandlers(window, root, backups),
     openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askExportPath: (title, form) => askExportPath(window, title, form),
@@ -293,7 +296,7 @@ function boot(
   const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
-  hideOrQuitOnClose(window, { ...services, settingsStore, tray });
+  hideOrQuitOnClose(window, { ...services, backups, settingsStore, tray });
   handleInviteLinks(window, controller);
   if (!hidden) return;
   controller.setVisible(window.isVisible());
@@ -453,7 +456,7 @@ function openUpdates(changed: () => void): UpdateChecker {
     load: releases === null ? null : loadUpdater,
     canInstall: canSelfInstall,
     quit: () => app.quit(),
-    restart: () => app.relaunch(),
+    restart: () => relaunchAfterQuit(),
     onAvailable: changed,
     logger,
   });

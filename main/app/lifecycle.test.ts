@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import type { BrowserWindow } from 'electron';
+import { type BrowserWindow, dialog } from 'electron';
 import { afterAll, expect, test, vi } from 'vitest';
 import { type ShutdownOptions, hideOrQuitOnClose } from './lifecycle.ts';
 
@@ -31,7 +31,10 @@ afterAll(() => {
 });
 
 /** Opens a window whose user is alone in a group with an open invite. Returns a function that closes it. */
-function inviteAndOpen(updates: { readonly isQuittingToInstall: boolean }): () => void {
+function inviteAndOpen(
+  updates: { readonly isQuittingToInstall: boolean },
+  backups = { isBusy: false, cancel: async (): Promise<unknown> => null },
+): () => void {
   story.length = 0;
   const window = Object.assign(new EventEmitter(), {
     isDestroyed: () => false,
@@ -54,6 +57,7 @@ function inviteAndOpen(updates: { readonly isQuittingToInstall: boolean }): () =
       flushMail: async () => undefined,
       shutDown: async () => undefined,
     },
+    backups,
     controller: { setVisible: nothing },
     settingsStore: {
       joins: () => [],
@@ -86,6 +90,17 @@ test('restarting for an update skips that warning', async () => {
   inviteAndOpen({ isQuittingToInstall: true })();
   await vi.waitFor(() => expect(story).toContain('quit'));
   expect(story).toEqual(['hide', 'end the thread', 'end', 'quit']);
+});
+
+test('quitting during a backup asks first, and then cancels it', async () => {
+  const backups = { isBusy: true, cancel: async () => story.push('cancel') };
+  const close = inviteAndOpen({ isQuittingToInstall: true }, backups);
+  close();
+  await vi.waitFor(() => expect(story).toEqual(['A backup or restore is still running.', 'stay']));
+  vi.spyOn(dialog, 'showMessageBox').mockResolvedValueOnce({ response: 1, checkboxChecked: false });
+  close();
+  await vi.waitFor(() => expect(story).toContain('quit'));
+  expect(story.slice(2)).toEqual(['hide', 'cancel', 'end the thread', 'end', 'quit']);
 });
 
 test('on Windows query-session-end the app leaves its groups and flushes its settings', async () => {

@@ -21,6 +21,7 @@ import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
 import type { ViewClient } from '../view/view-client.ts';
+import type { BackupRunner } from './backup/backup-runner.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
 import type { UpdateChecker } from './updates/updates.ts';
@@ -32,11 +33,14 @@ const SHUTDOWN_STEP_MS = 500;
 const RENDERER_FLUSH_TIMEOUT_MS = 3_000;
 /** How long quitting waits for the renderer to finish sending attachments before it asks the user. */
 const SENDING_TIMEOUT_MS = 3_000;
+/** Time for a cancelled backup to remove its partial file from a slow drive. */
+const BACKUP_CANCEL_TIMEOUT_MS = 3_000;
 
 export interface ShutdownOptions {
   readonly manager: GroupManager;
   readonly controller: WindowController;
   readonly settingsStore: SettingsStore;
+  readonly backups: Pick<BackupRunner, 'cancel' | 'isBusy'>;
   readonly views: Pick<ViewClient, 'close'>;
   readonly tray: Pick<TrayIcon, 'applySettings'>;
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
@@ -70,7 +74,10 @@ export function hideOrQuitOnClose(window: BrowserWindow, options: ShutdownOption
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
       const isAlwaysOn = !isQuitRequested && options.settingsStore.settings().alwaysOn === true;
       const shouldQuit =
-        !staysInTray && !isAlwaysOn && (await finishSendingOrConfirm(window, sessionEnd));
+        !staysInTray &&
+        !isAlwaysOn &&
+        (await confirmEndOfBackup(window, options, sessionEnd)) &&
+        (await finishSendingOrConfirm(window, sessionEnd));
       if (shouldQuit && !sessionEnd.aborted) await options.manager.flushMail();
       const staysOpen = shouldQuit
         ? await staysOpenForInvitees(window, options, sessionEnd)
@@ -128,6 +135,16 @@ function quitOnSessionEnd(
   });
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, quit);
   return end.signal;
+}
+
+async function confirmEndOfBackup(
+  window: BrowserWindow,
+  { backups }: ShutdownOptions,
+  sessionEnd: AbortSignal,
+): Promise<boolean> {
+  if (!backups.isBusy || sessionEnd.aborted) return true;
+  const buttons = [t.closing.keepRunning, t.closing.files.close];
+  return confirm(window, sessionEnd, { ...t.backup.closing, buttons });
 }
 
 /** Lets the renderer finish the files that it is preparing or copying, and asks for confirmation if that takes long. */
@@ -208,8 +225,9 @@ async function shutDownAndQuit(window: BrowserWindow, options: ShutdownOptions):
   const explained = manager.isAnyOpen
     ? explainClosingOnce(settingsStore, t.notifications.isAway)
     : null;
+  const cancelled = waitAtMost(options.backups.cancel(), BACKUP_CANCEL_TIMEOUT_MS);
   // Notify the renderer first, so that it does not take a closing group for a failed send.
-  await Promise.all([flushRenderer(window), manager.shutDown(), explained]);
+  await Promise.all([flushRenderer(window), manager.shutDown(), explained, cancelled]);
   settingsStore.flush();
   // Electron can crash if it exits while a worker is still running.
   await waitAtMost(views.close(), SHUTDOWN_STEP_MS);

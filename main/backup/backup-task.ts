@@ -1,5 +1,6 @@
 /** What writing and restoring a backup file share: their arguments, their failures and their scratch folder. */
 import { rm } from 'node:fs/promises';
+import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PeerError } from '../../shared/model.ts';
 import { err, type Result } from '../../shared/util/result.ts';
 import {
@@ -19,6 +20,8 @@ export interface BackupTask {
   readonly file: string;
   /** The six words, as typed. */
   readonly words: string;
+  /** From `damagedGroups`. */
+  readonly damaged?: readonly GroupRef[];
   /** `share` is from 0 to 1. */
   readonly onProgress?: (share: number) => void;
   readonly signal?: AbortSignal;
@@ -27,7 +30,7 @@ export interface BackupTask {
 export type BackupProblem =
   | WordsProblem
   | { readonly kind: FormatProblem | 'cancelled' | 'disk-full' | 'too-large' | 'inside-data' }
-  | { readonly kind: 'nothing-new' | 'awaits-restart' }
+  | { readonly kind: 'nothing-new' | 'nothing-intact' | 'awaits-restart' }
   | { readonly kind: 'failed'; readonly reason: string };
 
 /** Runs `work` with an empty scratch folder that is removed afterwards, and turns what it throws into a problem. */

@@ -1,10 +1,10 @@
 /**
  * The second half of a restore, which every start runs before it reads the settings: moves a committed backup into place. Each step can be
- * repeated after a crash. A group that is already here is never replaced, because it may have newer messages.
+ * repeated after a crash. A group that is already here may have newer messages, so it is replaced only if it is damaged.
  */
-import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PeerError } from '../../shared/model.ts';
 import {
   commitSettings,
@@ -27,6 +27,9 @@ export function committedFolderOf(root: string): string {
   return join(root, GROUPS_FOLDER, 'backup.restored');
 }
 
+/** In the committed folder: the refs of the groups that were damaged, one a line. No backup can contain this name. */
+export const DAMAGED_FILE = 'damaged';
+
 /** In lower case, because some file systems ignore case. */
 function refsOf({ groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>): ReadonlySet<string> {
   return new Set([...groups, ...joins].map(({ ref }) => ref.toLowerCase()));
@@ -35,12 +38,13 @@ function refsOf({ groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>): R
 export function groupsToAdd(
   backup: SettingsContent,
   { groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>,
+  damaged: readonly GroupRef[],
 ): readonly GroupSettings[] {
-  const refs = refsOf({ groups, joins });
-  const origins = new Set(groups.map(({ origin }) => origin));
-  return backup.groups.filter(
-    ({ origin, ref }) => !refs.has(ref.toLowerCase()) && !origins.has(origin),
-  );
+  return backup.groups.filter(({ origin, ref }) => {
+    const kept = groups.filter((here) => here.origin !== origin || !damaged.includes(here.ref));
+    const isRefTaken = refsOf({ groups: kept, joins }).has(ref.toLowerCase());
+    return !isRefTaken && !kept.some((here) => here.origin === origin);
+  });
 }
 
 /** Returns the warnings about settings files that it has repaired. Throws what `readSettings` throws, and if a write fails. */
@@ -53,13 +57,15 @@ export function completeRestore(root: string, logger: Logger): readonly PeerErro
   const [from, to] = [join(committed, GROUPS_FOLDER), join(root, GROUPS_FOLDER)];
   // An app with groups keeps its linked devices and recovery file: those of a stranger's backup would be handed these groups.
   const isUnused = current.groups.length === 0;
-  const added = groupsToAdd(backup, current);
+  const damaged = documents.read(join(committed, DAMAGED_FILE))?.split('\n') ?? [];
+  const added = groupsToAdd(backup, current, damaged);
   for (const name of existsSync(from) ? readdirSync(from) : []) {
-    if (!isUnused && !added.some(({ ref }) => ref === name)) continue;
-    const target = join(to, name);
+    const origin = added.find(({ ref }) => ref === name)?.origin;
+    if (!isUnused && origin === undefined) continue;
+    for (const here of current.groups) if (here.origin === origin) setAside(join(to, here.ref));
     // An unlisted folder may be all that is left of a group.
-    if (existsSync(target)) documents.rename(target, `${target}.replaced-${randomUUID()}`);
-    documents.rename(join(from, name), target);
+    setAside(join(to, name));
+    documents.rename(join(from, name), join(to, name));
   }
   fsyncPath(to);
   const content = isUnused ? replacedBy(backup, current) : withGroups(current, added, backup);
@@ -71,6 +77,13 @@ export function completeRestore(root: string, logger: Logger): readonly PeerErro
   return warnings;
 }
 
+function setAside(path: string): void {
+  if (!existsSync(path)) return;
+  let number = 1;
+  while (existsSync(`${path}.replaced-${number}`)) number++;
+  documents.rename(path, `${path}.replaced-${number}`);
+}
+
 /** The backup's settings, with this computer's window and unfinished joins. */
 function replacedBy(backup: SettingsContent, current: SettingsContent): SettingsContent {
   const taken = refsOf(backup);
@@ -78,19 +91,21 @@ function replacedBy(backup: SettingsContent, current: SettingsContent): Settings
   return { ...backup, joins: [...backup.joins, ...joins], windowBounds: current.windowBounds };
 }
 
-/** Adds groups of a backup, with their drafts and bookmarks. */
+/** Adds groups of a backup, in place of their damaged copies. The drafts and bookmarks of such a copy are newer than the backup's. */
 function withGroups(
   current: SettingsContent,
   added: readonly GroupSettings[],
   backup: SettingsContent,
 ): SettingsContent {
-  const isAdded = (key: string): boolean => added.some(({ ref }) => ref === key.split('/')[0]);
+  const fresh = added.filter(({ ref }) => !current.groups.some((here) => here.ref === ref));
+  const kept = current.groups.filter((here) => !added.some(({ origin }) => origin === here.origin));
+  const isAdded = (key: string): boolean => fresh.some(({ ref }) => ref === key.split('/')[0]);
   const ofAdded = <Value>(byDraftKey: Readonly<Record<string, Value>>): Record<string, Value> =>
     Object.fromEntries(Object.entries(byDraftKey).filter(([key]) => isAdded(key)));
   const bookmarks = backup.bookmarks?.filter(({ group }) => isAdded(group)) ?? [];
   return {
     ...current,
-    groups: [...current.groups, ...added],
+    groups: [...kept, ...added],
     drafts: { ...current.drafts, ...ofAdded(backup.drafts) },
     draftTargets: { ...current.draftTargets, ...ofAdded(backup.draftTargets) },
     ...(bookmarks.length > 0 && { bookmarks: [...bookmarks, ...(current.bookmarks ?? [])] }),

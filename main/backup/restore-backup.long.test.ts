@@ -44,7 +44,7 @@ beforeAll(async () => {
   addGroup(source, 'choir', 'aa', [randomBytes(1_200_000), Buffer.of()]);
   addGroup(source, 'club', 'bb', [Buffer.from('minutes')]);
   fs.writeFileSync(join(source, 'groups', 'devices.json'), 'of the backup');
-  expect(await writeBackupFile({ ...task, root: source })).toEqual(ok(null));
+  expect(await writeBackupFile({ ...task, root: source })).toEqual(ok([]));
 });
 afterAll(() => fs.rmSync(home, { recursive: true }));
 
@@ -122,29 +122,58 @@ test('groups that are here stay, also if joined after the commit, and get no lin
   });
 });
 
-test.each([
-  ['an unused', newFolder],
-  ['a used', () => usedRoot()],
-])('a kill at any step leaves %s app with the old data or the new', async (_, makeRoot) => {
-  const root = makeRoot();
-  const old = filesIn(root);
-  // A kill leaves the files as they are at that moment, so a copy stands for each one.
-  const images: string[] = [];
-  beforeStep.mockImplementation(() => {
-    images.push(newFolder());
-    fs.cpSync(root, images.at(-1)!, { recursive: true });
-  });
-  await restoreBackupFile({ ...task, root, onProgress: beforeStep });
+test.each(['club', 'my-club'])('the damaged group %s is replaced, and kept aside', async (ref) => {
+  const root = newFolder();
+  addGroup(root, ref, 'bb', [Buffer.from('newer minutes')]);
+  addGroup(root, 'choir', 'aa', []);
+  const [club, choir] = [filesIn(root, /club/), filesIn(root, /choir/)];
+  expect(await restoreBackupFile({ ...task, root, damaged: [ref] })).toEqual(ok(['club']));
   completeRestore(root, logger);
-  beforeStep.mockReset();
-  const stateOf = (folder: string) => [filesIn(folder, /groups/), peekSettings(folder)];
-  const outcomes = images.map((image) => {
-    completeRestore(image, logger);
-    if (isDeepStrictEqual(filesIn(image), old)) return 'old ';
-    return isDeepStrictEqual(stateOf(image), stateOf(root)) ? 'new ' : 'torn ';
-  });
-  expect(outcomes.join('')).toMatch(/^(?:old ){20,}(?:new ){10,}$/);
+  expect(filesIn(root, /club.files/)).toEqual(filesIn(source, /club.files/));
+  expect(Object.values(filesIn(root, /replaced/))).toEqual(Object.values(club));
+  expect(filesIn(root, /choir/)).toEqual(choir);
+  expect(peekSettings(root)?.groups.map(({ ref }) => ref)).toEqual(['choir', 'club']);
 });
+
+test('a backup leaves out damaged and missing groups, and fails if no other is left', async () => {
+  const [root, file] = [usedRoot(), join(newFolder(), 'backup')];
+  for (const [i, ref] of ['torn', 'gone', 'stopped'].entries()) addGroup(root, ref, `c${i}`, []);
+  const log = join(root, 'groups', 'torn', 'lockstep.db');
+  fs.writeFileSync(log, fs.readFileSync(log).fill(0, 4_096));
+  fs.rmSync(join(root, 'groups', 'gone'), { recursive: true });
+  const write = (...damaged: string[]) => writeBackupFile({ ...task, root, file, damaged });
+  expect(await write('stopped')).toEqual(ok(['torn', 'gone', 'stopped']));
+  expect(await write('stopped', 'my-club')).toEqual(err({ kind: 'nothing-intact' }));
+  expect(await restoreBackupFile({ ...task, file, root: newFolder() })).toEqual(ok(['my-club']));
+});
+
+test.each([
+  ['an unused', newFolder, []],
+  ['a used', () => usedRoot(), []],
+  ['a damaged', () => usedRoot(), ['my-club']],
+])(
+  'a kill at any step leaves %s app with the old data or the new',
+  async (_, makeRoot, damaged) => {
+    const root = makeRoot();
+    const old = filesIn(root);
+    // A kill leaves the files as they are at that moment, so a copy stands for each one.
+    const images: string[] = [];
+    beforeStep.mockImplementation(() => {
+      images.push(newFolder());
+      fs.cpSync(root, images.at(-1)!, { recursive: true });
+    });
+    await restoreBackupFile({ ...task, root, damaged, onProgress: beforeStep });
+    completeRestore(root, logger);
+    beforeStep.mockReset();
+    const stateOf = (folder: string) => [filesIn(folder, /groups/), peekSettings(folder)];
+    const outcomes = images.map((image) => {
+      completeRestore(image, logger);
+      if (isDeepStrictEqual(filesIn(image), old)) return 'old ';
+      return isDeepStrictEqual(stateOf(image), stateOf(root)) ? 'new ' : 'torn ';
+    });
+    expect(outcomes.join('')).toMatch(/^(?:old ){20,}(?:new ){10,}$/);
+  },
+);
 
 function withNewerDatabase(): Promise<{ file: string }> {
   const db = new SqliteDatabase(':memory:');

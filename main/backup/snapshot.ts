@@ -3,8 +3,9 @@
  * has its `PeerError` as `cause`. Run it outside the peers' process: closing the copied file would end their POSIX lock on it.
  */
 import { type Dirent, existsSync, realpathSync } from 'node:fs';
-import { constants, copyFile, readdir, stat } from 'node:fs/promises';
+import { constants, copyFile, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import type { PeerError } from '../../shared/model.ts';
 import { describeStale } from '../peer/data-folder/stale-folder.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { DatabasePin } from '../peer/storage/sqlite-log-store.ts';
@@ -12,7 +13,12 @@ import { GROUPS_FOLDER, pinRunningDatabase } from '../platform/control-socket.ts
 import { fsyncPath } from '../platform/fs/fsync.ts';
 import { makePrivateFolder } from '../platform/fs/private-folder.ts';
 import { INCOMING_FOLDER, RELAY_DATABASE_FILE, SERVER_FOLDER } from '../platform/server-folder.ts';
-import { copyClosedDatabase, copySharedDatabase, markAsBackup } from '../platform/sqlite/backup.ts';
+import {
+  copyClosedDatabase,
+  copyLockedFile,
+  copySharedDatabase,
+  markAsBackup,
+} from '../platform/sqlite/backup.ts';
 
 /** The app's settings store (groups, settings, drafts) and its redundant copy. */
 export const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
@@ -23,10 +29,12 @@ const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|op
 interface CopyOptions {
   /** An entry of each group's folder that is left out. */
   readonly except?: string;
+  /** The refs of groups that are left out. */
+  readonly damaged?: readonly string[];
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Resolves with a warning for each group whose data is stale. */
+/** Resolves with a warning for each group whose data is stale, or proves damaged and is left out. */
 export async function copyApp(
   root: string,
   to: string,
@@ -38,9 +46,17 @@ export async function copyApp(
   for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
     // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
+    if (options.damaged?.includes(entry.name) === true) continue;
     const path = join(GROUPS_FOLDER, entry.name);
     const pin = (): Promise<DatabasePin | null> => pinRunningDatabase(root, entry.name);
-    warnings.push(...(await copyGroup(join(root, path), join(to, path), pin, options)));
+    try {
+      warnings.push(...(await copyGroup(join(root, path), join(to, path), pin, options)));
+    } catch (error) {
+      const { cause, message } = error as Error;
+      if ((cause as PeerError | undefined)?.code !== 'CORRUPT') throw error;
+      await rm(join(to, path), { recursive: true });
+      warnings.push(`A group is left out. ${message}`);
+    }
     fsyncPath(join(to, GROUPS_FOLDER));
   }
   // The JSON files beside the groups' folders: the state of the user's other devices, direct chats and recovery file.
@@ -107,7 +123,7 @@ async function copyDatabase(folder: string, to: string, pin: DatabasePin | null)
     });
   }
   try {
-    await copyFile(join(folder, DATABASE_FILE), join(to, DATABASE_FILE));
+    copyLockedFile(join(folder, DATABASE_FILE), join(to, DATABASE_FILE));
   } catch (error) {
     await pin.release();
     throw error;

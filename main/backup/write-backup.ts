@@ -1,9 +1,12 @@
 /** Writes the app's groups, files and settings into one encrypted file. No plaintext leaves the data root. */
+import { existsSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../shared/util/result.ts';
+import { peekSettings } from '../groups/settings/settings-file.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 import { secureRandomBytes } from '../peer/keys/identity.ts';
+import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import { GROUPS_FOLDER } from '../platform/control-socket.ts';
 import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
@@ -25,13 +28,21 @@ interface SourceFile {
   readonly size: number;
 }
 
-/** A running app must serve the root's control socket. On failure an existing file is unchanged. */
-export function writeBackupFile(task: BackupTask): Promise<Result<null, BackupProblem>> {
-  const { file, root, signal } = task;
-  return runTask(task, async (snapshot, keyFor) => {
+/** Resolves with the titles of the groups left out. A running app must serve the root's control socket. On failure an existing file is unchanged. */
+export function writeBackupFile(
+  task: BackupTask,
+): Promise<Result<readonly string[], BackupProblem>> {
+  const { damaged = [], file, root, signal } = task;
+  return runTask<readonly string[]>(task, async (snapshot, keyFor) => {
     if (isInside(file, root)) return err({ kind: 'inside-data' });
     // Blobs are content-addressed, so they are read in place, and need no room for a copy.
-    await copyApp(root, snapshot, { except: BLOB_FOLDER, signal });
+    await copyApp(root, snapshot, { except: BLOB_FOLDER, damaged, signal });
+    const groups = peekSettings(snapshot)?.groups ?? [];
+    const leftOut = groups.filter(
+      ({ ref }) => !existsSync(join(snapshot, GROUPS_FOLDER, ref, DATABASE_FILE)),
+    );
+    if (leftOut.length > 0 && leftOut.length === groups.length)
+      return err({ kind: 'nothing-intact' });
     const sources: SourceFile[] = [];
     await collect(snapshot, '', sources);
     for (const group of await entriesIn(join(snapshot, GROUPS_FOLDER))) {
@@ -41,7 +52,7 @@ export function writeBackupFile(task: BackupTask): Promise<Result<null, BackupPr
     const plaintext = encodeEntries(entriesOf(sources, task));
     await writeFileAtomically(file, sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor));
     fsyncPath(dirname(file));
-    return ok(null);
+    return ok(leftOut.map(({ title }) => title));
   });
 }
 

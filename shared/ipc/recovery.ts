@@ -47,3 +47,10 @@ export interface RecoveryPreview {
   /** Restoring contacts the DHT or mailbox relays. */
   readonly usesInternet: boolean;
 }
+
+export interface SavedBackup {
+  /** In a browser, the name of the download. */
+  readonly path: string;
+  /** The titles of the damaged groups, which it lacks. */
+  readonly leftOut: readonly string[];
+}

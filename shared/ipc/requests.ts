@@ -40,7 +40,12 @@ import type {
 import { PAIRING_MEDIA } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
-import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
+import {
+  type NewRecoveryFile,
+  RECOVERY_FILE_BYTES_MAX,
+  type RecoveryPreview,
+  type SavedBackup,
+} from './recovery.ts';
 import {
   draftTarget,
   notificationLevel,
@@ -549,8 +554,8 @@ export const NEARBY_REQUESTS = {
 /** The system requests about backup files: main/app/backup/backup-requests.ts. One backup or restore runs at a time. */
 export const BACKUP_REQUESTS = {
   createBackupWords: appRequest({}, orEmpty<string>),
-  /** Writes a backup through a save dialog. Returns the path; null if the user cancels. */
-  saveBackup: appRequest({ words: shortString }, orError<string | null>),
+  /** Writes a backup through a save dialog. Null if the user cancels. */
+  saveBackup: appRequest({ words: shortString }, orError<SavedBackup | null>),
   /** Asks for the file that `restoreBackup` reads. Returns its name; null if the user cancels. */
   chooseBackup: appRequest({}, orNull<string>),
   /** Returns the titles of the groups that the next start adds; null if the user cancels. */

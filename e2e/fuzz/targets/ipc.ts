@@ -61,6 +61,7 @@ register(`data:text/javascript,${encodeURIComponent(resolve)}`);
 const { createGroupFixture } = await import('../../../main/groups/testing/group-fixture.ts');
 const { createSystemHandlers } = await import('../../../main/app/system-requests.ts');
 const { createBackupHandlers } = await import('../../../main/app/backup/backup-requests.ts');
+const { BackupRunner } = await import('../../../main/app/backup/backup-runner.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
@@ -221,7 +222,11 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     getLinkPreview: async () => null,
     showProgress,
     inspectors,
-    backups: createBackupHandlers({} as BrowserWindow, root, settingsStore),
+    backups: createBackupHandlers(
+      {} as BrowserWindow,
+      root,
+      new BackupRunner(manager, settingsStore),
+    ),
     startDrag: () => undefined,
     installUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),

@@ -4,10 +4,10 @@ import type { BackupProblem, BackupTask } from '../../backup/backup-task.ts';
 
 export type BackupJob = { readonly kind: 'write' | 'restore' } & Pick<
   BackupTask,
-  'file' | 'root' | 'words'
+  'damaged' | 'file' | 'root' | 'words'
 >;
 export type BackupCommand = BackupJob | { readonly kind: 'cancel' };
-export type BackupOutcome = Result<readonly string[] | null, BackupProblem>;
+export type BackupOutcome = Result<readonly string[], BackupProblem>;
 export type BackupEvent =
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'ended'; readonly outcome: BackupOutcome };

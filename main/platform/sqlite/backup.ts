@@ -4,13 +4,21 @@
  * backup API, this needs neither the running peer's disk space nor its permissions, and never stalls its writes.
  */
 import SqliteDatabase from 'better-sqlite3';
-import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  copyFileSync,
+  existsSync,
+  openSync,
+  readSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { addonError } from './addon-error.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
-import { corrupt } from '../../peer/storage/storage-errors.ts';
+import { corrupt, readingError } from '../../peer/storage/storage-errors.ts';
 import {
   configure,
   confirmedWalDamage,
@@ -23,6 +31,33 @@ import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import type { StateRow } from '../../peer/storage/state-row.ts';
 import { walStateOf } from './wal-check.ts';
+
+/** SQLite locks these bytes of a database, and stores nothing in them. Windows lets no other handle read them. */
+const LOCK_OFFSET = 2 ** 30;
+const LOCK_BYTES = 512;
+
+/** Copies a file that SQLite has open, with zeros for the locked bytes. */
+export function copyLockedFile(from: string, to: string, lockOffset = LOCK_OFFSET): void {
+  const { size } = statSync(from);
+  if (size < lockOffset) return copyFileSync(from, to);
+  const buffer = Buffer.alloc(2 ** 22);
+  const source = openSync(from, 'r');
+  try {
+    writeFileSync(to, '', { mode: 0o600 });
+    for (let at = 0; at < size;) {
+      const most = Math.min(buffer.length, (at < lockOffset ? lockOffset : size) - at);
+      const chunk =
+        at === lockOffset
+          ? Buffer.alloc(LOCK_BYTES)
+          : buffer.subarray(0, readSync(source, buffer, 0, most, at));
+      if (chunk.length === 0) throw new Error(`${from} became shorter. Try again.`);
+      writeFileSync(to, chunk, { flag: 'a' });
+      at += chunk.length;
+    }
+  } finally {
+    closeSync(source);
+  }
+}
 
 /**
  * Copies the database of a folder on which no peer runs. It is not migrated, so the program that wrote it can still open
@@ -55,7 +90,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
   try {
     // The database comes last: closing any descriptor of it ends this process's POSIX lock.
     for (const name of [JOURNAL_FILE, DATABASE_FILE]) {
-      if (existsSync(join(folder, name))) copyFileSync(join(folder, name), join(to, name));
+      if (existsSync(join(folder, name))) copyLockedFile(join(folder, name), join(to, name));
     }
     return null;
   } finally {
@@ -83,6 +118,8 @@ export function markAsBackup(
     const failure =
       db.checkWholeLog() ?? db.transaction(() => db.markStale('backup')) ?? db.checkpoint();
     return failure === null ? ok(stale) : err(failure);
+  } catch (error) {
+    return err(readingError(error, folder));
   } finally {
     db.close();
   }

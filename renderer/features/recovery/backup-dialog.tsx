@@ -1,6 +1,8 @@
 /** Makes a backup file: shows its six words, and saves it. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { SavedBackup } from '../../../shared/ipc/recovery.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -14,29 +16,30 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const { createBackupWords, saveBackup } = useActions();
   const [words, setWords] = useState<readonly string[] | null>(null);
   const [isNoted, setNoted] = useState(false);
-  const [path, setPath] = useState<string | null>(null);
+  const [saved, setSaved] = useState<SavedBackup | null>(null);
   const { isBusy, problem, run } = useCommand();
   useEffect(() => void createBackupWords().then(setWords), [createBackupWords]);
   if (words === null) return null;
   if (isBusy) return <BackupProgress title={t.backup.saving} />;
-  const save = (): void => void run(() => saveBackup({ words: words.join(' ') }), setPath);
+  const save = (): void => void run(() => saveBackup({ words: words.join(' ') }), setSaved);
+  const leftOut = saved?.leftOut.map(sanitizeLine) ?? [];
   const texts = t.recovery.words;
   return (
-    <Dialog title={path === null ? t.backup.title : t.backup.saved} onClose={onClose}>
+    <Dialog title={saved === null ? t.backup.title : t.backup.saved} onClose={onClose}>
       <p>
         {t.backup.about} {texts.explained}
       </p>
       <RecoveryWords words={words} />
-      {path === null ? (
+      {saved === null ? (
         <ToggleField label={texts.noted} checked={isNoted} onChange={setNoted} />
       ) : (
-        <p className="recovery">{path}</p>
+        <p className="recovery">{saved.path}</p>
       )}
       <p className="field-hint">{t.backup.where}</p>
-      <FieldError message={problem} />
+      <FieldError message={leftOut.length > 0 ? t.backup.leftOut(leftOut) : problem} />
       <div className="dialog-actions">
-        <Button look="primary" disabled={!isNoted} onClick={path === null ? save : onClose}>
-          {path === null ? texts.save : texts.done}
+        <Button look="primary" disabled={!isNoted} onClick={saved === null ? save : onClose}>
+          {saved === null ? texts.save : texts.done}
         </Button>
       </div>
     </Dialog>

@@ -69,7 +69,7 @@ export function EndedCard(props: {
     <PhaseCard
       {...fatalErrorTextOf(error)}
       {...(requiresRejoin(error) ? rejoining : reopening)}
-      otherAction={isBug && <ExportButton />}
+      otherAction={isBug ? <ExportButton /> : error.code === 'CORRUPT' && <RestoreButton />}
     >
       {error.code === 'ID_IN_USE' && <CopiedFolderPrompt />}
       <details className="plain-card-small">
@@ -86,6 +86,11 @@ function ExportButton() {
   const group = useChat((state) => state.app.selected);
   if (group === null) return null;
   return <Button onClick={() => openDialog({ kind: 'export', group })}>{t.group.export}</Button>;
+}
+
+function RestoreButton() {
+  const { run } = useActions();
+  return <Button onClick={() => run('restore-backup')}>{t.backup.restore.title}</Button>;
 }
 
 function PhaseCard(props: {

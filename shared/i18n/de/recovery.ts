@@ -11,12 +11,19 @@ export const recovery = {
     where: 'Verwahre die Datei nicht auf diesem Computer, sondern etwa auf einem USB-Stick.',
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',
+    leftOut: (groups: readonly string[]) =>
+      `Beschädigt und darum nicht im Backup: ${and(groups)}. Behalte deine früheren Backups.`,
+    closing: {
+      message: 'Ein Backup wird noch erstellt oder wiederhergestellt.',
+      detail: 'Wenn du Lockstep jetzt schließt, muss das von vorn beginnen.',
+    },
     stop: { title: 'Vorzeitig beenden?', yes: 'Beenden', no: 'Weitermachen' },
     restore: {
       title: 'Backup wiederherstellen',
       explained:
         'Nimm nur ein eigenes Backup. Stammt es von einem anderen Computer, nutze Lockstep dort nicht mehr.',
-      keeps: 'Die Gruppen und Einstellungen hier bleiben, wie sie sind.',
+      keeps:
+        'Die Gruppen und Einstellungen hier bleiben, wie sie sind. Nur eine beschädigte Gruppe wird ersetzt.',
       go: 'Wiederherstellen',
       running: 'Wird wiederhergestellt …',
       ready: 'Zum Abschluss neu starten',
@@ -33,6 +40,8 @@ export const recovery = {
       'too-large': 'Dieses Laufwerk fasst keine so große Datei. Wähle ein anderes.',
       'inside-data': 'Wähle einen Ort außerhalb des Datenordners von Lockstep.',
       'nothing-new': 'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert.',
+      'nothing-intact':
+        'Es wurde kein Backup erstellt, weil die Daten aller Gruppen beschädigt sind.',
       'awaits-restart':
         'Gerade wurde ein anderes Backup wiederhergestellt. Starte Lockstep erst neu.',
     },

@@ -10,12 +10,19 @@ export const recovery = {
     where: 'Keep the file away from this computer, such as on a USB stick.',
     saving: 'Backing up…',
     saved: 'Your backup is saved',
+    leftOut: (groups: readonly string[]) =>
+      `The backup lacks ${and(groups)}, whose data is damaged. Keep your earlier backups.`,
+    closing: {
+      message: 'A backup or restore is still running.',
+      detail: 'If you close Lockstep now, it has to start over.',
+    },
     stop: { title: 'Stop before it is finished?', yes: 'Stop', no: 'Go on' },
     restore: {
       title: 'Restore a backup',
       explained:
         'Use only a backup of your own. If it is from another computer, stop using Lockstep there.',
-      keeps: 'The groups and settings that are here stay as they are.',
+      keeps:
+        'The groups and settings that are here stay as they are. Only a damaged group is replaced.',
       go: 'Restore',
       running: 'Restoring…',
       ready: 'Restart to finish',
@@ -31,6 +38,7 @@ export const recovery = {
       'too-large': 'This drive can’t hold such a large file. Choose another drive.',
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
       'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
+      'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
       'awaits-restart': 'Another backup was just restored. Restart Lockstep first.',
     },
     failed: (reason: string) => `That did not work. ${reason}`,
