@@ -36,8 +36,8 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Files of other workers, the WebP encoder and the exporters: they load only on demand. */
-const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file/;
+/** Files of other workers, the WebP encoder, the exporters and backups: they load only on demand. */
+const ON_DEMAND = /heic-worker|opfs-async-proxy|webp_enc|export-file|page-backups/;
 
 /** Adds the manifest with its icons, and the service worker with the list of this build's files. */
 function progressiveWebApp(): Plugin {

@@ -68,13 +68,14 @@ test('a backup file from the running app is restored on the start screen of anot
     ['restore', 'restore-backup'],
     ['recovery', 'restore'],
     ['safe', 'devices'],
+    ['settings', 'settings'],
   ]) {
     await old.page.getByPlaceholder(t.palette.placeholder).fill(query);
     await old.page.getByRole('option', { name: t.commands[command] }).waitFor();
   }
   await old.page.keyboard.press('Enter');
-  await button(old, t.commands.backup).waitFor();
-  await check(old, 'keep-safe');
+  await button(old, t.commands.backup).scrollIntoViewIfNeeded();
+  await check(old, 'backup-settings');
   await button(old, t.commands.backup).click();
   await old.page.getByRole('checkbox', { name: t.recovery.words.noted }).check();
   const words = await old.page.getByRole('dialog').getByRole('listitem').allInnerTexts();

@@ -11,18 +11,21 @@
  */
 import { crypto } from '#platform/crypto';
 import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
+import { bytesEqual } from '../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import {
   openPart,
   SEALED_PART_BYTES_MAX,
   sealPart,
 } from '../peer/mailbox/file-servers/sealed-blob.ts';
+import { concatBytes } from '../util/bytes.ts';
 
-const MAGIC = Buffer.from('lockstep backup\n');
+const MAGIC = encodeUtf8('lockstep backup\n');
 const VERSION = 1;
 export const SALT_BYTES = 16;
 const KEY_CHECK_BYTES = 32;
 const CHECKSUM_BYTES = 4;
-const FRAME_HEAD_BYTES = 5;
+const LENGTH_BYTES = 4;
 const SIZE_BYTES = 6;
 const PATH_LENGTH_MAX = 255;
 
@@ -61,10 +64,7 @@ export function isBackupPath(path: string): boolean {
 
 export async function* encodeEntries(entries: AsyncIterable<BackupEntry>): Chunks {
   for await (const { content, path, size } of entries) {
-    const head = Buffer.alloc(1 + path.length + SIZE_BYTES);
-    head.write(path, head.writeUInt8(path.length), 'latin1');
-    head.writeUIntBE(size, 1 + path.length, SIZE_BYTES);
-    yield head;
+    yield concatBytes(Uint8Array.of(path.length), encodeUtf8(path), bigEndian(size, SIZE_BYTES));
     yield* content;
   }
 }
@@ -72,10 +72,10 @@ export async function* encodeEntries(entries: AsyncIterable<BackupEntry>): Chunk
 export async function* decodeEntries(plaintext: Chunks): AsyncIterable<BackupEntry> {
   const reader = new ChunkReader(plaintext, 'damaged');
   while (await reader.hasMore()) {
-    const length = (await reader.read(1)).readUInt8();
-    const path = (await reader.read(length)).toString('latin1');
+    const length = await reader.number(1);
+    const path = String.fromCharCode(...(await reader.read(length)));
     if (!isBackupPath(path)) throw new BackupFormatError('damaged');
-    const size = (await reader.read(SIZE_BYTES)).readUIntBE(0, SIZE_BYTES);
+    const size = await reader.number(SIZE_BYTES);
     yield { path, size, content: reader.stream(size) };
   }
 }
@@ -85,15 +85,13 @@ export async function* sealBackup(plaintext: Chunks, salt: Uint8Array, keyFor: K
   const { key, keyCheck } = subkeysOf(await keyFor(salt));
   yield headerOf(salt, keyCheck);
   const reader = new ChunkReader(plaintext, 'cut');
-  const buffer = Buffer.alloc(FILE_CHUNK_BYTES);
+  const buffer = new Uint8Array(FILE_CHUNK_BYTES);
   try {
     for (let index = 0, isLast = false; !isLast; index++) {
       const content = await reader.fill(buffer);
       isLast = !(await reader.hasMore());
       const part = sealPart(key, { index, isLast }, content);
-      const head = Buffer.alloc(FRAME_HEAD_BYTES);
-      head.writeUInt32BE(part.length, head.writeUInt8(Number(isLast)));
-      yield head;
+      yield Uint8Array.of(Number(isLast), ...bigEndian(part.length, LENGTH_BYTES));
       yield part;
     }
   } finally {
@@ -105,10 +103,9 @@ export async function* sealBackup(plaintext: Chunks, salt: Uint8Array, keyFor: K
 export async function* openBackup(file: Chunks, keyFor: KeyFor): Chunks {
   const reader = new ChunkReader(file, 'cut');
   const key = await readHeader(reader, keyFor);
-  const buffer = Buffer.alloc(SEALED_PART_BYTES_MAX);
+  const buffer = new Uint8Array(SEALED_PART_BYTES_MAX);
   for (let index = 0, isLast = false; !isLast; index++) {
-    const head = await reader.read(FRAME_HEAD_BYTES);
-    const [flag, length] = [head.readUInt8(), head.readUInt32BE(1)];
+    const [flag, length] = [await reader.number(1), await reader.number(LENGTH_BYTES)];
     if (flag > 1 || length > buffer.length) throw new BackupFormatError('damaged');
     isLast = flag === 1;
     const content = openPart(key, { index, isLast }, await reader.read(length, buffer));
@@ -120,30 +117,34 @@ export async function* openBackup(file: Chunks, keyFor: KeyFor): Chunks {
 
 /** Returns the parts' key. */
 async function readHeader(reader: ChunkReader, keyFor: KeyFor): Promise<Uint8Array> {
-  const magic = await reader.fill(Buffer.alloc(MAGIC.length));
-  if (!magic.equals(MAGIC.subarray(0, magic.length))) throw new BackupFormatError('no-backup');
-  const version = (await reader.read(1)).readUInt8();
+  const magic = await reader.fill(new Uint8Array(MAGIC.length));
+  if (!bytesEqual(magic, MAGIC.subarray(0, magic.length))) throw new BackupFormatError('no-backup');
+  const version = await reader.number(1);
   if (version !== VERSION) throw new BackupFormatError(version > VERSION ? 'newer' : 'damaged');
   const salt = await reader.read(SALT_BYTES);
   const storedCheck = await reader.read(KEY_CHECK_BYTES);
   const checksum = await reader.read(CHECKSUM_BYTES);
-  if (!checksum.equals(headerOf(salt, storedCheck).subarray(-CHECKSUM_BYTES)))
+  if (!bytesEqual(checksum, headerOf(salt, storedCheck).subarray(-CHECKSUM_BYTES)))
     throw new BackupFormatError('damaged');
   const { key, keyCheck } = subkeysOf(await keyFor(salt));
   if (!crypto.timingSafeEqual(keyCheck, storedCheck)) throw new BackupFormatError('wrong-words');
   return key;
 }
 
-function headerOf(salt: Uint8Array, keyCheck: Uint8Array): Buffer {
-  const body = Buffer.concat([MAGIC, Uint8Array.of(VERSION), salt, keyCheck]);
-  return Buffer.concat([body, crypto.sha256(body).subarray(0, CHECKSUM_BYTES)]);
+function headerOf(salt: Uint8Array, keyCheck: Uint8Array): Uint8Array {
+  const body = concatBytes(MAGIC, Uint8Array.of(VERSION), salt, keyCheck);
+  return concatBytes(body, crypto.sha256(body).subarray(0, CHECKSUM_BYTES));
 }
 
 function subkeysOf(secret: Uint8Array): Record<'key' | 'keyCheck', Uint8Array> {
   return {
-    key: crypto.hmacSha256(secret, Buffer.from('lockstep backup 1 parts')),
-    keyCheck: crypto.hmacSha256(secret, Buffer.from('lockstep backup 1 check')),
+    key: crypto.hmacSha256(secret, encodeUtf8('lockstep backup 1 parts')),
+    keyCheck: crypto.hmacSha256(secret, encodeUtf8('lockstep backup 1 check')),
   };
+}
+
+function bigEndian(value: number, length: number): Uint8Array {
+  return Uint8Array.from({ length }, (_, i) => Math.floor(value / 256 ** (length - 1 - i)) % 256);
 }
 
 /** Reads byte counts from chunks of any size. */
@@ -168,7 +169,7 @@ class ChunkReader {
   }
 
   /** Returns the filled part of `buffer`, which is all of it unless the chunks end. */
-  async fill(buffer: Buffer): Promise<Buffer> {
+  async fill(buffer: Uint8Array): Promise<Uint8Array> {
     let at = 0;
     while (at < buffer.length && (await this.hasMore())) {
       const piece = this.#take(buffer.length - at);
@@ -178,10 +179,14 @@ class ChunkReader {
     return buffer.subarray(0, at);
   }
 
-  async read(count: number, into: Buffer = Buffer.alloc(count)): Promise<Buffer> {
+  async read(count: number, into: Uint8Array = new Uint8Array(count)): Promise<Uint8Array> {
     const bytes = await this.fill(into.subarray(0, count));
     if (bytes.length < count) throw new BackupFormatError(this.#ifShort);
     return bytes;
+  }
+
+  async number(length: number): Promise<number> {
+    return (await this.read(length)).reduce((sum, byte) => sum * 256 + byte, 0);
   }
 
   async *stream(count: number): Chunks {

@@ -1,122 +1,21 @@
-/**
- * The second half of a restore, which every start runs before it reads the settings: moves a committed backup into place. Each step can be
- * repeated after a crash. A group that is already here may have newer messages, so it is replaced only if it is damaged.
- */
+/** `placeRestore` on Node's file system. */
 import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PeerError } from '../../shared/model.ts';
-import {
-  commitSettings,
-  readSettings,
-  writeSettingsBackup,
-} from '../groups/settings/settings-file.ts';
-import type { GroupSettings, SettingsContent } from '../groups/settings/settings-schema.ts';
-import { GROUPS_FOLDER } from '../platform/control-socket.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
-import { documents } from '../platform/fs/json-documents.ts';
 import type { Logger } from '../util/logger.ts';
+import { placeRestore } from './place-restore.ts';
 
-/** Lies beside the groups, so that no rename crosses drives. Backups skip a name with a dot. */
-export function scratchFolderOf(root: string): string {
-  return join(root, GROUPS_FOLDER, 'backup.part');
-}
-
-/** An unpacked and checked backup. Its existence is the commit point of a restore. */
-export function committedFolderOf(root: string): string {
-  return join(root, GROUPS_FOLDER, 'backup.restored');
-}
-
-/** In the committed folder: the refs of the groups that were damaged, one a line. No backup can contain this name. */
-export const DAMAGED_FILE = 'damaged';
-
-/** In lower case, because some file systems ignore case. */
-function refsOf({ groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>): ReadonlySet<string> {
-  return new Set([...groups, ...joins].map(({ ref }) => ref.toLowerCase()));
-}
-
-export function groupsToAdd(
-  backup: SettingsContent,
-  { groups, joins }: Pick<SettingsContent, 'groups' | 'joins'>,
-  damaged: readonly GroupRef[],
-): readonly GroupSettings[] {
-  return backup.groups.filter(({ origin, ref }) => {
-    const kept = groups.filter((here) => here.origin !== origin || !damaged.includes(here.ref));
-    const isRefTaken = refsOf({ groups: kept, joins }).has(ref.toLowerCase());
-    return !isRefTaken && !kept.some((here) => here.origin === origin);
-  });
-}
-
-/** Returns the warnings about settings files that it has repaired. Throws what `readSettings` throws, and if a write fails. */
 export function completeRestore(root: string, logger: Logger): readonly PeerError[] {
-  removeScratch(root, logger);
-  const committed = committedFolderOf(root);
-  if (!existsSync(committed)) return [];
-  const backup = readSettings(committed, logger).content;
-  const { content: current, warnings } = readSettings(root, logger);
-  const [from, to] = [join(committed, GROUPS_FOLDER), join(root, GROUPS_FOLDER)];
-  // An app with groups keeps its linked devices and recovery file: those of a stranger's backup would be handed these groups.
-  const isUnused = current.groups.length === 0;
-  const damaged = documents.read(join(committed, DAMAGED_FILE))?.split('\n') ?? [];
-  const added = groupsToAdd(backup, current, damaged);
-  for (const name of existsSync(from) ? readdirSync(from) : []) {
-    const origin = added.find(({ ref }) => ref === name)?.origin;
-    if (!isUnused && origin === undefined) continue;
-    for (const here of current.groups) if (here.origin === origin) setAside(join(to, here.ref));
-    // An unlisted folder may be all that is left of a group.
-    setAside(join(to, name));
-    documents.rename(join(from, name), join(to, name));
-  }
-  fsyncPath(to);
-  const content = isUnused ? replacedBy(backup, current) : withGroups(current, added, backup);
-  commitSettings(root, content);
-  writeSettingsBackup(root, content, logger);
-  fsyncPath(root);
-  documents.rename(committed, scratchFolderOf(root));
-  removeScratch(root, logger);
-  return warnings;
-}
-
-function setAside(path: string): void {
-  if (!existsSync(path)) return;
-  let number = 1;
-  while (existsSync(`${path}.replaced-${number}`)) number++;
-  documents.rename(path, `${path}.replaced-${number}`);
-}
-
-/** The backup's settings, with this computer's window and unfinished joins. */
-function replacedBy(backup: SettingsContent, current: SettingsContent): SettingsContent {
-  const taken = refsOf(backup);
-  const joins = current.joins.filter(({ ref }) => !taken.has(ref.toLowerCase()));
-  return { ...backup, joins: [...backup.joins, ...joins], windowBounds: current.windowBounds };
-}
-
-/** Adds groups of a backup, in place of their damaged copies. The drafts and bookmarks of such a copy are newer than the backup's. */
-function withGroups(
-  current: SettingsContent,
-  added: readonly GroupSettings[],
-  backup: SettingsContent,
-): SettingsContent {
-  const fresh = added.filter(({ ref }) => !current.groups.some((here) => here.ref === ref));
-  const kept = current.groups.filter((here) => !added.some(({ origin }) => origin === here.origin));
-  const isAdded = (key: string): boolean => fresh.some(({ ref }) => ref === key.split('/')[0]);
-  const ofAdded = <Value>(byDraftKey: Readonly<Record<string, Value>>): Record<string, Value> =>
-    Object.fromEntries(Object.entries(byDraftKey).filter(([key]) => isAdded(key)));
-  const bookmarks = backup.bookmarks?.filter(({ group }) => isAdded(group)) ?? [];
-  return {
-    ...current,
-    groups: [...kept, ...added],
-    drafts: { ...current.drafts, ...ofAdded(backup.drafts) },
-    draftTargets: { ...current.draftTargets, ...ofAdded(backup.draftTargets) },
-    ...(bookmarks.length > 0 && { bookmarks: [...bookmarks, ...(current.bookmarks ?? [])] }),
+  const remove = (folder: string): void => {
+    try {
+      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    } catch (error) {
+      logger.warn('folder-not-removed', { folder, reason: (error as Error).message });
+    }
   };
-}
-
-function removeScratch(root: string, logger: Logger): void {
-  const folder = scratchFolderOf(root);
-  try {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  } catch (error) {
-    logger.warn('folder-not-removed', { folder, reason: (error as Error).message });
-  }
+  return placeRestore(
+    root,
+    { exists: existsSync, list: (folder) => readdirSync(folder), remove, sync: fsyncPath },
+    logger,
+  );
 }

@@ -1,24 +1,26 @@
 /** Reads files in chunks for a backup task: reports its progress, and throws once it is cancelled. */
-import type { FileHandle } from 'node:fs/promises';
+import type { OpenFile } from '#platform/files';
 import { FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import type { Chunks } from './backup-format.ts';
-import type { BackupTask } from './backup-task.ts';
+import { type BackupTask, throwIfCancelled } from './backup-task.ts';
+
+export type ReadAt = OpenFile['read'];
 
 /** The returned function reads the first `size` bytes of a file. `totalBytes` is the expected sum over all its calls. */
 export function progressReader(
-  { onProgress, signal }: BackupTask,
+  task: BackupTask,
   totalBytes: number,
-): (file: FileHandle, size: number) => Chunks {
-  const buffer = Buffer.alloc(FILE_CHUNK_BYTES);
+): (readAt: ReadAt, size: number) => Chunks {
+  const buffer = new Uint8Array(FILE_CHUNK_BYTES);
   let doneBytes = 0;
-  return async function* read(file, size) {
+  return async function* read(readAt, size) {
     for (let at = 0; at < size;) {
-      signal?.throwIfAborted();
-      const { bytesRead } = await file.read(buffer, 0, Math.min(buffer.length, size - at), at);
+      throwIfCancelled(task);
+      const bytesRead = await readAt(buffer.subarray(0, size - at), at);
       if (bytesRead === 0) throw new Error('A file became shorter while it was read. Try again.');
       at += bytesRead;
       doneBytes += bytesRead;
-      onProgress?.(Math.min(1, doneBytes / totalBytes));
+      task.onProgress?.(Math.min(1, doneBytes / totalBytes));
       yield buffer.subarray(0, bytesRead);
     }
   };

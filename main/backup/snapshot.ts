@@ -17,8 +17,9 @@ import {
   copyClosedDatabase,
   copyLockedFile,
   copySharedDatabase,
-  markAsBackup,
 } from '../platform/sqlite/backup.ts';
+import { openLogDatabaseFile } from '../platform/sqlite/log-file.ts';
+import { markAsBackup } from './mark-as-backup.ts';
 
 /** The app's settings store (groups, settings, drafts) and its redundant copy. */
 export const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
@@ -81,7 +82,11 @@ export async function copyGroup(
     const pinned = await pin();
     await copyDatabase(folder, to, pinned);
     fsyncPath(join(to, DATABASE_FILE));
-    const marked = markAsBackup(to, pinned !== null);
+    // A pin begins with a checkpoint, so the copy of a pinned database is complete without its WAL.
+    const marked = markAsBackup(
+      to,
+      openLogDatabaseFile(to, pinned === null ? undefined : 'written'),
+    );
     if (!marked.ok) {
       const { code, message } = marked.error;
       throw new Error(message.replaceAll(to, code === 'DISK' ? to : folder), {

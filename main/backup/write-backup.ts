@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { err, ok, type Result } from '../../shared/util/result.ts';
+import { err, type Result } from '../../shared/util/result.ts';
 import { peekSettings } from '../groups/settings/settings-file.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 import { secureRandomBytes } from '../peer/keys/identity.ts';
@@ -17,7 +17,8 @@ import {
   SALT_BYTES,
   sealBackup,
 } from './backup-format.ts';
-import { type BackupProblem, type BackupTask, runTask } from './backup-task.ts';
+import { type BackupProblem, type BackupTask, leftOutOf } from './backup-task.ts';
+import { type FileTask, readerOf, runInScratch } from './file-task.ts';
 import { progressReader } from './progress-reader.ts';
 import { copyApp, entriesIn, ignoreMissing, isInside } from './snapshot.ts';
 
@@ -29,30 +30,26 @@ interface SourceFile {
 }
 
 /** Resolves with the titles of the groups left out. A running app must serve the root's control socket. On failure an existing file is unchanged. */
-export function writeBackupFile(
-  task: BackupTask,
-): Promise<Result<readonly string[], BackupProblem>> {
+export function writeBackupFile(task: FileTask): Promise<Result<readonly string[], BackupProblem>> {
   const { damaged = [], file, root, signal } = task;
-  return runTask<readonly string[]>(task, async (snapshot, keyFor) => {
+  return runInScratch<readonly string[]>(task, async (snapshot, keyFor) => {
     if (isInside(file, root)) return err({ kind: 'inside-data' });
     // Blobs are content-addressed, so they are read in place, and need no room for a copy.
     await copyApp(root, snapshot, { except: BLOB_FOLDER, damaged, signal });
-    const groups = peekSettings(snapshot)?.groups ?? [];
-    const leftOut = groups.filter(
-      ({ ref }) => !existsSync(join(snapshot, GROUPS_FOLDER, ref, DATABASE_FILE)),
+    const leftOut = leftOutOf(peekSettings(snapshot)?.groups ?? [], (ref) =>
+      existsSync(join(snapshot, GROUPS_FOLDER, ref, DATABASE_FILE)),
     );
-    if (leftOut.length > 0 && leftOut.length === groups.length)
-      return err({ kind: 'nothing-intact' });
+    if (!leftOut.ok) return leftOut;
     const sources: SourceFile[] = [];
     await collect(snapshot, '', sources);
     for (const group of await entriesIn(join(snapshot, GROUPS_FOLDER))) {
-      if (group.isDirectory())
+      if (group.isDirectory() && task.omitsFiles !== true)
         await collect(root, `${GROUPS_FOLDER}/${group.name}/${BLOB_FOLDER}/`, sources);
     }
     const plaintext = encodeEntries(entriesOf(sources, task));
     await writeFileAtomically(file, sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor));
     fsyncPath(dirname(file));
-    return ok(leftOut.map(({ title }) => title));
+    return leftOut;
   });
 }
 
@@ -79,7 +76,7 @@ async function* entriesOf(
     if (file === null) continue;
     try {
       const { size } = await file.stat();
-      yield { path, size, content: read(file, size) };
+      yield { path, size, content: read(readerOf(file), size) };
     } finally {
       await file.close();
     }

@@ -35,10 +35,9 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'normal-text':
       return app.capabilities.setsSpellingAndZoom;
     case 'backup':
-      return app.capabilities.host === 'desktop' && app.groups.length > 0;
+      return app.groups.length > 0;
     case 'recovery':
       return (app.recovery?.coverable.length ?? 0) > 0;
-    case 'restore-backup':
     case 'shortcuts':
       return app.capabilities.host === 'desktop';
     case 'invite':

@@ -551,11 +551,14 @@ export const NEARBY_REQUESTS = {
   setInviting: appRequest({ to: v.nullable(shortString) }, noResult),
 };
 
-/** The system requests about backup files: main/app/backup/backup-requests.ts. One backup or restore runs at a time. */
+/** The system requests about backup files: main/app/backup/backup-requests.ts, web/peer/worker/backup/. One backup or restore runs at a time. */
 export const BACKUP_REQUESTS = {
   createBackupWords: appRequest({}, orEmpty<string>),
   /** Writes a backup through a save dialog. Null if the user cancels. */
-  saveBackup: appRequest({ words: shortString }, orError<SavedBackup | null>),
+  saveBackup: appRequest(
+    { words: shortString, omitsFiles: v.boolean() },
+    orError<SavedBackup | null>,
+  ),
   /** Asks for the file that `restoreBackup` reads. Returns its name; null if the user cancels. */
   chooseBackup: appRequest({}, orNull<string>),
   /** Returns the titles of the groups that the next start adds; null if the user cancels. */

@@ -4,7 +4,7 @@ import type {
   WebRtcEvent,
 } from '../../main/peer/network/webrtc/peer-connections.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
-import type { RequestName } from '../../shared/ipc/requests.ts';
+import type { Args, RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { NotificationMessage, PushTargetMessage } from './push-messages.ts';
 
@@ -52,11 +52,22 @@ export type WantedFile =
   | { readonly address: string }
   | { readonly group: GroupRef; readonly message: MessageId };
 
+/** The results are those of the requests, but with a {@link PageBackup} in place of a path. */
+export type BackupCall =
+  | ({ readonly kind: 'save-backup' } & Args<'saveBackup'>)
+  | { readonly kind: 'restore-backup'; readonly words: string; readonly file: File };
+
+export interface PageBackup {
+  readonly file: File;
+  readonly leftOut: readonly string[];
+}
+
 /**
  * A call from the page to the worker. The result is: for `request` the request's result, for `file` a `File` or null, for
  * `device-links` the `DeviceLinks`, and for `open` and `close` null, once the group has opened or all peers have closed.
  */
 export type WorkerCall =
+  | BackupCall
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
   /** Its result is a `Result` with the `File`. */

@@ -1,10 +1,11 @@
 /** Entry point of the utility process that writes or restores one backup file. */
 import type { Result } from '../../../shared/util/result.ts';
-import type { BackupProblem, BackupTask } from '../../backup/backup-task.ts';
+import type { BackupProblem } from '../../backup/backup-task.ts';
+import type { FileTask } from '../../backup/file-task.ts';
 
-export type BackupJob = { readonly kind: 'write' | 'restore' } & Pick<
-  BackupTask,
-  'damaged' | 'file' | 'root' | 'words'
+export type BackupJob = { readonly kind: 'write' | 'restore' } & Omit<
+  FileTask,
+  'onProgress' | 'signal'
 >;
 export type BackupCommand = BackupJob | { readonly kind: 'cancel' };
 export type BackupOutcome = Result<readonly string[], BackupProblem>;

@@ -4,11 +4,9 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { BACKUP_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
-import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/util/result.ts';
-import type { BackupProblem } from '../../backup/backup-task.ts';
-import { committedFolderOf } from '../../backup/complete-restore.ts';
-import { notReady } from '../../groups/error-text.ts';
+import { ok } from '../../../shared/util/result.ts';
+import { committedFolderOf } from '../../backup/backup-folders.ts';
+import { answerTo, backupFileName } from '../../backup/backup-texts.ts';
 import { wallNow } from '../../util/clock.ts';
 import { askPath } from '../files/save-dialog.ts';
 import { relaunchAfterQuit } from '../relaunch.ts';
@@ -24,13 +22,11 @@ export function createBackupHandlers(
   return {
     createBackupWords: async () =>
       (await import('../../groups/recovery/recovery-file.ts')).createRecoveryWords(),
-    saveBackup: async ({ words }) => {
-      // Swedish dates are ISO dates, here in the local time zone.
-      const name = `Lockstep ${new Date(wallNow()).toLocaleDateString('sv')}.lockstep-backup`;
-      const defaultPath = join(app.getPath('downloads'), name);
+    saveBackup: async ({ omitsFiles, words }) => {
+      const defaultPath = join(app.getPath('downloads'), backupFileName(wallNow()));
       const file = await askPath(window, { title: t.backup.title, defaultPath });
       if (file === null) return ok(null);
-      const outcome = await runner.run({ kind: 'write', root, file, words });
+      const outcome = await runner.run({ kind: 'write', root, file, words, omitsFiles });
       return outcome.ok ? ok({ path: file, leftOut: outcome.value }) : answerTo(outcome.error);
     },
     chooseBackup: async () => {
@@ -60,22 +56,4 @@ export function createBackupHandlers(
       return null;
     },
   };
-}
-
-function answerTo(problem: BackupProblem): Result<null, PeerError> {
-  switch (problem.kind) {
-    case 'cancelled':
-      return ok(null);
-    case 'word-count':
-      return notReady(t.recovery.problems[problem.kind](problem.count));
-    case 'unknown-word':
-      return notReady(t.recovery.problems[problem.kind](problem.word));
-    case 'wrong-words':
-    case 'newer':
-      return notReady(t.recovery.problems[problem.kind]);
-    case 'failed':
-      return notReady(t.backup.failed(problem.reason));
-    default:
-      return notReady(t.backup.problems[problem.kind]);
-  }
 }

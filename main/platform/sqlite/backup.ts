@@ -15,10 +15,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { addonError } from './addon-error.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
-import { corrupt, readingError } from '../../peer/storage/storage-errors.ts';
+import { corrupt } from '../../peer/storage/storage-errors.ts';
 import {
   configure,
   confirmedWalDamage,
@@ -28,7 +27,6 @@ import {
 } from './log-file.ts';
 import { JOURNAL_BYTES, readJournal } from './legacy-journal.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
-import type { Staleness } from '../../peer/storage/log-store.ts';
 import type { StateRow } from '../../peer/storage/state-row.ts';
 import { walStateOf } from './wal-check.ts';
 
@@ -93,33 +91,6 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
       if (existsSync(join(folder, name))) copyLockedFile(join(folder, name), join(to, name));
     }
     return null;
-  } finally {
-    db.close();
-  }
-}
-
-/**
- * Checks a copied database and its whole hash chain, and marks it as stale, so that a peer restored from it is not a quorum by itself
- * (S12 in shared/protocol/README.md). Returns the source's own staleness, if any. A pin begins with a checkpoint, so the copy of a
- * pinned database is complete without its WAL.
- */
-export function markAsBackup(
-  folder: string,
-  wasPinned = false,
-): Result<Staleness | null, PeerError> {
-  const opened = LogDatabase.open(
-    folder,
-    openLogDatabaseFile(folder, wasPinned ? 'written' : undefined),
-  );
-  if (!opened.ok) return opened;
-  const db = opened.value;
-  try {
-    const { stale } = db;
-    const failure =
-      db.checkWholeLog() ?? db.transaction(() => db.markStale('backup')) ?? db.checkpoint();
-    return failure === null ? ok(stale) : err(failure);
-  } catch (error) {
-    return err(readingError(error, folder));
   } finally {
     db.close();
   }

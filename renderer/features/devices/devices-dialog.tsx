@@ -1,4 +1,4 @@
-/** *Keep your chats safe*: the user's devices, with the ways to link and retire one, the recovery file, and backups. */
+/** *Keep your chats safe*: the user's devices, with the ways to link and retire one, and the recovery file. */
 import { Globe, Laptop, type LucideIcon, ShieldQuestion, Smartphone } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -8,7 +8,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
-import { BackupSection } from '../recovery/backup-section.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
 import { deviceFacts, deviceName, LeftOutGroups } from './device-parts.tsx';
 import { PairingDialog } from './pairing-dialog.tsx';
@@ -44,7 +43,6 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
       <LeftOutGroups groups={leftOut} />
       <DeviceActions devices={devices} onRetire={setRetiring} />
       <RecoverySection />
-      <BackupSection />
     </Dialog>
   );
 }

@@ -110,10 +110,11 @@ test('a guest whose invitation has ended is promised no photos', async () => {
   expect(composer.textContent).toContain(t.joining.needsInvitation);
 });
 
-test('a phone whose invitation has ended is offered its recovery file', async () => {
+test('a phone whose invitation has ended is offered its backup and its recovery file', async () => {
   const phase = { kind: 'joining', joinLabel: '', hint: null, mail: 'refused' };
   const app = appView({ capabilities: BROWSER_CAPABILITIES });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   await userEvent.click(await screen.findByRole('button', { name: t.recovery.comeBack }));
+  await userEvent.click(await screen.findByRole('button', { name: t.recovery.restore.door }));
   expect(await screen.findByRole('dialog', { name: t.recovery.restore.title })).toBeDefined();
 });

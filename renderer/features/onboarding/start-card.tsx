@@ -246,7 +246,7 @@ function OtherModes(props: {
           {t.recovery.restore.door}
         </ModeLink>
       )}
-      {!isInvited && host === 'desktop' && (
+      {(!isInvited || host !== 'desktop') && (
         <ModeLink onClick={() => openDialog({ kind: 'restore-backup' })}>
           {t.backup.restore.title}
         </ModeLink>

@@ -16,12 +16,14 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
   const { createBackupWords, saveBackup } = useActions();
   const [words, setWords] = useState<readonly string[] | null>(null);
   const [isNoted, setNoted] = useState(false);
+  const [hasFiles, setHasFiles] = useState(true);
   const [saved, setSaved] = useState<SavedBackup | null>(null);
   const { isBusy, problem, run } = useCommand();
   useEffect(() => void createBackupWords().then(setWords), [createBackupWords]);
   if (words === null) return null;
   if (isBusy) return <BackupProgress title={t.backup.saving} />;
-  const save = (): void => void run(() => saveBackup({ words: words.join(' ') }), setSaved);
+  const save = (): void =>
+    void run(() => saveBackup({ words: words.join(' '), omitsFiles: !hasFiles }), setSaved);
   const leftOut = saved?.leftOut.map(sanitizeLine) ?? [];
   const texts = t.recovery.words;
   return (
@@ -31,7 +33,10 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
       </p>
       <RecoveryWords words={words} />
       {saved === null ? (
-        <ToggleField label={texts.noted} checked={isNoted} onChange={setNoted} />
+        <>
+          <ToggleField label={texts.noted} checked={isNoted} onChange={setNoted} />
+          <ToggleField label={t.backup.withFiles} checked={hasFiles} onChange={setHasFiles} />
+        </>
       ) : (
         <p className="recovery">{saved.path}</p>
       )}

@@ -1,5 +1,4 @@
-/** The part of *Keep your chats safe* that makes and restores backup files. */
-import { useId } from 'react';
+/** The part of the settings that makes and restores backup files. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
@@ -9,19 +8,14 @@ import './recovery.css';
 export function BackupSection() {
   const { run } = useActions();
   const canBackUp = useChat((state) => isCommandEnabled(state, 'backup'));
-  const canRestore = useChat((state) => isCommandEnabled(state, 'restore-backup'));
-  const title = useId();
-  if (!canRestore) return null;
   return (
-    <section className="recovery" aria-labelledby={title}>
-      <h3 className="section-title" id={title}>
-        {t.backup.title}
-      </h3>
-      <p>{t.backup.about}</p>
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.backup.title}</legend>
+      <p className="field-hint">{t.backup.about}</p>
       <div className="recovery-buttons">
         {canBackUp && <Button onClick={() => run('backup')}>{t.commands.backup}</Button>}
         <Button onClick={() => run('restore-backup')}>{t.commands['restore-backup']}</Button>
       </div>
-    </section>
+    </fieldset>
   );
 }

@@ -15,6 +15,7 @@ import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { InternetJoinToggle } from './internet-join-toggle.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
+import { BackupSection } from '../recovery/backup-section.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
 import { SettingToggle } from './setting-toggle.tsx';
 import { SiteField } from './site-field.tsx';
@@ -65,6 +66,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         </div>
       </fieldset>
       <DevicesSettingsSection />
+      <BackupSection />
       {capabilities.notifies && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.notifications}</legend>

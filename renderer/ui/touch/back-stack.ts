@@ -49,6 +49,12 @@ export function syncHistory(): void {
   history.go(layers.length - depth);
 }
 
+/** Resolves once the entries of closed layers are gone. Going back would cancel a reload. */
+export async function whenRewound(): Promise<void> {
+  if (isRewinding)
+    await new Promise((resolve) => window.addEventListener('popstate', resolve, { once: true }));
+}
+
 function onPopState(): void {
   const kept = isRewinding ? layers.length : historyDepth();
   const closed = layers.slice(kept);

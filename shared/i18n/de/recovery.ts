@@ -9,6 +9,7 @@ export const recovery = {
     about:
       'Ein Backup ist eine Datei mit all deinen Gruppen, Dateien und Einstellungen, geschützt durch sechs Wörter.',
     where: 'Verwahre die Datei nicht auf diesem Computer, sondern etwa auf einem USB-Stick.',
+    withFiles: 'Mit Fotos und Dateien',
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',
     leftOut: (groups: readonly string[]) =>
@@ -21,7 +22,7 @@ export const recovery = {
     restore: {
       title: 'Backup wiederherstellen',
       explained:
-        'Nimm nur ein eigenes Backup. Stammt es von einem anderen Computer, nutze Lockstep dort nicht mehr.',
+        'Nimm nur ein eigenes Backup. Stammt es von einem anderen Gerät, nutze Lockstep dort nicht mehr.',
       keeps:
         'Die Gruppen und Einstellungen hier bleiben, wie sie sind. Nur eine beschädigte Gruppe wird ersetzt.',
       go: 'Wiederherstellen',
@@ -42,6 +43,8 @@ export const recovery = {
       'nothing-new': 'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert.',
       'nothing-intact':
         'Es wurde kein Backup erstellt, weil die Daten aller Gruppen beschädigt sind.',
+      'needs-storage':
+        'Dieser Browser kann keine Unterhaltungen speichern, und eine Gruppe braucht die aus diesem Backup. Stelle es in der App wieder her, oder in einem anderen Browser ohne privaten Modus.',
       'awaits-restart':
         'Gerade wurde ein anderes Backup wiederhergestellt. Starte Lockstep erst neu.',
     },

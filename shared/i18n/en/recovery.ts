@@ -8,6 +8,7 @@ export const recovery = {
     title: 'Backup',
     about: 'A backup is one file with all your groups, files and settings, locked by six words.',
     where: 'Keep the file away from this computer, such as on a USB stick.',
+    withFiles: 'Include photos and files',
     saving: 'Backing up…',
     saved: 'Your backup is saved',
     leftOut: (groups: readonly string[]) =>
@@ -20,7 +21,7 @@ export const recovery = {
     restore: {
       title: 'Restore a backup',
       explained:
-        'Use only a backup of your own. If it is from another computer, stop using Lockstep there.',
+        'Use only a backup of your own. If it is from another device, stop using Lockstep there.',
       keeps:
         'The groups and settings that are here stay as they are. Only a damaged group is replaced.',
       go: 'Restore',
@@ -39,6 +40,8 @@ export const recovery = {
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
       'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
       'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
+      'needs-storage':
+        'This browser can’t store conversations, and a group relies on the one in this backup. Restore it in the app, or in another browser outside private mode.',
       'awaits-restart': 'Another backup was just restored. Restart Lockstep first.',
     },
     failed: (reason: string) => `That did not work. ${reason}`,

@@ -3,7 +3,9 @@
  * the page; all others go to the worker.
  */
 import { base64UrlOf, bytesOfHex } from '../../../main/util/bytes.ts';
+import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { trackJoined } from '../../../renderer/store/site-storage.ts';
+import { whenRewound } from '../../../renderer/ui/touch/back-stack.ts';
 import { calendarFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isInviteLink } from '../../../shared/invites/join-text.ts';
@@ -16,9 +18,10 @@ import {
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import type { WantedFile } from '../messages.ts';
+import type { BackupCall, PageBackup, WantedFile } from '../messages.ts';
 import type { WorkerPort } from './deferred-requests.ts';
-import { trackJoinOutcome } from './invitation.ts';
+import { invitationInAddress, trackJoinOutcome } from './invitation.ts';
+import type { LaunchDecision } from './launch.ts';
 
 /** How long a download's URL stays valid: the browser may ask the user first. */
 const DOWNLOAD_URL_TTL_MS = 60_000;
@@ -34,6 +37,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
   const read = (wanted: WantedFile) => worker.ask({ kind: 'file', wanted }) as Promise<File | null>;
   return {
     ...inWorker,
+    ...backupRequests(worker),
     subscribe: (listener) => worker.subscribe(listener),
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
@@ -85,6 +89,57 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     copyText: ({ text }) => tryCopyText(text),
     copyPicture: (picture) => succeeds(copyPicture(picture)),
   };
+}
+
+function backupRequests(
+  worker: WorkerPort,
+): Pick<LockstepBridge, 'chooseBackup' | 'restartForRestore' | 'restoreBackup' | 'saveBackup'> {
+  let chosen: File | null = null;
+  const ask = <Value>(call: BackupCall) =>
+    worker
+      .ask(call)
+      .catch(({ message }: Error) =>
+        REQUESTS.saveBackup.fallback(t.backup.failed(message)),
+      ) as Promise<Result<Value | null, PeerError>>;
+  return {
+    async saveBackup(args) {
+      const saved = await ask<PageBackup>({ kind: 'save-backup', ...args });
+      if (!saved.ok) return saved;
+      if (saved.value === null) return ok(null);
+      const { file, leftOut } = saved.value;
+      download(file);
+      return ok({ path: file.name, leftOut });
+    },
+    async chooseBackup() {
+      const file = await pickFile();
+      chosen = file ?? chosen;
+      return file?.name ?? null;
+    },
+    restoreBackup: async ({ words }) =>
+      chosen === null ? ok(null) : ask({ kind: 'restore-backup', words, file: chosen }),
+    async restartForRestore() {
+      await saveDrafts();
+      await worker.ask({ kind: 'close' });
+      await whenRewound();
+      // The invitation stays in the address. The user has chosen this browser for it.
+      if (invitationInAddress() !== null)
+        history.replaceState('stays' satisfies LaunchDecision, '');
+      location.reload();
+      return null;
+    },
+  };
+}
+
+async function pickFile(): Promise<File | null> {
+  const input = Object.assign(document.createElement('input'), { type: 'file', hidden: true });
+  // Outside the document it could be garbage-collected while the user chooses.
+  document.body.append(input);
+  await new Promise((resolve) => {
+    for (const event of ['change', 'cancel']) input.addEventListener(event, resolve);
+    input.click();
+  });
+  input.remove();
+  return input.files?.[0] ?? null;
 }
 
 export function tryCopyText(text: string): Promise<boolean> {

@@ -20,11 +20,7 @@ import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { FEATURE, LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
 import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
-import {
-  BROWSER_CAPABILITIES,
-  type Capabilities,
-  type Retention,
-} from '../../../shared/ipc/capabilities.ts';
+import { BROWSER_CAPABILITIES, type Capabilities } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
@@ -41,10 +37,12 @@ import { isMetered } from './metered.ts';
 import { isServedGroup, ownClubRelays, ownServersOf } from './own-server.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
-import { createSystemHandlers, readFile } from './system-requests.ts';
+import { createSystemHandlers, loadBackups, readFile } from './system-requests.ts';
 import type { UserServices } from '../../../main/groups/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
 import { type AssembledGroups, assembleGroups } from '../../../main/groups/assemble.ts';
+
+export const DATA_ROOT = '/data';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
@@ -80,6 +78,12 @@ function featuresOf({ forwarder, site }: PageInfo): number {
   return site === null ? features | (1 << LIMITATION.noRelays) : features;
 }
 
+interface HostStorage extends MountedStorage {
+  readonly screenFile: CacheFile | null;
+  /** This start has completed a restore. */
+  readonly isRestored: boolean;
+}
+
 export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
   readonly #settingsStore: SettingsStore;
@@ -100,13 +104,9 @@ export class BrowserHost {
   #isFocused = true;
   #onSnapshot = noop;
 
-  constructor(
-    pageInfo: PageInfo,
-    storage: MountedStorage & { readonly screenFile: CacheFile | null },
-    post: (message: WorkerMessage) => void,
-  ) {
+  constructor(pageInfo: PageInfo, storage: HostStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
-    const settingsStore = openSettingsStore('/data', logger);
+    const settingsStore = openSettingsStore(DATA_ROOT, logger);
     settingsStore.shortenWriteDelay();
     this.#settingsStore = settingsStore;
     storage.tree.onUnsaved = () =>
@@ -187,7 +187,7 @@ export class BrowserHost {
       controller,
     });
     this.#handlers = { groups: manager, user, controller, system };
-    const shown = this.#showFirstScreen(pageInfo, storage.retention);
+    const shown = this.#showFirstScreen(pageInfo, storage);
     this.#firstScreenReady = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
@@ -255,6 +255,10 @@ export class BrowserHost {
       const { format, group } = call;
       const { exportFile } = await import('./export-file.ts');
       return exportFile(this.#manager.get(group), this.#settingsStore.folderOf(group), format);
+    }
+    if (call.kind === 'save-backup' || call.kind === 'restore-backup') {
+      const deps = { root: DATA_ROOT, manager: this.#manager, settingsStore: this.#settingsStore };
+      return (await loadBackups()).answerBackupCall(call, deps);
     }
     if (call.kind === 'device-links') return this.#user.devices.makeLinks();
     if (call.kind === 'open') return this.#openCachedGroup(call.group);
@@ -377,8 +381,11 @@ export class BrowserHost {
   /** Shows the first that exists: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
   async #showFirstScreen(
     { acceptedAs, inviteLink, tapped }: PageInfo,
-    retention: Retention,
+    { isRestored, retention }: HostStorage,
   ): Promise<void> {
+    // Only its peer knows a forked group by the id in an invite.
+    if (isRestored)
+      await Promise.all(this.#manager.list().map(({ opener }) => opener.whenStarted()));
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (inviteLink !== null && acceptedAs !== null && retention === 'everything')
       return this.#window.startScreen.joinWithName(inviteLink, acceptedAs);
@@ -389,6 +396,6 @@ export class BrowserHost {
     const first = storedGroup ?? this.#settingsStore.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
-    if (first === storedGroup) await this.#manager.get(first.ref)?.opener.reopenGroup();
+    if (first === storedGroup) await this.#manager.get(first.ref)?.opener.whenStarted();
   }
 }

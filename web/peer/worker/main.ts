@@ -1,4 +1,5 @@
 /** Starts the worker, which runs the peers for the page, as Electron's main process does for the app's window. */
+import { committedFolderOf, scratchFolderOf } from '../../../main/backup/backup-folders.ts';
 import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';
@@ -10,9 +11,10 @@ import { sql } from '../platform/sql.ts';
 import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
-import { BrowserHost } from './browser-host.ts';
+import { BrowserHost, DATA_ROOT } from './browser-host.ts';
 import { consoleLogger } from './console-logger.ts';
 import { staysRetired, importParcel } from './legacy-parcel.ts';
+import { loadBackups } from './system-requests.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
@@ -73,7 +75,14 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
       post({ kind: 'stopped', obstacle: { kind: 'bad-parcel' } });
       return null;
     }
-    const host = new BrowserHost(pageInfo, { ...storage, screenFile }, postWhenSaved(storage));
+    storage.tree.remove(scratchFolderOf(DATA_ROOT));
+    const isRestored = storage.tree.get(committedFolderOf(DATA_ROOT)) !== null;
+    if (isRestored) await (await loadBackups()).completePageRestore(DATA_ROOT);
+    const host = new BrowserHost(
+      pageInfo,
+      { ...storage, isRestored, screenFile },
+      postWhenSaved(storage),
+    );
     post({ kind: 'started' });
     if (pageInfo.inviteLink !== null) setTimeout(warmUp);
     return host;

@@ -30,6 +30,8 @@ const FALLBACK_HANDLERS = Object.fromEntries(
   ]),
 ) as unknown as SystemHandlers;
 
+export const loadBackups = () => import('./backup/page-backups.ts');
+
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
   const { applySettings, manager, quota, settingsStore, controller } = options;
   return {
@@ -44,6 +46,9 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
       applySettings();
       return null;
     },
+    createBackupWords: async () => (await loadBackups()).createRecoveryWords(),
+    getBackupProgress: async () => (await loadBackups()).getBackupProgress(),
+    cancelBackup: async () => (await loadBackups()).cancelBackup(),
     getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {

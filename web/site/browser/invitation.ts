@@ -89,7 +89,8 @@ function offerBrowser(invite: InviteLinkFields): void {
   });
   field.addEventListener('input', () => find('#name-error').replaceChildren());
   find('#on-iphone').hidden = !isIphoneTab;
-  find('#to-home-screen').setAttribute('href', `${form.dataset['chat']}#${invite.link}`);
+  for (const link of ['#to-home-screen', '#to-restore'])
+    find(link).setAttribute('href', `${form.dataset['chat']}#${invite.link}`);
   find('.join-row button').classList.toggle('button-primary', !isIphoneTab);
   form.hidden = false;
 }

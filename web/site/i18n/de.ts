@@ -152,6 +152,7 @@ export const siteGerman: SiteTexts = {
       'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll dir den ganzen Link noch einmal schicken.',
     expired: 'Diese Einladung ist abgelaufen',
     restore: 'Warst du schon in dieser Gruppe? Öffne deine Gruppen oder stelle sie wieder her',
+    hasBackup: 'Ich habe ein Backup dieser Gruppe',
     expiredAsk: 'Bitte {by} um eine neue.',
     expiredWords: 'Bitte die Person, die sie geschickt hat, um eine neue.',
     browserAgain: 'Chat öffnen',

@@ -150,6 +150,7 @@ export const siteEnglish = {
       'It was cut on its way to you. Ask the person who sent it to send you the whole link once more.',
     expired: 'This invitation has run out',
     restore: 'Were you in this group before? Open or restore your groups',
+    hasBackup: 'I have a backup of this group',
     expiredAsk: 'Ask {by} for a new one.',
     expiredWords: 'Ask the person who sent it for a new one.',
     name: 'Your name',

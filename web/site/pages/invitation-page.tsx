@@ -113,6 +113,11 @@ function BrowserOffer({ siteRoot, texts }: PageProps) {
         </button>
       </div>
       <p className="quiet">{t.browserWords}</p>
+      <p>
+        <a id="to-restore" href={chatUrl}>
+          {t.hasBackup}
+        </a>
+      </p>
       <details className="help">
         <summary>{t.browserMore}</summary>
         <p>{t.browserTrust}</p>

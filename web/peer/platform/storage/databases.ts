@@ -37,7 +37,7 @@ export class Databases {
   readonly #sqlite: Sqlite3Static;
   /** Null: the databases are in memory. */
   readonly #pool: SAHPoolUtil | null;
-  readonly #open = new Set<string>();
+  readonly #open = new Map<string, SqlDatabase>();
   /** The folders that the pool has files for. */
   readonly #folders = new Set<string>();
   /** The stored databases of all other folders. */
@@ -67,10 +67,46 @@ export class Databases {
     const connection = new SqliteConnection(this.#sqlite, this.#connect(id), () =>
       this.#open.delete(id),
     );
-    this.#open.add(id);
+    this.#open.set(id, connection);
     // Neither file system has shared memory, so a WAL needs the exclusive mode.
     connection.pragma('locking_mode = EXCLUSIVE');
     return connection;
+  }
+
+  /** Runs a synchronous `read` on the database's connection, or on a temporary one if it is closed. */
+  borrow<Value>(id: string, read: (db: SqlDatabase) => Value): Value {
+    const open = this.#open.get(id);
+    const db = open ?? this.open(id);
+    try {
+      return read(db);
+    } finally {
+      if (open === undefined) db.close();
+    }
+  }
+
+  /** Creates a database from the bytes of its file. */
+  async import(id: string, size: number, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    if (this.#pool === null) {
+      const bytes = new Uint8Array(size);
+      let at = 0;
+      for await (const chunk of chunks) {
+        bytes.set(chunk, at);
+        at += chunk.length;
+      }
+      return this.importInMemory(id, bytes);
+    }
+    // Claims a file of the pool. `importDb` does so only at its end, and another database could take the same one meanwhile.
+    this.#connect(id).close();
+    const iterator = chunks[Symbol.asyncIterator]();
+    await this.#pool.importDb(
+      `/${id}`,
+      async () => (await iterator.next()).value as Uint8Array | undefined,
+    );
+  }
+
+  /** Only without a pool. */
+  importInMemory(id: string, bytes: Uint8Array): void {
+    this.#sqlite.capi.sqlite3_js_posix_create_file(`/${id}`, bytes);
   }
 
   openInMemory(): SqlDatabase {

@@ -1,0 +1,150 @@
+/** A member moves by backup files: between pages, with and without OPFS, and to and from the app. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { completeRestore } from '../../main/backup/complete-restore.ts';
+import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
+import { writeBackupFile } from '../../main/backup/write-backup.ts';
+import { peekSettings } from '../../main/groups/settings/settings-file.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
+import { BLOB_FOLDER } from '../../main/peer/files/file-sharing.ts';
+import { SILENT, startPeer, valueOf } from '../../main/peer/testing/peers.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { siteEnglish } from '../../web/site/i18n/en.ts';
+import { backUpPage, restorePage, submitBackup } from './backup-steps.ts';
+import {
+  finalTexts,
+  groupAtPageServer,
+  groupOnSite,
+  joinOnSite,
+  serveSite,
+  shownTexts,
+} from './browser-peer.ts';
+import { pastePicture, pictureSizes } from './file-steps.ts';
+import { launcher } from './launcher-per-test.ts';
+import { Phone } from './phone.ts';
+
+async function expectHeard(phone: Phone, ada: Peer, text: string): Promise<void> {
+  await phone.say(text);
+  await expect.poll(() => finalTexts(ada)).toContain(text);
+  expect(
+    ada
+      .status()
+      .members.map(({ name }) => name)
+      .sort(),
+  ).toEqual(['Ada', 'Ben']);
+}
+
+/** Runs in the worker: the disk is full once a database is unpacked. */
+function failAtDatabase(): void {
+  const { prototype } = Reflect.get(globalThis, 'FileSystemSyncAccessHandle');
+  const { write } = prototype;
+  prototype.write = function (this: object, bytes: Uint8Array, ...args: unknown[]) {
+    if (!/^SQLite format.*identity_seed/s.test(new TextDecoder().decode(bytes)))
+      return write.call(this, bytes, ...args);
+    prototype.write = write;
+    throw new DOMException('No space', 'QuotaExceededError');
+  };
+}
+
+test('a page whose site is gone backs up, and its file restores on another site after three failures', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const old = await joinOnSite(launcher, url);
+  await expectHeard(old, ada, 'before');
+  await pastePicture(old.app, { type: 'image/png' });
+  await old.say('');
+  await expect.poll(() => pictureSizes(old.app)).toEqual(['1200 × 800']);
+  await old.app.page.reload();
+  await expect
+    .poll(() =>
+      old.app.page.evaluate(async () => {
+        const script = await (await fetch('service-worker.js')).text();
+        const { onDemand } = JSON.parse(/{.*}/.exec(script)[0]);
+        return (await caches.match(onDemand.at(-1))) !== undefined;
+      }),
+    )
+    .toBe(true);
+  const other = await serveSite(launcher, null);
+  await site.close();
+  await old.app.untilOpen();
+  const small = await backUpPage(old, join(launcher.folder, 'small'), { omitsFiles: true });
+  const backup = await backUpPage(old, join(launcher.folder, 'whole'));
+  await old.app.kill();
+  const root = join(launcher.folder, 'unpacked');
+  valueOf(await restoreBackupFile({ ...small, root }));
+  expect(readdirSync(root, { recursive: true }).join()).not.toContain(BLOB_FOLDER);
+
+  const phone = await Phone.open(launcher, url.replace(site.url, other.url));
+  const { page } = phone.app;
+  await phone.app.saveScreenshots('site-has-backup');
+  await page.getByRole('link', { name: siteEnglish.invitation.hasBackup }).click();
+  await page.getByRole('button', { name: t.backup.restore.title }).click();
+  await submitBackup(phone, { ...backup, words: small.words });
+  await page.getByText(t.recovery.problems['wrong-words']).waitFor();
+  await phone.app.saveScreenshots('phone-restore');
+  // The damage shows only when everything is unpacked.
+  writeFileSync(small.file, Buffer.concat([readFileSync(backup.file), Buffer.of(0)]));
+  await submitBackup(phone, { ...backup, file: small.file });
+  await page.getByText(t.backup.problems.damaged).waitFor();
+  await page.workers()[0].evaluate(failAtDatabase);
+  await submitBackup(phone, backup);
+  await page.getByText(t.backup.problems['disk-full']).waitFor();
+  const blobCount = async (): Promise<number> => {
+    const blobs = await (await navigator.storage.getDirectory()).getDirectoryHandle('blobs');
+    return (await Array.fromAsync(blobs.keys())).length;
+  };
+  expect(await page.evaluate(blobCount)).toBe(0);
+  await page.keyboard.press('Escape');
+  await phone.app.saveScreenshots('phone-invited-backup');
+
+  await restorePage(phone, backup);
+  await expect.poll(() => shownTexts(phone)).toEqual(['before']);
+  await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
+  expect(page.url()).not.toContain('#');
+  await expectHeard(phone, ada, 'after');
+});
+
+test('without OPFS a restored membership outlasts a reload', async () => {
+  const { ada, url } = await groupAtPageServer('plain.test');
+  const old = await Phone.open(launcher, url);
+  await old.join('Ben');
+  await expectHeard(old, ada, 'before');
+  const backup = await backUpPage(old, join(launcher.folder, 'backup'));
+  await old.app.kill();
+  const phone = await Phone.open(launcher, url);
+  await restorePage(phone, backup);
+  await phone.app.page.reload();
+  await expect.poll(() => shownTexts(phone)).toEqual(['before']);
+  await expectHeard(phone, ada, 'after');
+});
+
+test('a page’s copy gets a vote on a computer, and gives it back in a page, which needs OPFS for that', async () => {
+  const { ada, url } = await groupAtPageServer('localhost');
+  const old = await Phone.open(launcher, url);
+  await old.join('Ben');
+  await expectHeard(old, ada, 'before');
+  const backup = await backUpPage(old, join(launcher.folder, 'backup'));
+  await old.app.kill();
+
+  const root = join(launcher.folder, 'app');
+  valueOf(await restoreBackupFile({ ...backup, root }));
+  completeRestore(root, SILENT);
+  const [{ id, ref }] = peekSettings(root).groups;
+  const { peer: ben } = await startPeer(id, { data: join(root, 'groups', ref), name: 'Ben' });
+  await expect.poll(() => ada.status().voters).toHaveLength(2);
+  await ben.messages.sendText({ text: 'on a computer' });
+  await expect.poll(() => finalTexts(ben)).toEqual(['before', 'on a computer']);
+  await ben.close();
+  valueOf(await writeBackupFile({ ...backup, root }));
+
+  const plain = await groupAtPageServer('plain.test');
+  const phone = await Phone.open(launcher, plain.origin);
+  const { page } = phone.app;
+  await page.getByRole('button', { name: t.backup.restore.title }).click();
+  await submitBackup(phone, backup);
+  await page.getByText(t.backup.problems['needs-storage']).waitFor();
+  await page.goto(url);
+  await restorePage(phone, backup);
+  await expectHeard(phone, ada, 'after');
+  await expect.poll(() => ada.status().voters).toEqual([1]);
+});
