@@ -35,8 +35,8 @@ export async function backUpPage(
   await button(phone, t.commands.backup).scrollIntoViewIfNeeded();
   await phone.app.saveScreenshots('phone-backup-settings');
   await button(phone, t.commands.backup).click();
-  await page.getByRole('checkbox', { name: t.recovery.words.noted }).check();
-  await page.getByRole('checkbox', { name: t.backup.withFiles }).setChecked(!omitsFiles);
+  await page.getByText(t.recovery.words.noted).click();
+  if (omitsFiles) await page.getByText(t.backup.withFiles).click();
   const words = await page.getByRole('dialog').getByRole('listitem').allInnerTexts();
   await phone.app.saveScreenshots('phone-backup-words');
   await button(phone, t.recovery.words.save).click();
