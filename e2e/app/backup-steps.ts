@@ -60,6 +60,10 @@ export async function submitBackup(phone: Phone, { file, words }: BackupFile): P
 export async function restorePage(phone: Phone, backup: BackupFile): Promise<void> {
   await button(phone, t.backup.restore.title).click();
   await submitBackup(phone, backup);
-  await button(phone, t.backup.restore.restart).click();
+  const restart = button(phone, t.backup.restore.restart);
+  const refusal = phone.app.page.getByRole('dialog').getByRole('alert').filter({ hasText: /./ });
+  await restart.or(refusal).waitFor();
+  if (await refusal.isVisible()) throw new Error(await refusal.innerText());
+  await restart.click();
   await phone.app.untilOpen();
 }

@@ -1,7 +1,7 @@
 /** A member moves by backup files: between pages, with and without OPFS, and to and from the app. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { completeRestore } from '../../main/backup/complete-restore.ts';
 import { restoreBackupFile } from '../../main/backup/restore-backup.ts';
 import { writeBackupFile } from '../../main/backup/write-backup.ts';
@@ -9,6 +9,7 @@ import { peekSettings } from '../../main/groups/settings/settings-file.ts';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { BLOB_FOLDER } from '../../main/peer/files/file-sharing.ts';
 import { SILENT, startPeer, valueOf } from '../../main/peer/testing/peers.ts';
+import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { backUpPage, restorePage, submitBackup } from './backup-steps.ts';
@@ -17,7 +18,6 @@ import {
   groupAtPageServer,
   groupOnSite,
   joinOnSite,
-  serveSite,
   shownTexts,
 } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
@@ -64,7 +64,8 @@ test('a page whose site is gone backs up, and its file restores on another site 
       }),
     )
     .toBe(true);
-  const other = await serveSite(launcher, null);
+  const other = await serveFolder(site.folder, 0);
+  onTestFinished(other.close);
   await site.close();
   await old.app.untilOpen();
   const small = await backUpPage(old, join(launcher.folder, 'small'), { omitsFiles: true });
@@ -130,7 +131,7 @@ test('a page’s copy gets a vote on a computer, and gives it back in a page, wh
   valueOf(await restoreBackupFile({ ...backup, root }));
   completeRestore(root, SILENT);
   const [{ id, ref }] = peekSettings(root).groups;
-  const { peer: ben } = await startPeer(id, { data: join(root, 'groups', ref), name: 'Ben' });
+  const { peer: ben } = await startPeer(id, { data: join(root, 'groups', ref) });
   await expect.poll(() => ada.status().voters).toHaveLength(2);
   await ben.messages.sendText({ text: 'on a computer' });
   await expect.poll(() => finalTexts(ben)).toEqual(['before', 'on a computer']);
@@ -138,12 +139,10 @@ test('a page’s copy gets a vote on a computer, and gives it back in a page, wh
   valueOf(await writeBackupFile({ ...backup, root }));
 
   const plain = await groupAtPageServer('plain.test');
-  const phone = await Phone.open(launcher, plain.origin);
-  const { page } = phone.app;
-  await page.getByRole('button', { name: t.backup.restore.title }).click();
-  await submitBackup(phone, backup);
-  await page.getByText(t.backup.problems['needs-storage']).waitFor();
-  await page.goto(url);
+  const tab = await Phone.open(launcher, plain.origin);
+  await expect(restorePage(tab, backup)).rejects.toThrow(t.backup.problems['needs-storage']);
+  await tab.app.kill();
+  const phone = await Phone.open(launcher, url);
   await restorePage(phone, backup);
   await expectHeard(phone, ada, 'after');
   await expect.poll(() => ada.status().voters).toEqual([1]);

@@ -112,6 +112,10 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     const failSafe = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
     const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger };
     super({ ...file, empty, savesEmpty: true, failSafe, damage });
+    const { id, kind, name, version = 0 } = this.data.self;
+    // A backup has moved this device between the app and a browser.
+    if ((kind === 'computer') !== (self.self.kind === 'computer'))
+      this.#update({ self: { ...self.self, id, name, version: version + 1 } });
   }
 
   get state(): DeviceState {

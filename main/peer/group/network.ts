@@ -121,8 +121,9 @@ export class PeerNetwork {
     const { port } = this.#deps.metadata.current;
     const listening = await this.#listenOn(port);
     const mayFallBack = this.#deps.options.port === 0 && port !== 0;
-    if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
-    return this.#listenOn(0);
+    if (listening.ok || !mayFallBack) return listening;
+    // A folder from a browser's backup may have its placeholder, the privileged port 1.
+    return listening.error.code === 'PORT_IN_USE' || port === 1 ? this.#listenOn(0) : listening;
   }
 
   async #listenOn(port: number): Promise<Result<null, PeerError>> {
