@@ -28,6 +28,7 @@ import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { createBackupHandlers } from './app/backup/backup-requests.ts';
 import { BackupRunner } from './app/backup/backup-runner.ts';
+import { WEEKLY_CHECK_MS, WeeklyBackups } from './app/backup/weekly-backups.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
@@ -89,6 +90,7 @@ import { openSettingsStore, type SettingsStore } from './groups/settings/setting
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
 import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
+import { wallNow } from './util/clock.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './view/view-client.ts';
@@ -278,7 +280,12 @@ function boot(
     pages,
     quota,
     applySettings,
-    backups: createBackupHandlers(window, root, backups),
+    backups: createBackupHandlers(
+      window,
+      root,
+      backups,
+      scheduleBackups(root, backups, settingsStore),
+    ),
     openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askExportPath: (title, form) => askExportPath(window, title, form),
@@ -302,6 +309,16 @@ function boot(
   controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
   void tray.showWhenAvailable().then((hasTray) => (hasTray ? undefined : toFront()));
+}
+
+function scheduleBackups(
+  root: string,
+  runner: BackupRunner,
+  settingsStore: SettingsStore,
+): WeeklyBackups {
+  const weekly = new WeeklyBackups({ root, runner, settingsStore, logger });
+  setInterval(() => void weekly.check(wallNow()), WEEKLY_CHECK_MS).unref();
+  return weekly;
 }
 
 /** A renderer that reloads or crashes can't report that its invite dialog has closed. */

@@ -1,6 +1,6 @@
 /** Backups of the running app, as a folder and as a file, and apps that are restored from them. */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { peekSettings } from '../../main/groups/settings/settings-file.ts';
@@ -55,7 +55,7 @@ async function answerFileDialogs(app: AppDriver, path: string): Promise<void> {
   }, path);
 }
 
-test('a backup file from the running app is restored on the start screen of another', async () => {
+test('a backup file from the running app is restored on the start screen of another, and for a lost group', async () => {
   const path = join(launcher.folder, 'monday.lockstep-backup');
   const old = await launcher.open();
   await answerFileDialogs(old, path);
@@ -67,7 +67,6 @@ test('a backup file from the running app is restored on the start screen of anot
     ['backup', 'backup'],
     ['restore', 'restore-backup'],
     ['recovery', 'restore'],
-    ['safe', 'devices'],
     ['settings', 'settings'],
   ]) {
     await old.page.getByPlaceholder(t.palette.placeholder).fill(query);
@@ -75,7 +74,7 @@ test('a backup file from the running app is restored on the start screen of anot
   }
   await old.page.keyboard.press('Enter');
   await button(old, t.commands.backup).scrollIntoViewIfNeeded();
-  await check(old, 'backup-settings');
+  await old.page.getByText(t.backup.never).waitFor();
   await button(old, t.commands.backup).click();
   await old.page.getByRole('checkbox', { name: t.recovery.words.noted }).check();
   const words = await old.page.getByRole('dialog').getByRole('listitem').allInnerTexts();
@@ -95,6 +94,21 @@ test('a backup file from the running app is restored on the start screen of anot
   expect(existsSync(path)).toBe(false);
   await button(old, t.recovery.words.save).click();
   await button(old, t.recovery.words.done).click();
+
+  const stick = mkdtempSync(join(launcher.folder, 'stick'));
+  await answerFileDialogs(old, stick);
+  await old.page.keyboard.press('ControlOrMeta+k');
+  await old.page.getByPlaceholder(t.palette.placeholder).fill('backup');
+  await old.page.getByRole('option', { name: t.commands.backup }).click();
+  for (const name of [t.recovery.words.noted, t.backup.weekly.offer])
+    await old.page.getByRole('checkbox', { name }).check();
+  await button(old, t.recovery.words.save).click();
+  await button(old, t.recovery.words.done).click();
+  expect(readdirSync(stick)).toHaveLength(1);
+  await button(old, t.settings.title).click();
+  await old.page.getByText(t.backup.last('')).waitFor();
+  await old.page.getByText(t.backup.weekly.goesTo(stick)).scrollIntoViewIfNeeded();
+  await check(old, 'backup-settings');
   await old.kill();
 
   const { restore } = t.backup;
@@ -115,4 +129,16 @@ test('a backup file from the running app is restored on the start screen of anot
   const restored = await launcher.open({ data: fresh.data });
   await restored.page.getByText(t.fork.oldCopy).waitFor();
   await expect.poll(() => restored.messages('final')).toEqual(['before the backup']);
+  await restored.kill();
+
+  rmSync(join(old.data, 'groups', peekSettings(old.data).groups[0].ref), { recursive: true });
+  const damaged = await launcher.open({ data: old.data });
+  await answerFileDialogs(damaged, path);
+  await button(damaged, restore.title).waitFor();
+  await damaged.saveScreenshots('damaged-group');
+  await button(damaged, restore.title).click();
+  await button(damaged, t.recovery.restore.choose).click();
+  await damaged.page.getByLabel(t.recovery.restore.words).fill(words.join(' '));
+  await button(damaged, restore.go).click();
+  await damaged.page.getByText(restore.adds(['Choir'])).waitFor();
 });

@@ -29,7 +29,15 @@ export interface BackupTask {
 
 export type BackupProblem =
   | WordsProblem
-  | { readonly kind: FormatProblem | 'cancelled' | 'disk-full' | 'too-large' | 'inside-data' }
+  | {
+      readonly kind:
+        | FormatProblem
+        | 'cancelled'
+        | 'disk-full'
+        | 'too-large'
+        | 'unreadable'
+        | 'inside-data';
+    }
   | { readonly kind: 'nothing-new' | 'nothing-intact' | 'awaits-restart' | 'needs-storage' }
   | { readonly kind: 'failed'; readonly reason: string };
 

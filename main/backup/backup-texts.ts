@@ -5,9 +5,9 @@ import { ok, type Result } from '../../shared/util/result.ts';
 import { notReady } from '../groups/error-text.ts';
 import type { BackupProblem } from './backup-task.ts';
 
-export function backupFileName(now: number): string {
+export function backupFileName(now: number, suffix = ''): string {
   // Swedish dates are ISO dates, here in the local time zone.
-  return `Lockstep ${new Date(now).toLocaleDateString('sv')}.lockstep-backup`;
+  return `Lockstep ${new Date(now).toLocaleDateString('sv')}${suffix}.lockstep-backup`;
 }
 
 export function answerTo(problem: BackupProblem): Result<null, PeerError> {

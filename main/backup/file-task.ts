@@ -9,6 +9,8 @@ import type { ReadAt } from './progress-reader.ts';
 
 export interface FileTask extends BackupTask {
   readonly file: string;
+  /** A backup reads its file back, and removes it unless it is whole. Only for a new name. */
+  readonly readsBack?: boolean;
 }
 
 /** `runTask` with an empty scratch folder that is removed afterwards. */

@@ -216,6 +216,17 @@ test.each([
   expect(state()).toEqual(before);
 });
 
+test('a file that does not read back is removed', async () => {
+  const file = join(newFolder(), 'backup');
+  const write = (onProgress: () => void) =>
+    writeBackupFile({ ...task, root: source, file, readsBack: true, onProgress });
+  expect(await write(() => fs.existsSync(file) && fs.truncateSync(file, 100))).toEqual(
+    err({ kind: 'unreadable' }),
+  );
+  expect(fs.existsSync(file)).toBe(false);
+  expect(await write(() => undefined)).toEqual(ok([]));
+});
+
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
   'a full disk is named, and nothing is left on it',
   async () => {

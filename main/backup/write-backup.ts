@@ -1,6 +1,6 @@
 /** Writes the app's groups, files and settings into one encrypted file. No plaintext leaves the data root. */
 import { existsSync } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
+import { open, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { err, type Result } from '../../shared/util/result.ts';
 import { peekSettings } from '../groups/settings/settings-file.ts';
@@ -14,6 +14,8 @@ import {
   type BackupEntry,
   encodeEntries,
   isBackupPath,
+  type KeyFor,
+  openBackup,
   SALT_BYTES,
   sealBackup,
 } from './backup-format.ts';
@@ -49,8 +51,26 @@ export function writeBackupFile(task: FileTask): Promise<Result<readonly string[
     const plaintext = encodeEntries(entriesOf(sources, task));
     await writeFileAtomically(file, sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor));
     fsyncPath(dirname(file));
+    if (task.readsBack === true && !(await isReadable(task, keyFor))) {
+      await rm(file, { force: true });
+      signal?.throwIfAborted();
+      return err({ kind: 'unreadable' });
+    }
     return leftOut;
   });
+}
+
+async function isReadable(task: FileTask, keyFor: KeyFor): Promise<boolean> {
+  const file = await open(task.file);
+  try {
+    const { size } = await file.stat();
+    for await (const _ of openBackup(progressReader(task, size)(readerOf(file), size), keyFor));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    await file.close();
+  }
 }
 
 /** Skips the names that a restore would refuse. Only other programs create them, such as `.DS_Store`. */

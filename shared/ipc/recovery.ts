@@ -54,3 +54,10 @@ export interface SavedBackup {
   /** The titles of the damaged groups, which it lacks. */
   readonly leftOut: readonly string[];
 }
+
+export interface BackupStatus {
+  /** When this device last made a backup, milliseconds since 1970. */
+  readonly madeAt: number | null;
+  /** Null unless weekly backups are on. `problem` is that of the last attempt, worded for the user. */
+  readonly weekly: { readonly folder: string; readonly problem: string | null } | null;
+}

@@ -41,6 +41,7 @@ import { PAIRING_MEDIA } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
 import {
+  type BackupStatus,
   type NewRecoveryFile,
   RECOVERY_FILE_BYTES_MAX,
   type RecoveryPreview,
@@ -559,6 +560,13 @@ export const BACKUP_REQUESTS = {
     { words: shortString, omitsFiles: v.boolean() },
     orError<SavedBackup | null>,
   ),
+  /** Like `saveBackup`, but asks for a folder, and repeats it there every week. Only in the app. */
+  startWeeklyBackups: appRequest(
+    { words: shortString, omitsFiles: v.boolean() },
+    orError<SavedBackup | null>,
+  ),
+  stopWeeklyBackups: appRequest({}, noResult),
+  getBackupStatus: appRequest({}, orNull<BackupStatus>),
   /** Asks for the file that `restoreBackup` reads. Returns its name; null if the user cancels. */
   chooseBackup: appRequest({}, orNull<string>),
   /** Returns the titles of the groups that the next start adds; null if the user cancels. */

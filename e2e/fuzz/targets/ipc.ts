@@ -62,6 +62,7 @@ const { createGroupFixture } = await import('../../../main/groups/testing/group-
 const { createSystemHandlers } = await import('../../../main/app/system-requests.ts');
 const { createBackupHandlers } = await import('../../../main/app/backup/backup-requests.ts');
 const { BackupRunner } = await import('../../../main/app/backup/backup-runner.ts');
+const { WeeklyBackups } = await import('../../../main/app/backup/weekly-backups.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
@@ -212,6 +213,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const inspectors = { inspect: () => undefined, openLab: () => undefined };
   const page = {} as WebContents;
   const openLink = (url: string): Promise<void> => openExternalLink(url, page, logger);
+  const runner = new BackupRunner(manager, settingsStore);
   const desktop = {
     applySettings,
     askExportPath,
@@ -225,7 +227,8 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     backups: createBackupHandlers(
       {} as BrowserWindow,
       root,
-      new BackupRunner(manager, settingsStore),
+      runner,
+      new WeeklyBackups({ root, runner, settingsStore, logger }),
     ),
     startDrag: () => undefined,
     installUpdate: () => undefined,

@@ -11,11 +11,13 @@ import { wallNow } from '../../util/clock.ts';
 import { askPath } from '../files/save-dialog.ts';
 import { relaunchAfterQuit } from '../relaunch.ts';
 import type { BackupRunner } from './backup-runner.ts';
+import type { WeeklyBackups } from './weekly-backups.ts';
 
 export function createBackupHandlers(
   window: BrowserWindow,
   root: string,
   runner: BackupRunner,
+  weekly: WeeklyBackups,
 ): Handlers<typeof BACKUP_REQUESTS> {
   /** The file to restore. The renderer never supplies a path. */
   let chosen: string | null = null;
@@ -27,8 +29,23 @@ export function createBackupHandlers(
       const file = await askPath(window, { title: t.backup.title, defaultPath });
       if (file === null) return ok(null);
       const outcome = await runner.run({ kind: 'write', root, file, words, omitsFiles });
+      if (outcome.ok) weekly.trackManualBackup(wallNow());
       return outcome.ok ? ok({ path: file, leftOut: outcome.value }) : answerTo(outcome.error);
     },
+    startWeeklyBackups: async (choice) => {
+      const { filePaths } = await dialog.showOpenDialog(window, {
+        title: t.backup.title,
+        defaultPath: app.getPath('home'),
+        properties: ['openDirectory', 'createDirectory'],
+      });
+      const [folder] = filePaths;
+      return folder === undefined ? ok(null) : weekly.start({ ...choice, folder }, wallNow());
+    },
+    stopWeeklyBackups: () => {
+      weekly.stop();
+      return null;
+    },
+    getBackupStatus: () => weekly.status,
     chooseBackup: async () => {
       const { title } = t.backup.restore;
       const { filePaths } = await dialog.showOpenDialog(window, {

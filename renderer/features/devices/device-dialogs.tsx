@@ -53,7 +53,7 @@ export function DevicesSettingsSection() {
   const { openDialog } = useActions();
   return (
     <fieldset className="settings-part">
-      <legend className="section-title">{t.recovery.keepSafe}</legend>
+      <legend className="section-title">{t.devices.title}</legend>
       <p className="field-hint">{t.devices.about}</p>
       <Button onClick={() => openDialog({ kind: 'devices' })}>{t.devices.open}</Button>
     </fieldset>

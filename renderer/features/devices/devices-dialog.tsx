@@ -1,4 +1,4 @@
-/** *Keep your chats safe*: the user's devices, with the ways to link and retire one, and the recovery file. */
+/** *My devices*: the user's devices, with the ways to link and retire one, and the recovery file. */
 import { Globe, Laptop, type LucideIcon, ShieldQuestion, Smartphone } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -33,8 +33,7 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   if (device?.isSelf === true) return <RetireSelfDialog onClose={back} />;
   if (device !== undefined) return <RetireDialog device={device} all={list} onClose={back} />;
   return (
-    <Dialog title={t.recovery.keepSafe} onClose={onClose}>
-      <h3 className="section-title">{t.devices.title}</h3>
+    <Dialog title={t.devices.title} onClose={onClose}>
       <ul className="device-list" aria-label={t.devices.title}>
         {list.map((listed) => (
           <DeviceRow key={listed.id} device={listed} onRetire={() => setRetiring(listed.id)} />

@@ -1,4 +1,4 @@
-/** The part of *Keep your chats safe* that lists the groups that the user's recovery file can restore. */
+/** The part of *My devices* that lists the groups that the user's recovery file can restore. */
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';

@@ -52,7 +52,7 @@ export const app = {
     'name-self': 'Deinen Namen ändern …',
     'leave-group': 'Gruppe verlassen …',
     export: 'Unterhaltung exportieren …',
-    devices: 'Deine Chats sichern …',
+    devices: 'Meine Geräte …',
     backup: 'Backup erstellen …',
     'restore-backup': 'Backup wiederherstellen …',
     recovery: 'Rettungsdatei erstellen …',

@@ -10,6 +10,18 @@ export const recovery = {
       'Ein Backup ist eine Datei mit all deinen Gruppen, Dateien und Einstellungen, geschützt durch sechs Wörter.',
     where: 'Verwahre die Datei nicht auf diesem Computer, sondern etwa auf einem USB-Stick.',
     withFiles: 'Mit Fotos und Dateien',
+    never: 'Hier wurde noch kein Backup erstellt.',
+    last: (day: string) => `Letztes Backup: ${day}`,
+    orRecovery:
+      'Eine Rettungsdatei enthält keine Nachrichten: Sie bringt dich in deine Gruppen zurück, und die anderen schicken dir den Rest.',
+    weekly: {
+      offer: 'Jede Woche wiederholen',
+      hint: 'In einen Ordner deiner Wahl, mit denselben Wörtern. Die letzten drei bleiben.',
+      goesTo: (folder: string) => `Jede Woche kommt ein Backup nach ${folder}.`,
+      stop: 'Ausschalten',
+      failed: (reason: string) => `Das wöchentliche Backup ist fehlgeschlagen. ${reason}`,
+      noFolder: (folder: string) => `${folder} fehlt. Ist das Laufwerk angeschlossen?`,
+    },
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',
     leftOut: (groups: readonly string[]) =>
@@ -39,6 +51,7 @@ export const recovery = {
       'disk-full':
         'Der Speicher ist voll. Nichts wurde geändert. Schaffe Platz, und versuche es noch einmal.',
       'too-large': 'Dieses Laufwerk fasst keine so große Datei. Wähle ein anderes.',
+      unreadable: 'Die neue Datei ließ sich nicht wieder lesen. Wähle ein anderes Laufwerk.',
       'inside-data': 'Wähle einen Ort außerhalb des Datenordners von Lockstep.',
       'nothing-new': 'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert.',
       'nothing-intact':
@@ -53,7 +66,6 @@ export const recovery = {
     interrupted: 'Es wurde unterbrochen. Versuche es noch einmal.',
   },
   recovery: {
-    keepSafe: 'Deine Chats sichern',
     wasMember: 'Warst du schon in dieser Gruppe?',
     comeBack: 'Deine Gruppen wiederherstellen',
     soleAdmin: {

@@ -52,7 +52,7 @@ export const app = {
     'name-self': 'Change your name…',
     'leave-group': 'Leave this group…',
     export: 'Export the conversation…',
-    devices: 'Keep your chats safe…',
+    devices: 'My devices…',
     backup: 'Back up everything…',
     'restore-backup': 'Restore a backup…',
     recovery: 'Make a recovery file…',

@@ -9,6 +9,18 @@ export const recovery = {
     about: 'A backup is one file with all your groups, files and settings, locked by six words.',
     where: 'Keep the file away from this computer, such as on a USB stick.',
     withFiles: 'Include photos and files',
+    never: 'No backup was made here yet.',
+    last: (day: string) => `Last backup: ${day}`,
+    orRecovery:
+      'A recovery file holds no messages: it brings you back into your groups, and the others send you the rest.',
+    weekly: {
+      offer: 'Repeat every week',
+      hint: 'Into a folder that you choose, with the same words. The last three are kept.',
+      goesTo: (folder: string) => `Every week a backup goes to ${folder}.`,
+      stop: 'Turn off',
+      failed: (reason: string) => `The weekly backup has failed. ${reason}`,
+      noFolder: (folder: string) => `${folder} is missing. Is its drive plugged in?`,
+    },
     saving: 'Backing up…',
     saved: 'Your backup is saved',
     leftOut: (groups: readonly string[]) =>
@@ -37,6 +49,7 @@ export const recovery = {
       damaged: 'This backup is damaged. Try another copy of it.',
       'disk-full': 'The disk is full. Nothing was changed. Make room, and try again.',
       'too-large': 'This drive can’t hold such a large file. Choose another drive.',
+      unreadable: 'The new file could not be read back. Choose another drive.',
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
       'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
       'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
@@ -49,7 +62,6 @@ export const recovery = {
     interrupted: 'It was interrupted. Try again.',
   },
   recovery: {
-    keepSafe: 'Keep your chats safe',
     wasMember: 'Were you in this group before?',
     comeBack: 'Restore your groups',
     soleAdmin: {

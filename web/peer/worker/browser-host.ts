@@ -37,12 +37,10 @@ import { isMetered } from './metered.ts';
 import { isServedGroup, ownClubRelays, ownServersOf } from './own-server.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
-import { createSystemHandlers, loadBackups, readFile } from './system-requests.ts';
+import { createSystemHandlers, DATA_ROOT, loadBackups, readFile } from './system-requests.ts';
 import type { UserServices } from '../../../main/groups/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
 import { type AssembledGroups, assembleGroups } from '../../../main/groups/assemble.ts';
-
-export const DATA_ROOT = '/data';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;

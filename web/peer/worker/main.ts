@@ -11,10 +11,10 @@ import { sql } from '../platform/sql.ts';
 import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
-import { BrowserHost, DATA_ROOT } from './browser-host.ts';
+import { BrowserHost } from './browser-host.ts';
 import { consoleLogger } from './console-logger.ts';
 import { staysRetired, importParcel } from './legacy-parcel.ts';
-import { loadBackups } from './system-requests.ts';
+import { DATA_ROOT, loadBackups } from './system-requests.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 

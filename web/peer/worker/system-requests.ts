@@ -1,4 +1,5 @@
 /** The worker's part of the requests that involve the device. page/bridge.ts answers those that need the page. */
+import { BackupStore } from '../../../main/backup/backup-store.ts';
 import { type CompleteFile, streamChunks } from '../../../main/peer/files/complete-file.ts';
 import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
 import { isAnimated } from '../../../main/peer/files/first-frame.ts';
@@ -11,6 +12,7 @@ import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { type Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { WantedFile } from '../messages.ts';
+import { consoleLogger } from './console-logger.ts';
 
 type SystemHandlers = Handlers<typeof SYSTEM_REQUESTS>;
 
@@ -30,6 +32,8 @@ const FALLBACK_HANDLERS = Object.fromEntries(
   ]),
 ) as unknown as SystemHandlers;
 
+export const DATA_ROOT = '/data';
+
 export const loadBackups = () => import('./backup/page-backups.ts');
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
@@ -47,6 +51,10 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
       return null;
     },
     createBackupWords: async () => (await loadBackups()).createRecoveryWords(),
+    getBackupStatus: () => ({
+      madeAt: new BackupStore(DATA_ROOT, settingsStore.damage, consoleLogger).data.madeAt,
+      weekly: null,
+    }),
     getBackupProgress: async () => (await loadBackups()).getBackupProgress(),
     cancelBackup: async () => (await loadBackups()).cancelBackup(),
     getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),

@@ -1,4 +1,5 @@
 /** The worker's part of the requests about backups; page/bridge.ts has the files. Loaded on demand. */
+import { BackupStore } from '../../../../main/backup/backup-store.ts';
 import type { BackupProblem, BackupTask } from '../../../../main/backup/backup-task.ts';
 import { answerTo, backupFileName } from '../../../../main/backup/backup-texts.ts';
 import { damagedGroups } from '../../../../main/backup/damaged-groups.ts';
@@ -9,6 +10,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import type { BackupCall, PageBackup } from '../../messages.ts';
+import { consoleLogger } from '../console-logger.ts';
 import { restorePageBackup } from './restore-page-backup.ts';
 import { writePageBackup } from './write-page-backup.ts';
 
@@ -45,7 +47,7 @@ export async function answerBackupCall(
     const onProgress = (share: number): void => void (progress = share);
     const task = { ...call, root, damaged, onProgress, signal: running.signal };
     const outcome = await (call.kind === 'save-backup'
-      ? save(task)
+      ? save(task, settingsStore)
       : restorePageBackup(task, call.file));
     return outcome.ok ? outcome : answerTo(outcome.error);
   } finally {
@@ -54,10 +56,14 @@ export async function answerBackupCall(
   }
 }
 
-async function save(task: BackupTask): Promise<Result<PageBackup, BackupProblem>> {
+async function save(
+  task: BackupTask,
+  { damage }: SettingsStore,
+): Promise<Result<PageBackup, BackupProblem>> {
   const written = await writePageBackup(task);
   if (!written.ok) return written;
   const { blob, leftOut } = written.value;
   const file = new File([blob], backupFileName(wallNow()), { type: 'application/octet-stream' });
+  new BackupStore(task.root, damage, consoleLogger).update({ madeAt: wallNow() });
   return ok({ file, leftOut });
 }

@@ -1,0 +1,42 @@
+/** `backup.json`: when this device last made a backup, and how it makes the weekly ones. No backup contains this file. */
+import { JsonDocument } from '../util/json-document.ts';
+import type { Logger } from '../util/logger.ts';
+import type { DamageWarnings } from '../groups/settings/damage-warnings.ts';
+import * as v from 'valibot';
+
+const weekly = v.object({
+  folder: v.string(),
+  /** A derived key would not do: each file needs a fresh salt. */
+  words: v.string(),
+  omitsFiles: v.boolean(),
+  /** The names of the files that may be deleted, oldest first. */
+  names: v.array(v.string()),
+  /** The time of the newest file, and the titles of the groups that it lacks. */
+  madeAt: v.number(),
+  leftOut: v.array(v.string()),
+});
+
+const schema = v.object({ madeAt: v.nullable(v.number()), weekly: v.nullable(weekly) });
+
+export type WeeklyPlan = v.InferOutput<typeof weekly>;
+type BackupState = v.InferOutput<typeof schema>;
+
+export class BackupStore extends JsonDocument<BackupState> {
+  constructor(root: string, damage: Pick<DamageWarnings, 'report'>, logger: Logger) {
+    const empty = { madeAt: null, weekly: null };
+    super({
+      folder: root,
+      name: 'backup.json',
+      schema,
+      empty,
+      failSafe: () => empty,
+      damage,
+      logger,
+    });
+  }
+
+  update(fields: Partial<BackupState>): void {
+    Object.assign(this.data, fields);
+    this.save();
+  }
+}
