@@ -2,6 +2,7 @@
 import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../../main/peer/storage/storage-server.ts';
+import { waitAtMost } from '../../../main/util/wait-at-most.ts';
 import type { ViewReply, ViewRequest } from '../../../main/view/view-messages.ts';
 import { serveViews } from '../../../main/view/view-server.ts';
 import { files } from './files.ts';
@@ -25,9 +26,15 @@ function pipe<Message>(): WorkerPort<Message, Message> {
   };
 }
 
+/** A peer that is reopened on a slow phone may start before its predecessor has closed the log. */
+const LOCK_WAIT_MS = 3_000;
+/** By folder: resolves when its newest storage server has closed. */
+const closings = new Map<string, Promise<void>>();
+
 export const workers: Workers = {
   async startStorage(folder, tail) {
     const { databases, tree } = mounted();
+    await waitAtMost(closings.get(folder) ?? Promise.resolve(), LOCK_WAIT_MS);
     await databases.reserveFor(folder, [...tree.ids('database', folder)]);
     const requests = pipe<StorageRequest>();
     const replies = pipe<StorageReply>();
@@ -36,6 +43,7 @@ export const workers: Workers = {
       const close = (): void => runtime.setImmediate(resolve);
       serveStorage({ post: replies.post, listen: requests.listen, close }, folder, tail);
     });
+    closings.set(folder, closed);
     return { post: requests.post, listen: replies.listen, closed, terminate: () => undefined };
   },
   startViews() {

@@ -3,6 +3,7 @@ import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
+import { joinTargetOf } from '../../../main/groups/opener/join-target.ts';
 import {
   openSettingsStore,
   type SettingsStore,
@@ -188,7 +189,8 @@ export class BrowserHost {
     const shown = this.#showFirstScreen(pageInfo, storage);
     this.#firstScreenReady = shown;
     // An empty form must not show while an accepted invite is being used.
-    const hasAccepted = pageInfo.acceptedAs !== null;
+    const hasAccepted =
+      pageInfo.acceptedAs !== null || (storage.isRestored && pageInfo.inviteLink !== null);
     controller.deferFirstScreenUntil(
       hasAccepted ? shown : waitAtMost(shown, FIRST_GROUP_TIMEOUT_MS),
     );
@@ -382,7 +384,8 @@ export class BrowserHost {
     { isRestored, retention }: HostStorage,
   ): Promise<void> {
     // Only its peer knows a forked group by the id in an invite.
-    if (isRestored)
+    const { groupId } = joinTargetOf({ inviteLink: isRestored ? inviteLink : null });
+    if (groupId !== null && this.#manager.findByGroupId(groupId) === null)
       await Promise.all(this.#manager.list().map(({ opener }) => opener.whenStarted()));
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (inviteLink !== null && acceptedAs !== null && retention === 'everything')
@@ -394,6 +397,6 @@ export class BrowserHost {
     const first = storedGroup ?? this.#settingsStore.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);
-    if (first === storedGroup) await this.#manager.get(first.ref)?.opener.whenStarted();
+    if (first === storedGroup) await this.#manager.get(first.ref)?.opener.reopenGroup();
   }
 }

@@ -1,8 +1,7 @@
-/** Snapshots as `Blob`s, which the browser can keep on disk. */
+/** Reads blobs and databases like open files. */
 import type { ReadAt } from '../../../../main/backup/progress-reader.ts';
 import type { SqlDatabase } from '../../../../main/peer/platform/sql.ts';
-
-const PAGES_PER_BLOB = 256;
+import { must } from '../../../../shared/util/assert.ts';
 
 export function blobReader(blob: Blob): ReadAt {
   return async (into, at) => {
@@ -13,11 +12,26 @@ export function blobReader(blob: Blob): ReadAt {
 }
 
 /** The database file as a checkpoint would leave it. Synchronous, so that no write comes between two pages. */
-export function pagesOf(db: SqlDatabase): Blob[] {
-  const blobs: Blob[] = [];
-  const pages: BlobPart[] = [];
-  for (const page of db.prepare('SELECT data FROM sqlite_dbpage').pluck().iterate()) {
-    if (pages.push(page as BlobPart) === PAGES_PER_BLOB) blobs.push(new Blob(pages.splice(0)));
-  }
-  return [...blobs, new Blob(pages)];
+export function pagesOf(db: SqlDatabase): Uint8Array<ArrayBuffer>[] {
+  return db.prepare('SELECT data FROM sqlite_dbpage').pluck().all() as Uint8Array<ArrayBuffer>[];
+}
+
+export function sizeOf(db: SqlDatabase): number {
+  return (
+    Number(db.pragma('page_count', { simple: true })) *
+    Number(db.pragma('page_size', { simple: true }))
+  );
+}
+
+/** Takes a snapshot, to be read once, in order and in whole pages. Each page is dropped as it is read. */
+export function snapshotReader(db: SqlDatabase): ReadAt {
+  const pages = pagesOf(db).reverse();
+  return async (into) => {
+    for (let at = 0; at < into.length;) {
+      const page = must(pages.pop(), 'a read ends within the database');
+      into.set(page, at);
+      at += page.length;
+    }
+    return into.length;
+  };
 }

@@ -26,12 +26,12 @@ import { yieldToEventLoop } from '../../../../main/util/clock.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { files } from '../../platform/files.ts';
 import { mounted } from '../../platform/storage/mount.ts';
-import { blobReader, pagesOf } from './snapshots.ts';
+import { blobReader, sizeOf, snapshotReader } from './snapshots.ts';
 
 /** The peers share this thread, so a log is checked in steps. */
 const ENTRIES_PER_STEP = 1_000;
 
-/** A file of the backup. Without a `snapshot` it is read in place. */
+/** A file of the backup. Without a `snapshot` it is read when its turn comes, and `size` only serves the progress. */
 interface Source {
   readonly path: string;
   readonly size: number;
@@ -109,8 +109,8 @@ async function isIntact(folder: string, task: BackupTask): Promise<boolean> {
 }
 
 /**
- * The state files come before the log, so that they name no letter as read that it lacks. The attachments follow it: each is stored before
- * its record. A group's documents are left out, since the page derives them from the log.
+ * The state files come before the log, so that they name no letter as read that it lacks. A group's
+ * documents are left out, since the page derives them from the log.
  */
 async function sourcesOfGroup(
   folder: string,
@@ -123,11 +123,10 @@ async function sourcesOfGroup(
       sources.push(sourceOf(path, [(await files.read(path)) as BlobPart]));
   }
   const log = files.join(folder, DATABASE_FILE);
-  sources.push(sourceOf(log, databases.borrow(tree.file(log).id, pagesOf)));
+  sources.push({ path: log, size: databases.borrow(tree.file(log).id, sizeOf) });
   for (const { isFolder, name } of tree.list(folder)) {
     if (!isFolder || (omitsFiles === true && name === BLOB_FOLDER)) continue;
     for (const path of blobsBelow(files.join(folder, name))) {
-      // The size only serves the progress.
       const { size } = await files.stat(path).catch(() => ({ size: 0 }));
       sources.push({ path, size });
     }
@@ -140,7 +139,10 @@ async function* entriesOf(
   task: BackupTask,
 ): AsyncIterable<BackupEntry> {
   const totalBytes = sources.reduce((sum, { size }) => sum + size, 0);
-  const read = progressReader(task, totalBytes);
+  const reader = progressReader(task, totalBytes);
+  // Most reads are synchronous, and would hold up the peers for a whole file.
+  const read: typeof reader = (readAt, size) =>
+    reader((into, at) => yieldToEventLoop().then(() => readAt(into, at)), size);
   for (const { path: absolute, snapshot } of sources) {
     const path = absolute.slice(task.root.length + 1);
     if (!isBackupPath(path)) continue;
@@ -149,16 +151,20 @@ async function* entriesOf(
       continue;
     }
     // A running peer may delete or extend a blob at any moment.
-    if (mounted().tree.get(absolute) === null) continue;
+    const node = mounted().tree.get(absolute);
+    if (node === null) continue;
+    if (node.kind === 'database') {
+      yield mounted().databases.borrow(node.id, (db) => ({
+        path,
+        size: sizeOf(db),
+        content: read(snapshotReader(db), sizeOf(db)),
+      }));
+      continue;
+    }
     const file = await files.open(absolute, 'read');
     try {
       const size = await file.size();
-      // OPFS reads synchronously, which would hold up the peers for a whole file.
-      yield {
-        path,
-        size,
-        content: read((into, at) => yieldToEventLoop().then(() => file.read(into, at)), size),
-      };
+      yield { path, size, content: read(file.read, size) };
     } finally {
       await file.close();
     }
