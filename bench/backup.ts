@@ -1,6 +1,9 @@
 /**
  * Writes and restores backups of 100 MB and 1 GB, in files of 2 MB. Each task runs in a new process, as in the app, and with the cipher in
  * JavaScript, as in Electron. Prints its processor time, and how far its memory rose.
+ * Then a page does both with a long history.
+ *
+ * Options: --only app or page, --messages N.
  */
 import { crypto } from '#platform/crypto';
 import { execFileSync } from 'node:child_process';
@@ -12,11 +15,15 @@ import { writeBackupFile } from '../main/backup/write-backup.ts';
 import { readBenchOptions } from './options.ts';
 import { scratchFolder } from './scratch.ts';
 
-const { folder, task } = readBenchOptions({ texts: ['folder', 'task'] });
+const { folder, messages, selected, task } = readBenchOptions({
+  counts: { messages: 100_000 },
+  parts: ['app', 'page'],
+  texts: ['folder', 'task'],
+});
 
 if (folder === undefined) {
   const blob = randomBytes(2_000_000);
-  for (const megabytes of [100, 1_000]) {
+  for (const megabytes of selected('app') ? [100, 1_000] : []) {
     const scratch = scratchFolder();
     const blobs = Array.from({ length: megabytes / 2 }, () => blob);
     addGroup(join(scratch, 'write'), 'choir', 'aa', blobs);
@@ -27,6 +34,7 @@ if (folder === undefined) {
       );
     }
   }
+  if (selected('page')) await (await import('./page-backup.ts')).measurePageBackup(messages);
 } else {
   Object.assign(crypto, { chacha20poly1305: null });
   const work = task === 'write' ? writeBackupFile : restoreBackupFile;

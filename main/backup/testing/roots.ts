@@ -16,6 +16,17 @@ export function addGroup(
   origin: string,
   blobs: readonly Uint8Array[],
 ): void {
+  const data = listGroup(root, ref, origin);
+  const opened = LogDatabase.open(data);
+  if (!opened.ok) throw new Error(opened.error.message);
+  opened.value.close();
+  const folder = join(data, BLOB_FOLDER);
+  mkdirSync(folder);
+  for (const [index, blob] of blobs.entries()) writeFileSync(join(folder, `${index}`), blob);
+}
+
+/** Adds a group to the settings alone, and returns its folder. */
+export function listGroup(root: string, ref: string, origin: string): string {
   const store = openSettingsStore(root, logger);
   store.saveDraft(ref, `draft in ${ref}`);
   store.saveGroup({
@@ -23,10 +34,5 @@ export function addGroup(
     ...{ openedAt: 1, activeAt: 1, joinedAt: 1, readTo: null, notificationLevel: null },
     ...{ people: {}, verifiedKeys: [], diverged: false },
   });
-  const opened = LogDatabase.open(store.folderOf(ref));
-  if (!opened.ok) throw new Error(opened.error.message);
-  opened.value.close();
-  const folder = join(store.folderOf(ref), BLOB_FOLDER);
-  mkdirSync(folder);
-  for (const [index, blob] of blobs.entries()) writeFileSync(join(folder, `${index}`), blob);
+  return store.folderOf(ref);
 }
