@@ -71,6 +71,7 @@ test('as a service it prints one link across restarts, and works while its proxy
   expect(await (await fetch(`${origin}/push`, { method: 'POST', body: '[]' })).json()).toEqual([]);
   const [check, status] = [run('check').text, run('status').text];
   expect(check.match(/keeps what it is given/g)).toHaveLength(2);
+  expect(check).toContain(`public address ${site}: does not answer`);
   expect(status).toContain('the quota is 5000 MB');
   expect(page + check + status).not.toContain(pass);
   expect(JSON.parse(run('status', '--json').text).disk.letterBytes).toBeGreaterThan(0);

@@ -8,8 +8,9 @@ import {
   type ShownText,
   totalRowCount,
 } from '../../renderer/store/conversation/rows.ts';
-import { authorName, peopleOf } from '../../renderer/store/selectors.ts';
+import { authorName, peopleOf, shownStall } from '../../renderer/store/selectors.ts';
 import type { Device } from './club.ts';
+import { SERVER_NAME } from './host/server.ts';
 
 export function rowsOf(screen: ChatState | null): readonly (ShownMessage | ShownSystemRow)[] {
   if (screen === null) return [];
@@ -34,6 +35,7 @@ export function namesOf({ status }: ChatState, which: 'members' | 'admins'): rea
   return people
     .filter(({ isAdmin }) => isAdmin || which === 'members')
     .map(({ name }) => name)
+    .filter((name) => name !== SERVER_NAME)
     .sort();
 }
 
@@ -67,5 +69,6 @@ export function statusLineOf(screen: ChatState | null): string {
     `voters ${JSON.stringify(status.voterSets)}`,
     `admins ${namesOf(screen, 'admins').join()}`,
     status.established ? 'quorum' : 'no quorum',
+    shownStall(screen, Date.now())?.kind ?? 'no stall',
   ].join(' · ');
 }

@@ -69,7 +69,7 @@ export interface GroupOpenerDeps {
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
   PeerEvent,
-  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | 'takeover-due' }
+  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' | 'repair-due' | 'takeover-due' }
 >;
 
 export interface GroupOpenerListener {
@@ -159,7 +159,7 @@ export class GroupOpener implements OpenerState {
     );
   }
 
-  /** Forks the group without members who never return, or follows another member's fork. */
+  /** Forks the group without members who never return, follows another member's fork, or repairs a log that differs. */
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     const fork = forkRequestOf(how, this.#announcedFork?.roots ?? null);
     if (fork === null || this.#forking !== null) return this.#forking ?? Promise.resolve(ok(null));
@@ -182,7 +182,7 @@ export class GroupOpener implements OpenerState {
 
   /** Opens a stored group, after stopping its peer if that runs. */
   async reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
-    await this.#endAttempt();
+    await this.#endAttempt('to-reopen');
     const stored = this.#context.groupSettings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
@@ -193,18 +193,22 @@ export class GroupOpener implements OpenerState {
   /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
     // Between a fork's two attempts there is no peer to stop, or to write a departure.
-    while (this.#forking !== null) await this.#forking;
-    await this.#endAttempt(mode);
+    await this.betweenForks(() => this.#endAttempt(mode));
   }
 
-  async #endAttempt(mode?: StopMode): Promise<void> {
+  /** Runs `work` now or, while the peer restarts on a fork, afterwards. */
+  betweenForks<Value>(work: () => Value | Promise<Value>): Value | Promise<Value> {
+    return this.#forking === null ? work() : this.#forking.then(() => this.betweenForks(work));
+  }
+
+  async #endAttempt(mode?: StopMode | 'to-reopen'): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
     attempt?.asking.abort();
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
-  async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
+  async #stop(attempt: OpeningAttempt | null, mode?: StopMode | 'to-reopen'): Promise<void> {
     if (attempt?.stage === 'seeking-group') return this.#discard(attempt, this.#awaitsWelcome());
     if (attempt?.peerHandle) this.#listener.onStopping(attempt.peerHandle);
     // If the peer is still starting, `#start` notices the cancellation and closes it.
@@ -289,6 +293,8 @@ export class GroupOpener implements OpenerState {
         return this.#onClosed(attempt);
       case 'fork-announced':
         return this.#onForkAnnounced(event);
+      case 'repair-due':
+        return this.#forkUnasked('repair');
       case 'takeover-due':
         return this.#forkUnasked('create');
       default:
@@ -326,12 +332,15 @@ export class GroupOpener implements OpenerState {
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
-  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
+  #onWarning({ joinProgress, peerHandle }: OpeningAttempt, error: PeerError): void {
     const isOpen = this.#phase.kind === 'open';
     // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
     if (isOpen && error.code === 'BLOCKED') return;
     // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
     if (isOpen && error.code === 'UNREACHABLE') return;
+    // The status shows these for as long as they last.
+    if (error.code === 'STALE' || (error.code === 'DIVERGED' && peerHandle?.status().diverged))
+      return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
       this.#context.emit({
