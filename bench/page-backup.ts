@@ -71,6 +71,6 @@ export async function measurePageBackup(messages: number): Promise<void> {
     );
   } finally {
     await launcher.close();
-    await site.close();
+    site.close();
   }
 }

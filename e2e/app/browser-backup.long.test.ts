@@ -66,7 +66,7 @@ test('a page whose site is gone backs up, and its file restores on another site 
     .toBe(true);
   const other = await serveFolder(site.folder, 0);
   onTestFinished(other.close);
-  await site.close();
+  site.close();
   await old.app.untilOpen();
   const small = await backUpPage(old, join(launcher.folder, 'small'), { omitsFiles: true });
   const backup = await backUpPage(old, join(launcher.folder, 'whole'));

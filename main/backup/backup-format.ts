@@ -88,7 +88,7 @@ export async function* sealBackup(plaintext: Chunks, salt: Uint8Array, keyFor: K
   const buffer = new Uint8Array(FILE_CHUNK_BYTES);
   try {
     for (let index = 0, isLast = false; !isLast; index++) {
-      const content = await reader.fill(buffer);
+      const content = await reader.readInto(buffer);
       isLast = !(await reader.hasMore());
       const part = sealPart(key, { index, isLast }, content);
       yield Uint8Array.of(Number(isLast), ...bigEndian(part.length, LENGTH_BYTES));
@@ -117,7 +117,7 @@ export async function* openBackup(file: Chunks, keyFor: KeyFor): Chunks {
 
 /** Returns the parts' key. */
 async function readHeader(reader: ChunkReader, keyFor: KeyFor): Promise<Uint8Array> {
-  const magic = await reader.fill(new Uint8Array(MAGIC.length));
+  const magic = await reader.readInto(new Uint8Array(MAGIC.length));
   if (!bytesEqual(magic, MAGIC.subarray(0, magic.length))) throw new BackupFormatError('no-backup');
   const version = await reader.number(1);
   if (version !== VERSION) throw new BackupFormatError(version > VERSION ? 'newer' : 'damaged');
@@ -169,7 +169,7 @@ class ChunkReader {
   }
 
   /** Returns the filled part of `buffer`, which is all of it unless the chunks end. */
-  async fill(buffer: Uint8Array): Promise<Uint8Array> {
+  async readInto(buffer: Uint8Array): Promise<Uint8Array> {
     let at = 0;
     while (at < buffer.length && (await this.hasMore())) {
       const piece = this.#take(buffer.length - at);
@@ -180,7 +180,7 @@ class ChunkReader {
   }
 
   async read(count: number, into: Uint8Array = new Uint8Array(count)): Promise<Uint8Array> {
-    const bytes = await this.fill(into.subarray(0, count));
+    const bytes = await this.readInto(into.subarray(0, count));
     if (bytes.length < count) throw new BackupFormatError(this.#ifShort);
     return bytes;
   }
