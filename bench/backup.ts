@@ -34,7 +34,7 @@ if (folder === undefined) {
       );
     }
   }
-  if (selected('page')) await (await import('./page-backup.ts')).measurePageBackup(messages);
+  if (selected('page')) await (await import('./page/backup.ts')).measurePageBackup(messages);
 } else {
   Object.assign(crypto, { chacha20poly1305: null });
   const work = task === 'write' ? writeBackupFile : restoreBackupFile;

@@ -7,8 +7,10 @@ import { mounted } from './mount.ts';
 
 vi.mock('@sqlite.org/sqlite-wasm', () => ({}));
 vi.mock('./mount.ts', () => ({ mounted: vi.fn() }));
-vi.mock('../runtime.ts', () => ({ runtime: {} }));
-vi.mock('../../../../main/peer/storage/storage-server.ts', () => ({ serveStorage: vi.fn() }));
+vi.mock('../runtime.ts', () => ({ runtime: { setImmediate: (task) => task() } }));
+vi.mock('../../../../main/peer/storage/storage-server.ts', () => ({
+  serveStorage: ({ close }) => close(),
+}));
 vi.mock('../../../../main/view/view-server.ts', () => ({}));
 
 const SAFARI_HANDLES_MAX = 252;

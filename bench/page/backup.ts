@@ -1,19 +1,19 @@
 /** A page in Chromium restores the backup of a long history, and makes one. Needs Linux. */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { backUpPage, submitBackup } from '../e2e/app/backup-steps.ts';
-import { AppLauncher } from '../e2e/app/electron-app.ts';
-import { Phone } from '../e2e/app/phone.ts';
-import { withDescendants } from '../e2e/usage.ts';
-import { listGroup, WORDS } from '../main/backup/testing/roots.ts';
-import { writeBackupFile } from '../main/backup/write-backup.ts';
-import { LogDatabase } from '../main/peer/storage/database.ts';
-import { buildIfStale } from '../scripts/build.mjs';
-import { root as checkout } from '../scripts/lib/paths.mjs';
-import { serveFolder } from '../scripts/lib/serve-folder.mjs';
-import { t } from '../shared/i18n/texts.ts';
-import { assert } from '../shared/util/assert.ts';
-import { prepareHistory } from './local-peer.ts';
+import { backUpPage, submitBackup } from '../../e2e/app/backup-steps.ts';
+import { AppLauncher } from '../../e2e/app/electron-app.ts';
+import { Phone } from '../../e2e/app/phone.ts';
+import { withDescendants } from '../../e2e/usage.ts';
+import { listGroup, WORDS } from '../../main/backup/testing/roots.ts';
+import { writeBackupFile } from '../../main/backup/write-backup.ts';
+import { LogDatabase } from '../../main/peer/storage/database.ts';
+import { buildIfStale } from '../../scripts/build.mjs';
+import { root as checkout } from '../../scripts/lib/paths.mjs';
+import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
+import { t } from '../../shared/i18n/texts.ts';
+import { assert } from '../../shared/util/assert.ts';
+import { prepareHistory } from '../local-peer.ts';
 
 const STEP_MAX_MS = 600_000;
 const SAMPLE_MS = 50;
