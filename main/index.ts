@@ -27,6 +27,8 @@ import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { createBackupHandlers } from './app/backup/backup-requests.ts';
+import { BackupRunner } from './app/backup/backup-runner.ts';
+import { WEEKLY_CHECK_MS, WeeklyBackups } from './app/backup/weekly-backups.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
@@ -39,6 +41,7 @@ import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { handleInviteLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
+import { relaunchAfterQuit } from './app/relaunch.ts';
 import { WebClientHosting } from './app/web-client-hosting.ts';
 import {
   denyDownloads,
@@ -87,6 +90,7 @@ import { openSettingsStore, type SettingsStore } from './groups/settings/setting
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
 import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
+import { wallNow } from './util/clock.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './view/view-client.ts';
@@ -267,6 +271,7 @@ function boot(
     void quota.evictToLimit();
     applyToSystem(now, before, loginArgs);
   };
+  const backups = new BackupRunner(manager, settingsStore);
   const system = createSystemHandlers({
     inspectors,
     manager,
@@ -275,7 +280,12 @@ function boot(
     pages,
     quota,
     applySettings,
-    backups: createBackupHandlers(window, root, settingsStore),
+    backups: createBackupHandlers(
+      window,
+      root,
+      backups,
+      scheduleBackups(root, backups, settingsStore),
+    ),
     openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askExportPath: (title, form) => askExportPath(window, title, form),
@@ -293,12 +303,22 @@ function boot(
   const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
-  hideOrQuitOnClose(window, { ...services, settingsStore, tray });
+  hideOrQuitOnClose(window, { ...services, backups, settingsStore, tray });
   handleInviteLinks(window, controller);
   if (!hidden) return;
   controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
   void tray.showWhenAvailable().then((hasTray) => (hasTray ? undefined : toFront()));
+}
+
+function scheduleBackups(
+  root: string,
+  runner: BackupRunner,
+  settingsStore: SettingsStore,
+): WeeklyBackups {
+  const weekly = new WeeklyBackups({ root, runner, settingsStore, logger });
+  setInterval(() => void weekly.check(wallNow()), WEEKLY_CHECK_MS).unref();
+  return weekly;
 }
 
 /** A renderer that reloads or crashes can't report that its invite dialog has closed. */
@@ -453,7 +473,7 @@ function openUpdates(changed: () => void): UpdateChecker {
     load: releases === null ? null : loadUpdater,
     canInstall: canSelfInstall,
     quit: () => app.quit(),
-    restart: () => app.relaunch(),
+    restart: () => relaunchAfterQuit(),
     onAvailable: changed,
     logger,
   });

@@ -1,9 +1,12 @@
 /** Writes the app's groups, files and settings into one encrypted file. No plaintext leaves the data root. */
-import { open, stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { open, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { err, ok, type Result } from '../../shared/util/result.ts';
+import { err, type Result } from '../../shared/util/result.ts';
+import { peekSettings } from '../groups/settings/settings-file.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 import { secureRandomBytes } from '../peer/keys/identity.ts';
+import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import { GROUPS_FOLDER } from '../platform/control-socket.ts';
 import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
@@ -11,10 +14,13 @@ import {
   type BackupEntry,
   encodeEntries,
   isBackupPath,
+  type KeyFor,
+  openBackup,
   SALT_BYTES,
   sealBackup,
 } from './backup-format.ts';
-import { type BackupProblem, type BackupTask, runTask } from './backup-task.ts';
+import { type BackupProblem, type BackupTask, leftOutOf } from './backup-task.ts';
+import { type FileTask, readerOf, runInScratch } from './file-task.ts';
 import { progressReader } from './progress-reader.ts';
 import { copyApp, entriesIn, ignoreMissing, isInside } from './snapshot.ts';
 
@@ -25,24 +31,46 @@ interface SourceFile {
   readonly size: number;
 }
 
-/** A running app must serve the root's control socket. On failure an existing file is unchanged. */
-export function writeBackupFile(task: BackupTask): Promise<Result<null, BackupProblem>> {
-  const { file, root, signal } = task;
-  return runTask(task, async (snapshot, keyFor) => {
+/** Resolves with the titles of the groups left out. A running app must serve the root's control socket. On failure an existing file is unchanged. */
+export function writeBackupFile(task: FileTask): Promise<Result<readonly string[], BackupProblem>> {
+  const { damaged = [], file, root, signal } = task;
+  return runInScratch<readonly string[]>(task, async (snapshot, keyFor) => {
     if (isInside(file, root)) return err({ kind: 'inside-data' });
     // Blobs are content-addressed, so they are read in place, and need no room for a copy.
-    await copyApp(root, snapshot, { except: BLOB_FOLDER, signal });
+    await copyApp(root, snapshot, { except: BLOB_FOLDER, damaged, signal });
+    const leftOut = leftOutOf(peekSettings(snapshot)?.groups ?? [], (ref) =>
+      existsSync(join(snapshot, GROUPS_FOLDER, ref, DATABASE_FILE)),
+    );
+    if (!leftOut.ok) return leftOut;
     const sources: SourceFile[] = [];
     await collect(snapshot, '', sources);
     for (const group of await entriesIn(join(snapshot, GROUPS_FOLDER))) {
-      if (group.isDirectory())
+      if (group.isDirectory() && task.omitsFiles !== true)
         await collect(root, `${GROUPS_FOLDER}/${group.name}/${BLOB_FOLDER}/`, sources);
     }
     const plaintext = encodeEntries(entriesOf(sources, task));
     await writeFileAtomically(file, sealBackup(plaintext, secureRandomBytes(SALT_BYTES), keyFor));
     fsyncPath(dirname(file));
-    return ok(null);
+    if (task.readsBack === true && !(await isReadable(task, keyFor))) {
+      await rm(file, { force: true });
+      signal?.throwIfAborted();
+      return err({ kind: 'unreadable' });
+    }
+    return leftOut;
   });
+}
+
+async function isReadable(task: FileTask, keyFor: KeyFor): Promise<boolean> {
+  const file = await open(task.file);
+  try {
+    const { size } = await file.stat();
+    for await (const _ of openBackup(progressReader(task, size)(readerOf(file), size), keyFor));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    await file.close();
+  }
 }
 
 /** Skips the names that a restore would refuse. Only other programs create them, such as `.DS_Store`. */
@@ -68,7 +96,7 @@ async function* entriesOf(
     if (file === null) continue;
     try {
       const { size } = await file.stat();
-      yield { path, size, content: read(file, size) };
+      yield { path, size, content: read(readerOf(file), size) };
     } finally {
       await file.close();
     }

@@ -47,3 +47,17 @@ export interface RecoveryPreview {
   /** Restoring contacts the DHT or mailbox relays. */
   readonly usesInternet: boolean;
 }
+
+export interface SavedBackup {
+  /** In a browser, the name of the download. */
+  readonly path: string;
+  /** The titles of the damaged groups, which it lacks. */
+  readonly leftOut: readonly string[];
+}
+
+export interface BackupStatus {
+  /** When this device last made a backup, milliseconds since 1970. */
+  readonly madeAt: number | null;
+  /** Null unless weekly backups are on. `problem` is that of the last attempt, worded for the user. */
+  readonly weekly: { readonly folder: string; readonly problem: string | null } | null;
+}

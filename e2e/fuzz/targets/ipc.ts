@@ -61,6 +61,8 @@ register(`data:text/javascript,${encodeURIComponent(resolve)}`);
 const { createGroupFixture } = await import('../../../main/groups/testing/group-fixture.ts');
 const { createSystemHandlers } = await import('../../../main/app/system-requests.ts');
 const { createBackupHandlers } = await import('../../../main/app/backup/backup-requests.ts');
+const { BackupRunner } = await import('../../../main/app/backup/backup-runner.ts');
+const { WeeklyBackups } = await import('../../../main/app/backup/weekly-backups.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
@@ -211,6 +213,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const inspectors = { inspect: () => undefined, openLab: () => undefined };
   const page = {} as WebContents;
   const openLink = (url: string): Promise<void> => openExternalLink(url, page, logger);
+  const runner = new BackupRunner(manager, settingsStore);
   const desktop = {
     applySettings,
     askExportPath,
@@ -221,7 +224,12 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     getLinkPreview: async () => null,
     showProgress,
     inspectors,
-    backups: createBackupHandlers({} as BrowserWindow, root, settingsStore),
+    backups: createBackupHandlers(
+      {} as BrowserWindow,
+      root,
+      runner,
+      new WeeklyBackups({ root, runner, settingsStore, logger }),
+    ),
     startDrag: () => undefined,
     installUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),

@@ -9,14 +9,34 @@ export const recovery = {
     about:
       'Ein Backup ist eine Datei mit all deinen Gruppen, Dateien und Einstellungen, geschützt durch sechs Wörter.',
     where: 'Verwahre die Datei nicht auf diesem Computer, sondern etwa auf einem USB-Stick.',
+    withFiles: 'Mit Fotos und Dateien',
+    never: 'Hier wurde noch kein Backup erstellt.',
+    last: (day: string) => `Letztes Backup: ${day}`,
+    orRecovery:
+      'Eine Rettungsdatei enthält keine Nachrichten: Sie bringt dich in deine Gruppen zurück, und die anderen schicken dir den Rest.',
+    weekly: {
+      offer: 'Jede Woche wiederholen',
+      hint: 'In einen Ordner deiner Wahl, mit denselben Wörtern. Die letzten drei bleiben.',
+      goesTo: (folder: string) => `Jede Woche kommt ein Backup nach ${folder}.`,
+      stop: 'Ausschalten',
+      failed: (reason: string) => `Das wöchentliche Backup ist fehlgeschlagen. ${reason}`,
+      noFolder: (folder: string) => `${folder} fehlt. Ist das Laufwerk angeschlossen?`,
+    },
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',
+    leftOut: (groups: readonly string[]) =>
+      `Beschädigt und darum nicht im Backup: ${and(groups)}. Behalte deine früheren Backups.`,
+    closing: {
+      message: 'Ein Backup wird noch erstellt oder wiederhergestellt.',
+      detail: 'Wenn du Lockstep jetzt schließt, muss das von vorn beginnen.',
+    },
     stop: { title: 'Vorzeitig beenden?', yes: 'Beenden', no: 'Weitermachen' },
     restore: {
       title: 'Backup wiederherstellen',
       explained:
-        'Nimm nur ein eigenes Backup. Stammt es von einem anderen Computer, nutze Lockstep dort nicht mehr.',
-      keeps: 'Die Gruppen und Einstellungen hier bleiben, wie sie sind.',
+        'Nimm nur ein eigenes Backup. Stammt es von einem anderen Gerät, nutze Lockstep dort nicht mehr.',
+      keeps:
+        'Die Gruppen und Einstellungen hier bleiben, wie sie sind. Nur eine beschädigte Gruppe wird ersetzt.',
       go: 'Wiederherstellen',
       running: 'Wird wiederhergestellt …',
       ready: 'Zum Abschluss neu starten',
@@ -31,8 +51,13 @@ export const recovery = {
       'disk-full':
         'Der Speicher ist voll. Nichts wurde geändert. Schaffe Platz, und versuche es noch einmal.',
       'too-large': 'Dieses Laufwerk fasst keine so große Datei. Wähle ein anderes.',
+      unreadable: 'Die neue Datei ließ sich nicht wieder lesen. Wähle ein anderes Laufwerk.',
       'inside-data': 'Wähle einen Ort außerhalb des Datenordners von Lockstep.',
       'nothing-new': 'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert.',
+      'nothing-intact':
+        'Es wurde kein Backup erstellt, weil die Daten aller Gruppen beschädigt sind.',
+      'needs-storage':
+        'Dieser Browser kann keine Unterhaltungen speichern, und eine Gruppe braucht die aus diesem Backup. Stelle es in der App wieder her, oder in einem anderen Browser ohne privaten Modus.',
       'awaits-restart':
         'Gerade wurde ein anderes Backup wiederhergestellt. Starte Lockstep erst neu.',
     },
@@ -41,7 +66,6 @@ export const recovery = {
     interrupted: 'Es wurde unterbrochen. Versuche es noch einmal.',
   },
   recovery: {
-    keepSafe: 'Deine Chats sichern',
     wasMember: 'Warst du schon in dieser Gruppe?',
     comeBack: 'Deine Gruppen wiederherstellen',
     soleAdmin: {

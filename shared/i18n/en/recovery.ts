@@ -8,14 +8,34 @@ export const recovery = {
     title: 'Backup',
     about: 'A backup is one file with all your groups, files and settings, locked by six words.',
     where: 'Keep the file away from this computer, such as on a USB stick.',
+    withFiles: 'Include photos and files',
+    never: 'No backup was made here yet.',
+    last: (day: string) => `Last backup: ${day}`,
+    orRecovery:
+      'A recovery file holds no messages: it brings you back into your groups, and the others send you the rest.',
+    weekly: {
+      offer: 'Repeat every week',
+      hint: 'Into a folder that you choose, with the same words. The last three are kept.',
+      goesTo: (folder: string) => `Every week a backup goes to ${folder}.`,
+      stop: 'Turn off',
+      failed: (reason: string) => `The weekly backup has failed. ${reason}`,
+      noFolder: (folder: string) => `${folder} is missing. Is its drive plugged in?`,
+    },
     saving: 'Backing up…',
     saved: 'Your backup is saved',
+    leftOut: (groups: readonly string[]) =>
+      `The backup lacks ${and(groups)}, whose data is damaged. Keep your earlier backups.`,
+    closing: {
+      message: 'A backup or restore is still running.',
+      detail: 'If you close Lockstep now, it has to start over.',
+    },
     stop: { title: 'Stop before it is finished?', yes: 'Stop', no: 'Go on' },
     restore: {
       title: 'Restore a backup',
       explained:
-        'Use only a backup of your own. If it is from another computer, stop using Lockstep there.',
-      keeps: 'The groups and settings that are here stay as they are.',
+        'Use only a backup of your own. If it is from another device, stop using Lockstep there.',
+      keeps:
+        'The groups and settings that are here stay as they are. Only a damaged group is replaced.',
       go: 'Restore',
       running: 'Restoring…',
       ready: 'Restart to finish',
@@ -29,8 +49,12 @@ export const recovery = {
       damaged: 'This backup is damaged. Try another copy of it.',
       'disk-full': 'The disk is full. Nothing was changed. Make room, and try again.',
       'too-large': 'This drive can’t hold such a large file. Choose another drive.',
+      unreadable: 'The new file could not be read back. Choose another drive.',
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
       'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
+      'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
+      'needs-storage':
+        'This browser can’t store conversations, and a group relies on the one in this backup. Restore it in the app, or in another browser outside private mode.',
       'awaits-restart': 'Another backup was just restored. Restart Lockstep first.',
     },
     failed: (reason: string) => `That did not work. ${reason}`,
@@ -38,7 +62,6 @@ export const recovery = {
     interrupted: 'It was interrupted. Try again.',
   },
   recovery: {
-    keepSafe: 'Keep your chats safe',
     wasMember: 'Were you in this group before?',
     comeBack: 'Restore your groups',
     soleAdmin: {
