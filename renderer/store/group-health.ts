@@ -8,7 +8,13 @@ import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { statusQuorumOf } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import { offlineNamesText, peopleOf, type Person, removerName } from './selectors.ts';
+import {
+  offlineNamesText,
+  peopleOf,
+  type Person,
+  removerName,
+  listedMembersOf,
+} from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
@@ -87,16 +93,17 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (status.diverged) return diverged();
   const { progress } = status;
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
-  const { offline, online } = peopleOf(status);
+  const { offline, online } = listedMembersOf(status);
+  const people = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
   const partnerPresence = others.length > 0 ? t.status.online : partnerSeen;
   const label =
     status.direct === undefined
-      ? t.health.members(online.length + offline.length, online.length)
+      ? t.health.members(people.online.length + people.offline.length, people.online.length)
       : partnerPresence;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))
-    return alone(label, offline);
+    return alone(label, people.offline);
   if (status.established) return established(label, others);
   const busy = { tone: 'busy', label, detail: t.health.keepWriting } as const;
   // The joining peer has reached the group, but has received none of its history yet.

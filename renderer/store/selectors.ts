@@ -30,6 +30,7 @@ import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import { isServerMember } from '../../shared/mailbox/server-member.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const OFFLINE_NAMES_MAX = 2;
@@ -221,8 +222,15 @@ export function isAlone({ id, leader, peers }: PeerStatus): boolean {
   return !peers.some(isLive);
 }
 
+/** {@link listedMembersOf} without the club server. */
+export function peopleOf(status: PeerStatus): ReturnType<typeof listedMembersOf> {
+  const { offline, online } = listedMembersOf(status);
+  const isHuman = ({ key }: Person): boolean => !isServerMember(status, key);
+  return { online: online.filter(isHuman), offline: offline.filter(isHuman) };
+}
+
 /** All current members, sorted by name and split into online (the user first) and offline. */
-export function peopleOf(status: PeerStatus): {
+export function listedMembersOf(status: PeerStatus): {
   readonly online: readonly Person[];
   readonly offline: readonly Person[];
 } {
@@ -351,7 +359,7 @@ export function lostVoters(state: ChatState, now: number): readonly string[] {
 
 /** Whether other members are online, all offline, or there are none. */
 export function otherMembersPresence(status: PeerStatus): 'here' | 'away' | 'none' {
-  const { offline, online } = peopleOf(status);
+  const { offline, online } = listedMembersOf(status);
   if (online.length > 1) return 'here';
   return offline.length > 0 ? 'away' : 'none';
 }

@@ -32,6 +32,7 @@ const PRIORITY = [
   'admitting',
   'expired-mail',
   // Offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
+  'club-name',
   'iphone-icon',
   'notifications',
   'install',

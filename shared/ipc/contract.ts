@@ -324,6 +324,7 @@ export type GroupPhase =
         readonly groupName: string;
         readonly until?: number;
         readonly people?: InvitePeople;
+        readonly isByServer?: true;
       };
       readonly hint: string | null;
       /** A member's screen shows the user's invite request, with this number. */

@@ -9,6 +9,7 @@ import { hasDhtAddress } from '../../util/addresses.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import type { JoinTarget } from './join-target.ts';
+import { isLinkByServer } from '../../../shared/mailbox/server-member.ts';
 
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
@@ -115,6 +116,7 @@ function inviteSummary({
     inviterName: parseJoinText(inviteLink).kind === 'device' ? '' : inviterName,
     groupName,
     ...(people && { people }),
+    ...(isLinkByServer(parsedLink) && { isByServer: true }),
     until: bearerInvite.invite.until,
   };
 }

@@ -20,7 +20,7 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
-import { personsOf } from '../../../shared/persons.ts';
+import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
   type Appointment,
@@ -51,6 +51,8 @@ import {
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import { humansOf, isServerMember } from '../../../shared/mailbox/server-member.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
 const REQUESTED_INVITE_MS = 10 * 60_000;
@@ -283,17 +285,19 @@ export class MembershipCommands {
     const group = this.#deps.group.knownGroup;
     const listening = this.#deps.network.listening;
     if (group === null || listening === null) return null;
-    const { groupName, id, members, peers } = this.#deps.status.current();
+    const status = this.#deps.status.current();
+    const { groupName, id, members, peers } = status;
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
       .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
-    const inviterName =
-      members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
+    const inviterName = isServerMember(status, status.key)
+      ? ''
+      : (selfMemberOf(status)?.name ?? '');
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
-    const people = roster.direct ? null : peopleIn(members, this.#deps.group.selfPerson);
+    const people = roster.direct ? null : peopleIn(status, this.#deps.group.selfPerson);
     return formatInvite({
       groupId: group.id,
       origin: group.origin,
@@ -325,8 +329,8 @@ function canReplace(
 }
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
-function peopleIn(members: readonly MemberDevice[], inviter: PersonKey): InvitePeople | null {
-  const persons = personsOf(members).filter(isCurrentMember);
+function peopleIn(status: PeerStatus, inviter: PersonKey): InvitePeople | null {
+  const persons = humansOf(status).filter(isCurrentMember);
   const names = persons
     .filter(({ id, name }) => name !== defaultNameOf(id))
     .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))

@@ -1,7 +1,6 @@
 /** Empty state for a conversation without messages. It is laid out above the system notes, not over them. */
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { rowAt, totalRowCount } from '../../store/conversation/rows.ts';
@@ -10,6 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { humansOf } from '../../../shared/mailbox/server-member.ts';
 
 /** Maximum number of system rows beside which the empty state is shown; more would fill the screen. */
 const SYSTEM_ROWS_MAX = 12;
@@ -62,7 +62,7 @@ export function InviteBar({ conversation }: { readonly conversation: Conversatio
 }
 
 function hasOtherMembers({ status }: ChatState): boolean {
-  return status !== null && personsOf(status.members).length > 1;
+  return status !== null && humansOf(status).length > 1;
 }
 
 function isEmpty(conversation: ConversationState): boolean {

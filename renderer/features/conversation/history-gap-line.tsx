@@ -7,7 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { lastSeenAt, peopleOf } from '../../store/selectors.ts';
+import { lastSeenAt, listedMembersOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import './history-gap-line.css';
 
@@ -26,7 +26,7 @@ function loadedFraction({ status }: ChatState): number | null {
 /** Until when another member may have Lockstep open, milliseconds since 1970. */
 function othersOpenUntil(state: ChatState): number {
   if (state.status === null) return 0;
-  const { offline, online } = peopleOf(state.status);
+  const { offline, online } = listedMembersOf(state.status);
   if (online.length > 1) return Infinity;
   if (!usesMailbox(state.status)) return 0;
   return Math.max(0, ...offline.map(({ key }) => lastSeenAt(state, key))) + STILL_OPEN_MS;

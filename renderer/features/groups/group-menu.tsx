@@ -21,7 +21,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState } from '../../store/chat-state.ts';
-import { peopleOf, removerName } from '../../store/selectors.ts';
+import { listedMembersOf, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
@@ -144,7 +144,7 @@ function MemberItems() {
   const status = useChat((state) => state.status);
   const offersMailbox = useChat(isMailboxAvailable);
   if (status === null || removerName(status) !== null) return null;
-  const { offline, online } = peopleOf(status);
+  const { offline, online } = listedMembersOf(status);
   return (
     <>
       {(offersMailbox || status.mailbox !== undefined) && (

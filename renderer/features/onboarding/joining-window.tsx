@@ -116,6 +116,12 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   const notifiesNobody = names.length === 0 && phase.willNotify !== true;
   const isWhole = phase.preview?.intro?.isWhole === true;
+  if (phase.invited?.isByServer === true)
+    return (
+      <p className="joining-step" role="status">
+        {t.club.admits}
+      </p>
+    );
   return (
     <>
       <p className="joining-step" role="status">
@@ -217,7 +223,7 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
         {adviceFor(phase)}
       </AdviceHeading>
       <div className="joining-buttons">
-        {!isStuck(phase) && <Reminder phase={phase} />}
+        {!isStuck(phase) && phase.invited?.isByServer !== true && <Reminder phase={phase} />}
         <DiagnosticsButton />
       </div>
       {/* Advise waiting unless the address is wrong, in which case waiting cannot help. */}
@@ -272,6 +278,7 @@ function adviceFor(phase: JoiningPhase): string {
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
   if (phase.invited === undefined) return t.nearby.nobodyAt(joinLabel);
+  if (phase.invited.isByServer === true) return t.club.admits;
   return t.joining.needed[addressScopeOf([joinLabel])](inviterIn(phase));
 }
 

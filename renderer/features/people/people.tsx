@@ -13,7 +13,7 @@ import {
   isAdmin as isSelfAdmin,
   isLearner,
   offeredTakeover,
-  peopleOf,
+  listedMembersOf,
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -25,6 +25,7 @@ import { MemberAvatar } from '../group-info/avatars.tsx';
 import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMinute } from '../../hooks/use-today.ts';
+import { isServerMember } from '../../../shared/mailbox/server-member.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const OTHERS_OFFLINE_KINDS: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
@@ -61,7 +62,7 @@ function Members(props: { readonly status: PeerStatus; readonly areOthersOffline
   const [query, setQuery] = useState('');
   const title = useId();
   const hasLostVoters = useChat((state) => offeredTakeover(state, Date.now()) !== null);
-  const { offline, online } = peopleOf(status);
+  const { offline, online } = listedMembersOf(status);
   const count = online.length + offline.length;
   const isMany = count >= SEARCH_MEMBERS_MIN;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
@@ -113,7 +114,7 @@ function silencesOf({ mailbox, members }: PeerStatus, who: PersonKey): readonly 
 /** The people with a silent device. Empty unless the user is an admin, who can remove them. */
 function silentPeopleOf(status: PeerStatus): readonly Person[] {
   if (status.mailbox?.silentSince === undefined || !isSelfAdmin(status)) return [];
-  const { offline, online } = peopleOf(status);
+  const { offline, online } = listedMembersOf(status);
   return [...offline, ...online].filter(({ key }) =>
     silencesOf(status, key).some((since) => since !== null),
   );
@@ -237,7 +238,9 @@ function PersonHints({ person }: { readonly person: Person }) {
   const now = useMinute();
   const lastSeen = useChat((state) => describeLastSeen(state, key, now));
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
-  const membership = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
+  const isServer = useChat(({ status }) => status !== null && isServerMember(status, key));
+  const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
+  const membership = isUninvited ? t.people.uninvited : role;
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isOnline ? t.status.online : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.

@@ -9,7 +9,7 @@ import {
   describeRoute,
   isAdmin,
   isSelfPerson,
-  peopleOf,
+  listedMembersOf,
   personEntryOf,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -101,7 +101,9 @@ function Facts({ member, name }: { readonly member: MemberPerson; readonly name:
   const isVerified = useChat((state) => state.verifiedKeys.includes(key));
   const isTouch = useIsTouch();
   const online =
-    status === null ? undefined : peopleOf(status).online.find((person) => person.key === key);
+    status === null
+      ? undefined
+      : listedMembersOf(status).online.find((person) => person.key === key);
   const route = online === undefined ? '' : describeRoute(status, online);
   const inviter = isSelfPerson(status, invitedBy)
     ? t.person.invitedByYou

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
-import { devicesOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import { peopleOf, selectedGroup } from '../../store/selectors.ts';
@@ -13,20 +13,21 @@ import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
+import { humansOf } from '../../../shared/mailbox/server-member.ts';
 import './recovery.css';
 
 /** A smaller group is easily started anew. */
 const PEOPLE_MIN = 5;
 
 export function asksSoleAdmin(
-  status: Pick<PeerStatus, 'key' | 'members' | 'person'> | null,
+  status: Pick<PeerStatus, 'key' | 'mailbox' | 'members' | 'person'> | null,
   recovery: RecoveryView | undefined,
   groupName: string,
 ): boolean {
   if (status === null || recovery === undefined || recovery.isSoleAdminDismissed) return false;
   if (recovery.file?.opens.includes(groupName) === true) return false;
   const self = personKeyOf(status);
-  const people = personsOf(status.members).filter(isCurrentMember);
+  const people = humansOf(status).filter(isCurrentMember);
   return (
     people.length >= PEOPLE_MIN &&
     people.every(({ admin, key }) => (admin === true) === (key === self)) &&

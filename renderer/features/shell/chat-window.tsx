@@ -35,6 +35,7 @@ import { Notices } from './notices.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
 import { useMinute } from '../../hooks/use-today.ts';
+import { ClubNamePrompt } from '../groups/club-name-prompt.tsx';
 
 /** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
@@ -96,6 +97,7 @@ export function ChatWindow(props: {
               <AlwaysOnPrompt health={health} />
               <MailboxPrompt key={phase.origin} />
               <FileServerPrompt key={`files ${phase.origin}`} />
+              <ClubNamePrompt key={`name ${phase.origin}`} />
               <AlwaysOnForPhonesPrompt />
               <SoleAdminPrompt />
               <RecoveryPrompt />

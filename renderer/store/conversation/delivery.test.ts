@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { appView, keyOf, member, peer, snapshot, status } from '../../testing/samples.ts';
 import { deliveryOf, describeDelivery } from './delivery.ts';
+import { LIMITATION } from '../../../shared/features.ts';
+import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 
 const [ann, ben, chiara, annsPhone, bensPhone] = [1, 2, 3, 4, 5].map(keyOf);
 const members = [...status().members, { ...member(4), person: ann }, { ...member(5), person: ben }];
@@ -105,4 +107,19 @@ test.each([
   ],
 ])('a message that %s', (_, facts, words) => {
   expect(shown(facts)).toBe(words);
+});
+
+test.each([
+  ['stored', { mail: { deliveredTo: [chiara] } }, 'Sent'],
+  ['stored with its file', { mail: received, file: { holders: [chiara] } }, 'Sent'],
+  ['not read, but Ben has', { row: FINAL, presence: { readReceipts: { [ben]: 7 } } }, 'Read'],
+])('a message that the club server has %s', (_, facts, text) => {
+  const server = { ...member(3), admin: true, features: 1 << LIMITATION.oneGroup };
+  const url = relayUrlOf({ origin: 'https://club.example', pass: 'ab'.repeat(16) });
+  const group = {
+    members: members.map((one) => (one.key === chiara ? server : one)),
+    peers: [peer(3)],
+    mailbox: { ...mailbox, relays: [{ url, state: 'ok' }] },
+  };
+  expect(shown({ ...facts, group })).toBe(text);
 });

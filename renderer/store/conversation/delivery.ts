@@ -9,12 +9,13 @@ import { canSendToGroup, isSelfPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import { type ShownMessage, newestMessageIndex, rowAt } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
+import { isServerMember } from '../../../shared/mailbox/server-member.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
   /** No other person and no server has it. `percent` is the progress of its file's upload. A file that is too large for the servers `awaitsConnection`. */
   | { readonly kind: 'sending'; readonly percent?: number; readonly awaitsConnection?: true }
-  /** The message is stored in the mailbox, and so is its file if it has one. */
+  /** The message is stored in the mailbox or on the club server, and so is its file if it has one. */
   | { readonly kind: 'sent' }
   /** Other people's devices hold the message, and its file if it has one. */
   | { readonly kind: 'delivered' }
@@ -61,14 +62,14 @@ function deliveryOfRecord(
   if (by > 0) return { kind: 'read', by, of };
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
-  const isOther = (key: string): boolean => !isSelfPerson(status, key);
+  const isOther = (key: string): boolean => isRecipient(status, key);
   const { lacking, storedOnRelaysFor, storedBy } = holdersOf(inputs, row);
   if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (wasBroadcast(inputs, status, row)) return DELIVERED;
   // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
   if (isSentAhead) return partnerOf(status) === null ? SENT : DELIVERED;
-  if (storedOnRelaysFor.some(isOther)) return SENT;
+  if ([...storedBy, ...storedOnRelaysFor].some((key) => !isSelfPerson(status, key))) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isMissingAtOthers = row.seq === null || lacking.some(isOther);
@@ -104,9 +105,13 @@ function wasBroadcast(
   { id, state }: ShownMessage,
 ): boolean {
   if (state === 'in-flight' || writtenWhileAlone.has(id)) return false;
-  if (status.peers.some((peer) => isLive(peer) && !isSelfPerson(status, peer.key))) return true;
+  if (status.peers.some((peer) => isLive(peer) && isRecipient(status, peer.key))) return true;
   // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
   return state === 'awaiting-quorum' && !usesMailbox(status) && isOnlyDevice(status);
+}
+
+function isRecipient(status: PeerStatus, device: string): boolean {
+  return !isSelfPerson(status, device) && !isServerMember(status, device);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
@@ -127,7 +132,7 @@ function deliveryByMail(
   // `deliveries` covers only recent messages. An author's messages arrive in order and their ids sort by time, so an older message is
   // delivered if the oldest listed one is.
   if (oldest !== undefined && id < oldest.message)
-    return oldest.deliveredTo.some((key) => !isSelfPerson(status, key)) ? DELIVERED : null;
+    return oldest.deliveredTo.some((key) => isRecipient(status, key)) ? DELIVERED : null;
   const isPosted = status.mailbox?.unposted === 0;
   const tracked = deliveries.find(({ message }) => message === id);
   if (tracked !== undefined) {
@@ -146,7 +151,9 @@ function deliveryByMail(
 
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
   const { isUndelivered, mail } = file;
-  if (fileHoldersOf(status, file).some((key) => !isSelfPerson(status, key))) return DELIVERED;
+  const holders = fileHoldersOf(status, file);
+  if (holders.some((key) => isRecipient(status, key))) return DELIVERED;
+  if (holders.some((key) => isServerMember(status, key))) return SENT;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
   if (mail?.kind === 'uploading') return uploadOf(mail.fraction);

@@ -1,11 +1,12 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
-import { personOf, personsOf } from '../../../shared/persons.ts';
+import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
+import { humansOf } from '../../../shared/mailbox/server-member.ts';
 
 export interface Holders {
   readonly storedBy: readonly PeerKey[];
@@ -83,7 +84,7 @@ export function ownerNamesOf(
 
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
-  return personsOf(status?.members ?? [])
+  return (status === null ? [] : humansOf(status))
     .filter((person) => !isFormerMember(person) && !isSelfPerson(status, person.key))
     .map(({ key }) => key);
 }

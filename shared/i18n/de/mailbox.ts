@@ -9,6 +9,12 @@ function admitter(by: string): string {
 }
 
 export const mailbox = {
+  club: {
+    readsAlong: 'sein Betreiber liest mit',
+    admits:
+      'Du kannst schon schreiben. Der Server der Gruppe lässt dich herein, sobald er antwortet.',
+    name: { question: 'Wie heißt deine Gruppe?', button: 'Namen geben' },
+  },
   mailbox: {
     title: 'Briefkasten',
     explained:

@@ -9,6 +9,11 @@ function admitter(by: string): string {
 }
 
 export const mailbox = {
+  club: {
+    readsAlong: 'whoever runs it reads along',
+    admits: 'You can write already. The group’s server lets you in as soon as it answers.',
+    name: { question: 'What is your group called?', button: 'Give it a name' },
+  },
   mailbox: {
     title: 'Mailbox',
     /** Shown wherever the mailbox can be switched on. */

@@ -1,0 +1,34 @@
+/** The club server as a member of its group. It is listed, because its operator reads along, but it counts as no person. */
+import { hasFeature, LIMITATION } from '../features.ts';
+import { APP_FOUNDER_ID, type DeviceOrPersonKey, type MemberPerson } from '../model.ts';
+import { devicesOf, personOf, personsOf } from '../persons.ts';
+import type { PeerStatus } from '../status/peer.ts';
+import { relayUrlsOf } from './availability.ts';
+import { areClubRelays } from './club-server.ts';
+
+type Group = Pick<PeerStatus, 'mailbox' | 'members'>;
+
+/** Any member can announce the feature bit, so it counts only for the founder or an admin, and on a single device. */
+export function isServerMember(group: Group, who: DeviceOrPersonKey): boolean {
+  const devices = devicesOf(personOf(who, group.members), group.members);
+  if (devices[0] === undefined || devices.length > 1) return false;
+  const { admin, features = 0, id, invitedBy } = devices[0];
+  return (
+    hasFeature(features, LIMITATION.oneGroup) &&
+    (admin === true || (id === APP_FOUNDER_ID && invitedBy === undefined)) &&
+    areClubRelays(relayUrlsOf(group))
+  );
+}
+
+/** `personsOf` without the club server. */
+export function humansOf(group: Group): readonly MemberPerson[] {
+  return personsOf(group.members).filter(({ key }) => !isServerMember(group, key));
+}
+
+/** A club server's own invite links name no inviter. */
+export function isLinkByServer(link: {
+  readonly inviterName?: string;
+  readonly relays?: readonly string[];
+}): boolean {
+  return link.inviterName === undefined && areClubRelays(link.relays ?? []);
+}
