@@ -80,7 +80,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['group-manager.ts'],
     ['draft-manager/', 'overview/', 'user/', 'forward-file.ts', 'joins.ts'],
     ['devices/'],
-    ['direct/', 'recovery/'],
+    ['direct/', 'recovery/', 'club-mover.ts'],
     ['user-services.ts'],
     ['window/', 'assemble.ts'],
   ],

@@ -63,7 +63,11 @@ async function main(argv: readonly string[]): Promise<number> {
   };
   const { serve } = options;
   const opened =
-    serve && (await import('./cli/serve.ts')).createClub(options, serve, logger, print);
+    serve &&
+    (await import('./cli/serve.ts')).createClub(options, serve, logger, {
+      print,
+      onMove: (): void => headless.restart(),
+    });
   if (opened?.ok === false) return rejectOption(argv, opened.error);
   const club = opened?.value;
   const pages = await servePages(options.pages, logger, club?.host);
@@ -93,7 +97,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
   let controlSocket: Server | null = null;
-  const headless = new HeadlessPeer({
+  const headless: HeadlessPeer = new HeadlessPeer({
     options,
     output,
     // A supervisor may give a service a pipe and close it, which would end the peer.
@@ -111,8 +115,8 @@ async function main(argv: readonly string[]): Promise<number> {
           : createWebRtcAnswerer(stunServers, forkWebRtcProcess, logger),
       pages: pages.value?.attach,
       ...(pages.value && { features: OWN_FEATURES | (1 << LIMITATION.oneGroup) }),
-      ...club?.peerOptions,
     },
+    overrides: club?.peerOptions,
     onEvent: (event) => club?.host.onEvent(event),
     onOpened: (peer) => {
       club?.host.onOpened(peer);

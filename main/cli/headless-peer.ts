@@ -57,6 +57,8 @@ export interface HeadlessPeerDeps {
   readonly takesRequests?: boolean;
   /** The host's optional services, passed on to the peer. They override `options`. */
   readonly services?: Partial<PeerOptions>;
+  /** Like `services`, but read each time the peer opens. */
+  readonly overrides?: (() => Partial<PeerOptions>) | undefined;
   readonly onEvent?: (event: PeerEvent) => void;
   /** Called each time the peer has opened. */
   readonly onOpened?: (peer: Peer) => void;
@@ -80,8 +82,8 @@ export class HeadlessPeer {
   #exitCode = 0;
   /** The fork to apply once the peer has closed. */
   #pendingFork: ForkRequest | null = null;
-  /** The data folder was an old copy: the peer closes and reopens with a new id. */
-  #hasNewId = false;
+  /** The peer closes and reopens: after `restart`, or with a new id because the data folder was an old copy. */
+  #mustReopen = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
   #announcedFork: Uint8Array | null = null;
   /** This peer's own invite request. It is `due` from the seeds' refusal until the peer has closed. */
@@ -130,7 +132,7 @@ export class HeadlessPeer {
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(fork?: ForkRequest): Promise<PeerError | null> {
-    const { logger, onOpened, services } = this.#deps;
+    const { logger, onOpened, overrides, services } = this.#deps;
     const { emitsTraceEvents, pages: _address, ...options } = this.#deps.options;
     // After a fork, keep the stored name: the user may have changed it since the start.
     const peerOptions = {
@@ -142,8 +144,9 @@ export class HeadlessPeer {
       }),
       onInviteRequest: (requester: InviteRequester) => this.inviteRequests.handle(null, requester),
     };
-    const opened = await openPeer({ ...peerOptions, ...services, logger }, (event) =>
-      this.#onEvent(event),
+    const opened = await openPeer(
+      { ...peerOptions, ...services, ...overrides?.(), logger },
+      (event) => this.#onEvent(event),
     );
     if (!opened.ok) {
       this.#interface?.showError(opened.error);
@@ -168,11 +171,17 @@ export class HeadlessPeer {
     return this.#pendingFork !== null;
   }
 
+  restart(): void {
+    this.#mustReopen = true;
+    this.#lastFinalSeq = 0;
+    void this.#peer?.close();
+  }
+
   async #reopen(): Promise<void> {
     const fork = this.#pendingFork ?? undefined;
     this.#pendingFork = null;
     this.#announcedFork = null;
-    this.#hasNewId = false;
+    this.#mustReopen = false;
     const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
     else if (this.#isQuitting) void this.#peer?.stop(this.#stopMode);
@@ -272,7 +281,7 @@ export class HeadlessPeer {
           return;
         }
         if (event.error.fatal) this.#exitCode = exitCodeOf(event.error);
-        if (event.error.code === 'ROLLED_BACK') this.#hasNewId = true;
+        if (event.error.code === 'ROLLED_BACK') this.#mustReopen = true;
         break;
       case 'pending':
       case 'mail-deliveries':
@@ -291,7 +300,7 @@ export class HeadlessPeer {
     // A peer that was already stopping has written no departure, so the next one has to.
     const mayReopen = !this.#isQuitting || this.#stopMode !== 'graceful';
     if (this.#ownRequest === 'due') void this.#askAndReopen();
-    else if (mayReopen && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
+    else if (mayReopen && (this.#pendingFork !== null || this.#mustReopen)) void this.#reopen();
     else this.#finish(this.#exitCode);
   }
 

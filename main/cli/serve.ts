@@ -1,6 +1,6 @@
 /** Starts the club server of `--serve`, and words its notices. Import it dynamically. */
 import encodeQR from 'qr';
-import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import { APP_FOUNDER_ID, type PeerError } from '../../shared/model.ts';
 import { lazy } from '../../shared/util/lazy.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { createRelayPool } from '../peer/mailbox/nostr/pool.ts';
@@ -13,6 +13,7 @@ import type { Logger } from '../util/logger.ts';
 import type { CommandLine } from './options.ts';
 import type { ServeOption } from './pages.ts';
 import { printable } from './terminal/status-lines.ts';
+import { holdsGroup, setGroupAside } from '../server/unused-group.ts';
 
 /** Above every id that an app gives. */
 const JOINING_SERVER_ID = 2 * APP_FOUNDER_ID;
@@ -20,7 +21,7 @@ const JOINING_SERVER_ID = 2 * APP_FOUNDER_ID;
 export interface Club {
   readonly host: ClubHost;
   /** These replace the options of an ordinary headless peer. */
-  readonly peerOptions: Partial<PeerOptions>;
+  readonly peerOptions: () => Partial<PeerOptions>;
 }
 
 /** The error is worded for the user. */
@@ -28,42 +29,58 @@ export function createClub(
   options: CommandLine,
   serve: ServeOption,
   logger: Logger,
-  print: (line: string) => void,
+  { print, onMove }: { readonly print: (line: string) => void; readonly onMove: () => void },
 ): Result<Club, string> {
   const { data, json } = options;
   const onNotice = (notice: ClubNotice): void => {
     const { kind: event, ...fields } = notice;
     for (const line of json ? [JSON.stringify({ event, ...fields })] : linesOf(notice)) print(line);
   };
-  const host = ClubHost.create({ ...serve, data, logger, onNotice });
+  const host = ClubHost.create({ ...serve, data, logger, onMove, onNotice });
   if (!host.ok) return err(`--serve: ${host.error}`);
   const mailbox = mailboxOf(serve, host.value.relayUrl, logger);
   const openStore = storeOpenerOf(host.value);
   return ok({
     host: host.value,
-    peerOptions: { ...defaultsOf(options, serve), mailbox, openStore },
+    peerOptions: () => ({ ...defaultsOf(options, serve, host.value), mailbox, openStore }),
   });
 }
 
 /** Opens the log first, because its lock guards the whole data folder. */
 function storeOpenerOf(host: ClubHost): typeof openSqliteLogStore {
-  return async (options) => {
+  const open: typeof openSqliteLogStore = async (options) => {
     const log = await openSqliteLogStore(options);
     if (!log.ok) return log;
+    if (host.move !== undefined && holdsGroup(log.value.stored, host.move.unusedGroup)) {
+      await log.value.close();
+      const cleared = setGroupAside(options.folder);
+      return cleared.ok ? open(options) : diskError(cleared.error);
+    }
     const stores = await host.openStores();
     if (stores.ok) return log;
     await log.value.close();
-    return err({ code: 'DISK', message: `--serve: ${stores.error}`, fatal: true });
+    return diskError(stores.error);
   };
+  return open;
 }
 
-function defaultsOf(options: CommandLine, { origin }: ServeOption): Partial<PeerOptions> {
+function diskError(why: string): Result<never, PeerError> {
+  return err({ code: 'DISK', message: `--serve: ${why}`, fatal: true });
+}
+
+function defaultsOf(
+  options: CommandLine,
+  { origin }: ServeOption,
+  { move }: ClubHost,
+): Partial<PeerOptions> {
   const { deviceLink, groupName, host, inviteLink, port, seeds, usesNatTraversal } = options;
-  const joins = inviteLink !== null || deviceLink !== undefined || seeds.length > 0;
+  const joins =
+    move !== undefined || inviteLink !== null || deviceLink !== undefined || seeds.length > 0;
   const { hostname } = new URL(origin);
   return {
     // With another founder's id the group would have typed ids, and its admins could not take over from a lost server by mail.
-    newFolder: { id: joins ? JOINING_SERVER_ID : APP_FOUNDER_ID, name: 'Server' },
+    newFolder: { id: move?.id ?? (joins ? JOINING_SERVER_ID : APP_FOUNDER_ID), name: 'Server' },
+    ...(move && { id: null, inviteLink: move.inviteLink }),
     groupName: groupName ?? (nameError(hostname) === null ? hostname : null),
     port: port ?? (host === null ? 0 : null),
     // A DHT address in the link would otherwise switch the DHT on.

@@ -9,6 +9,7 @@ import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep } from '../util/clock.ts';
 import { waitAtMost } from '../util/wait-at-most.ts';
+import type { ClubMover, ClubMoverDeps } from './club-mover.ts';
 import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectServiceDeps } from './direct/direct-service.ts';
@@ -20,6 +21,8 @@ import type { GroupSession } from './session/group-session.ts';
 import { forward, type LazyHandlers, LazyService } from './user/lazy-service.ts';
 import type { DraftListener } from './draft-manager/draft-manager.ts';
 import { OpenWindows } from './user/windows.ts';
+import { relayUrlsOf } from '../../shared/mailbox/availability.ts';
+import { isClubServerLost } from '../../shared/mailbox/server-member.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const SERVICE_LOAD_DELAY_MS = 1_000;
@@ -27,6 +30,7 @@ const SERVICE_LOAD_DELAY_MS = 1_000;
 const LEAVE_NOTES_TIMEOUT_MS = 5_000;
 
 export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'> &
+  ClubMoverDeps &
   Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
 
 export class UserServices implements GroupListener, DraftListener {
@@ -39,6 +43,7 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #pages: UserServicesDeps['pages'];
   readonly #direct: LazyDirectService;
   readonly #recovery: LazyService<RecoveryService>;
+  readonly #clubMover: LazyService<ClubMover>;
   readonly #afterFirstScreen = lazy(() => sleep(SERVICE_LOAD_DELAY_MS));
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
@@ -63,6 +68,11 @@ export class UserServices implements GroupListener, DraftListener {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
       return new RecoveryService({ manager, settingsStore, devices, logger });
     });
+    this.#clubMover = new LazyService(
+      async () => new (await import('./club-mover.ts')).ClubMover(deps),
+    );
+    if (settingsStore.groups().some(({ clubMove }) => clubMove?.stage === 'running'))
+      void this.#clubMover.tryLoad(logger);
     this.devices = devices;
     this.direct = this.#direct.requests;
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
@@ -97,6 +107,10 @@ export class UserServices implements GroupListener, DraftListener {
 
   forwardFile(args: Args<'forwardFile'>): Promise<ResponseTo<'forwardFile'>> {
     return forwardFile(this.#manager, args);
+  }
+
+  async moveClub(args: Args<'moveClub'>): Promise<ResponseTo<'moveClub'>> {
+    return (await this.#clubMover.load()).moveClub(args);
   }
 
   onEarlyMessagesChanged(): void {
@@ -148,7 +162,8 @@ export class UserServices implements GroupListener, DraftListener {
   }
 }
 
-function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
+function summaryOf(status: PeerStatus): string {
+  const { direct, mailbox, members, progress } = status;
   const people = members.map(({ departed, features, key, name, person, picture, excluded }) => [
     key,
     name,
@@ -158,5 +173,6 @@ function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
     departed,
     excluded,
   ]);
-  return JSON.stringify([direct, mailbox?.state, progress === null, people]);
+  const relays = [relayUrlsOf(status), isClubServerLost(status)];
+  return JSON.stringify([direct, mailbox?.state, relays, progress === null, people]);
 }

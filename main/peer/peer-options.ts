@@ -120,6 +120,8 @@ export interface PeerOptions {
   readonly delayCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without these options the peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
+  /** Relays to use beside the group's own, because an invite link says that the group has moved there. */
+  readonly linkRelays?: () => readonly string[];
   /** The Web Push transport; the platform's if left out. With null this peer sends no pushes, and leaves that to the other members. */
   readonly pushTransport?: PushTransport | null;
   /** The host may end with no time to send a delayed push, as a tab on a computer does. Pushes then await no open page's receipt. */

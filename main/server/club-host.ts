@@ -1,7 +1,8 @@
 /** What `--serve` adds to a headless peer: the stores, the forwarder and the health check as routes, and the group's set-up. */
+import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { FORWARDER_PATH, relayUrlOf } from '../../shared/mailbox/club-server.ts';
-import { isInviteUsable } from '../../shared/model.ts';
+import { FORWARDER_PATH, relayUrlOf, type MoveRequest } from '../../shared/mailbox/club-server.ts';
+import { isInviteUsable, APP_FOUNDER_ID } from '../../shared/model.ts';
 import { selfMemberOf } from '../../shared/persons.ts';
 import { must } from '../../shared/util/assert.ts';
 import { ok, type Result } from '../../shared/util/result.ts';
@@ -10,7 +11,7 @@ import { servedGroupHashOf } from '../peer/network/pages/served-group.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { PageRoute } from '../platform/pages/page-route.ts';
 import { SERVER_FOLDER } from '../platform/server-folder.ts';
-import { bytesOfHex } from '../util/bytes.ts';
+import { bytesOfHex, hexOf } from '../util/bytes.ts';
 import type { Logger } from '../util/logger.ts';
 import { advanceFirstAdmin } from './first-admin.ts';
 import { forwarderRoute } from './forwarder-route.ts';
@@ -21,6 +22,8 @@ import {
   type ServerState,
 } from './server-state.ts';
 import { type MailStores, openMailStores } from './stores/mail-stores.ts';
+import { parseInvite } from '../peer/keys/invite.ts';
+import { moveRoute, type MoveVerdict } from './move-route.ts';
 
 /** How soon an expired link of the first admin is replaced. */
 const RENEWAL_CHECK_MS = 60_000;
@@ -37,6 +40,8 @@ interface ClubHostOptions {
   readonly quotaBytes: number;
   readonly logger: Logger;
   readonly onNotice: (notice: ClubNotice) => void;
+  /** The peer has to reopen, to join the group of {@link ClubHost.move}. */
+  readonly onMove: () => void;
 }
 
 export class ClubHost {
@@ -70,7 +75,47 @@ export class ClubHost {
       answer: (...request) => this.#stores?.route.answer(...request) === true,
       upgrade: (...request) => this.#stores?.route.upgrade(...request) === true,
     };
-    this.routes = [storesRoute, forwarderRoute(), this.#healthRoute()];
+    this.routes = [
+      storesRoute,
+      forwarderRoute(),
+      moveRoute((request) => this.#decideMove(request)),
+      this.#healthRoute(),
+    ];
+    // The admin needs the page to finish a move.
+    if (this.move !== undefined) this.#groupOrigin = groupOriginIn(this.move.inviteLink);
+  }
+
+  /** Set once a group has moved to this server. */
+  get move(): ServerState['move'] {
+    return this.#state.move;
+  }
+
+  /** A repeated request gets the same answer. A link has its invite's private key, so a matching key proves that the sender has the link. */
+  #decideMove({ adminLink, inviteLink }: MoveRequest): MoveVerdict {
+    const parsed = parseInvite(adminLink);
+    if (!parsed.ok) return 'malformed';
+    const { key } = parsed.value.bearerInvite.invite;
+    if (this.move !== undefined)
+      return key === this.move.authorisedBy &&
+        inviteLink !== undefined &&
+        groupOriginIn(inviteLink) === this.#groupOrigin
+        ? 'accepted'
+        : 'refused';
+    if (this.#peer === null || this.#groupOrigin === null) return 'later';
+    if (key !== this.#state.adminInvite || !isUnused(this.#peer, key)) return 'refused';
+    if (inviteLink === undefined) return 'accepted';
+    const origin = groupOriginIn(inviteLink);
+    if (origin === null || origin === this.#groupOrigin) return 'malformed';
+    // Random, because the ids of the group's earlier servers stay taken.
+    const id = randomInt(3 * APP_FOUNDER_ID, 1_000 * APP_FOUNDER_ID);
+    const move = { authorisedBy: key, unusedGroup: this.#groupOrigin, inviteLink, id };
+    const state = { ...this.#state, adminInvite: null, move };
+    if (!this.#save(state)) return 'later';
+    this.#state = state;
+    this.#groupOrigin = origin;
+    this.#peer = null;
+    this.#options.onMove();
+    return 'accepted';
   }
 
   /** Call once the data folder is locked, and before the peer starts. Idempotent. The error is worded for the operator. */
@@ -145,7 +190,7 @@ export class ClubHost {
     const isChosen = status.mailbox?.relays.some(({ url }) => url === this.relayUrl) === true;
     if (!isChosen && self.admin !== true)
       this.#notify(self.key, { kind: 'needs-admin', name: self.name });
-    if (!isChosen || self.admin !== true || !status.established) return;
+    if (!isChosen || self.admin !== true || !status.established || this.move !== undefined) return;
     const invite = await advanceFirstAdmin(peer, this.#state.adminInvite, Date.now());
     this.#storeAdminInvite(invite?.key ?? null);
     if (invite === null || invite.link === null || !isInviteUsable(invite, Date.now())) return;
@@ -157,14 +202,32 @@ export class ClubHost {
   #storeAdminInvite(adminInvite: string | null): void {
     if (adminInvite === this.#state.adminInvite) return;
     this.#state = { ...this.#state, adminInvite };
-    const saved = saveServerState(folderOf(this.#options), this.#state);
+    this.#save(this.#state);
+  }
+
+  #save(state: ServerState): boolean {
+    const saved = saveServerState(folderOf(this.#options), state);
     if (!saved.ok) this.#options.logger.error('server-state-not-saved', { why: saved.error });
+    return saved.ok;
   }
 
   #notify(id: string, notice: ClubNotice): void {
     if (id !== this.#lastNotice) this.#options.onNotice(notice);
     this.#lastNotice = id;
   }
+}
+
+/** Whether nobody has ever joined, and the first admin's link is still valid. */
+function isUnused(peer: Peer, adminInvite: string): boolean {
+  const invite = peer.membership.invites().find(({ key }) => key === adminInvite);
+  return (
+    peer.status().members.length === 1 && invite !== undefined && isInviteUsable(invite, Date.now())
+  );
+}
+
+function groupOriginIn(inviteLink: string): string | null {
+  const parsed = parseInvite(inviteLink);
+  return parsed.ok ? hexOf(parsed.value.origin ?? parsed.value.groupId) : null;
 }
 
 function folderOf({ data }: ClubHostOptions): string {

@@ -1,4 +1,4 @@
-/** `server.json`: the club server's pass, and the invite of its first admin. */
+/** `server.json`: the club server's pass, the invite of its first admin, and the group that has moved here. */
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
@@ -14,6 +14,16 @@ const schema = v.object({
   pass: v.pipe(v.string(), v.regex(/^[0-9a-f]*$/), v.length(2 * PASS_BYTES)),
   /** The key of the invite whose guest is yet to be made admin. */
   adminInvite: v.nullish(v.string(), null),
+  move: v.optional(
+    v.object({
+      /** The key of the first admin's invite, which has authorised the move. */
+      authorisedBy: v.string(),
+      /** The origin of the group that the server had founded, hex. */
+      unusedGroup: v.string(),
+      inviteLink: v.string(),
+      id: v.number(),
+    }),
+  ),
 });
 
 export type ServerState = Readonly<v.InferOutput<typeof schema>>;
@@ -30,9 +40,7 @@ export function readServerState(folder: string): Result<ServerState | null, stri
     if (text === null) return ok(null);
     const parsed = v.safeParse(schema, parseJson(text));
     if (parsed.success) return ok(parsed.output);
-    return err(
-      `${path} is damaged. Restore it, or write {"pass":"…"} into it, with the end of the relay's address in an invite link`,
-    );
+    return err(`${path} is damaged. Restore it from a backup, or delete it for a new pass`);
   } catch (error) {
     return err(`cannot use ${path}: ${(error as Error).message}`);
   }

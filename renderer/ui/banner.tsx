@@ -23,6 +23,7 @@ const PRIORITY = [
   'turn',
   'long-history',
   // Lasting states.
+  'club-server',
   'lost-vote',
   'old-copy',
   'storage',

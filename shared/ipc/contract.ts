@@ -109,6 +109,8 @@ export interface GroupCard {
   readonly colours?: ChatColours;
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
+  /** The user's move of this club to a new server. One that was `refused` can begin again. */
+  readonly clubMove?: 'possible' | 'running' | 'refused';
   /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */
   readonly readAsGuestUntil?: number;
   /** One short sentence when something is wrong. */
@@ -307,6 +309,8 @@ export interface InviteLinkInfo {
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
   readonly usesClubServer?: true;
+  /** The name of the club server whose first admin's link this may be. */
+  readonly newServer?: string;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
   readonly existingGroup: GroupRef | null;
 }

@@ -511,6 +511,8 @@ export const WINDOW_REQUESTS = {
 export const USER_REQUESTS = {
   /** Forwards a message with its file to another group. */
   forwardFile: appRequest({ from: group, message, to: group, text }, orError<MessageId>),
+  /** Begins to move a club to the new server whose first admin has this link. */
+  moveClub: appRequest({ club: group, link }, orError<null>),
   /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: groupRequest({}, noResult),
 };

@@ -9,6 +9,8 @@ export const PASS_BYTES = 16;
 /** The pass follows, in hex. */
 export const RELAY_PATH = '/lockstep-relay/';
 export const FORWARDER_PATH = '/push';
+/** Takes a {@link MoveRequest} as JSON, by PUT. The answer is 204, or 409 for a refusal. */
+export const MOVE_PATH = '/move';
 /** A file server's URL can have no path, so an upload presents the pass in this tag of its Blossom token. */
 export const PASS_TAG = 'pass';
 /**
@@ -24,6 +26,14 @@ export interface ClubServer {
   readonly origin: string;
   /** Hex. */
   readonly pass: string;
+}
+
+/** Asks a new server to give up its own group for an existing one. */
+export interface MoveRequest {
+  /** The link of the server's first admin. */
+  readonly adminLink: string;
+  /** The server's invite to the existing group. Without it, the server only says whether it would accept one. */
+  readonly inviteLink?: string | undefined;
 }
 
 export function relayUrlOf({ origin, pass }: ClubServer): string {

@@ -1,10 +1,11 @@
 /** The club server as a member of its group. It is listed, because its operator reads along, but it counts as no person. */
 import { hasFeature, LIMITATION } from '../features.ts';
 import { APP_FOUNDER_ID, type DeviceOrPersonKey, type MemberPerson } from '../model.ts';
-import { devicesOf, personOf, personsOf } from '../persons.ts';
+import { devicesOf, personOf, personsOf, selfMemberOf } from '../persons.ts';
 import type { PeerStatus } from '../status/peer.ts';
-import { relayUrlsOf } from './availability.ts';
+import { relayUrlsOf, chosenRelaysOf } from './availability.ts';
 import { areClubRelays } from './club-server.ts';
+import { isRelayUnavailable } from '../status/mailbox.ts';
 
 type Group = Pick<PeerStatus, 'mailbox' | 'members'>;
 
@@ -31,4 +32,18 @@ export function isLinkByServer(link: {
   readonly relays?: readonly string[];
 }): boolean {
   return link.inviterName === undefined && areClubRelays(link.relays ?? []);
+}
+
+/** Whether the group's mailbox is on club servers, and this peer reaches none of them. */
+export function isClubServerLost(group: Pick<Group, 'mailbox'>): boolean {
+  return areClubRelays(relayUrlsOf(group)) && chosenRelaysOf(group).every(isRelayUnavailable);
+}
+
+/** Whether this device's user can move the group to a new server. */
+export function mayMoveClub(status: PeerStatus): boolean {
+  return (
+    isClubServerLost(status) &&
+    selfMemberOf(status)?.admin === true &&
+    status.members.some(({ features = 0 }) => hasFeature(features, LIMITATION.oneGroup))
+  );
 }

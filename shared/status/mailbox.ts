@@ -100,6 +100,8 @@ export interface MailboxStatus {
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
+  /** While the group's club server is unreachable: the last contact with it or a member, milliseconds since 1970. */
+  readonly serverSeenAt?: number;
   /** Set while the initial sync with the relays is running. */
   readonly isFetching?: true;
   /** This device was away for longer than the relays keep mail, and nothing shows yet that it has caught up. */

@@ -2,7 +2,7 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
-import { chosenRelaysOf } from '../../../shared/mailbox/availability.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
@@ -19,6 +19,8 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import type { Contact, ReceivedInvitation } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
+import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
+import { isClubServerLost } from '../../../shared/mailbox/server-member.ts';
 
 export interface ChatOpenerDeps {
   readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'leavePermanently'>;
@@ -58,17 +60,42 @@ async function beginChat(
   { peer }: ActiveMembership,
   { person, carrier }: Contact,
 ): Promise<boolean> {
-  const { mailbox } = carrier.status;
-  if (mailbox?.state === 'on') {
-    const relays = chosenRelaysOf(carrier.status);
-    const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
-    if (!(await peer.mailbox.servers.chooseRelays({ relays: urls })).ok) return false;
-    const servers = mailbox.fileServers;
-    if (servers !== undefined && !(await peer.mailbox.servers.chooseFileServers({ servers })).ok)
-      return false;
-  }
+  if (!(await copyServers(peer, carrier.status))) return false;
   const name = personNameOf(person, carrier.status);
   return (await peer.direct.begin({ group: bytesOfHex(carrier.origin), person, name })).ok;
+}
+
+async function copyServers(
+  { mailbox }: ActiveMembership['peer'],
+  from: PeerStatus,
+): Promise<boolean> {
+  if (from.mailbox?.state !== 'on') return true;
+  const servers = from.mailbox.fileServers;
+  // Sent together, so that they share one write.
+  const sent = await Promise.all([
+    mailbox.servers.chooseRelays({ relays: relayUrlsOf(from).slice(0, RELAYS_MAX) }),
+    servers && mailbox.servers.chooseFileServers({ servers }),
+  ]);
+  return sent.every((outcome) => outcome?.ok !== false);
+}
+
+/** Moves a chat from a club server that a group of both its people has left to that group's new one. */
+export async function followClub(
+  settingsStore: SettingsStore,
+  chat: ActiveMembership,
+  partners: readonly Contact[],
+): Promise<void> {
+  const relays = relayUrlsOf(chat.peer.status());
+  const isStillUsed = partners.some(
+    ({ carrier }) =>
+      relayUrlsOf(carrier.status).join() === relays.join() && !isClubServerLost(carrier.status),
+  );
+  if (relays.length === 0 || isStillUsed) return;
+  const moved = partners.find(({ carrier: { session, status } }) => {
+    const former = settingsStore.group(session.ref)?.formerClubRelays ?? [];
+    return areClubRelays(relayUrlsOf(status)) && relays.every((url) => former.includes(url));
+  });
+  if (moved !== undefined) await copyServers(chat.peer, moved.carrier.status);
 }
 
 /** Resolves once the join is stored; it continues in the background, also after a restart. */

@@ -34,7 +34,7 @@ import {
   type ReceivedInvitation,
   chatStageOf,
 } from './chat-finder.ts';
-import { createDirectChat, joinChat, personNameOf } from './chat-opener.ts';
+import { createDirectChat, followClub, joinChat, personNameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_INTERVAL_MS } from './direct-pushes.ts';
@@ -225,6 +225,8 @@ export class DirectService {
       if (stage === 'inviting') await this.#advanceInvitation(chat, finder);
       else await this.#forgetSentInvitation(chat.origin, finder);
       if (stage === 'joined') await this.#addAliases(chat, finder);
+      if (this.#deps.settingsStore.group(chat.session.ref)?.clubRelays !== undefined)
+        await followClub(this.#deps.settingsStore, chat, finder.partnersIn(chat));
     }
     await this.#withdrawAbandonedInvitations(finder);
     await this.#cancelWithdrawnJoins(finder);

@@ -123,6 +123,11 @@ export class MailboxSetup {
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     if (status.mailbox.state === 'on') this.#storeClubRelays(relayUrlsOf(status));
+    if (
+      this.#context.groupSettings?.linkRelays &&
+      chosenRelaysOf(status).some(({ state }) => state === 'ok')
+    )
+      this.#context.updateSettingsNow({ linkRelays: undefined });
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#context.updateSettingsLater({ isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseServers(status))
@@ -132,8 +137,11 @@ export class MailboxSetup {
   /** They stay stored while the mailbox is off, because a club server's page needs the pass to switch it on again. */
   #storeClubRelays(relays: readonly string[]): void {
     const clubRelays = relays.filter((url) => areClubRelays([url]));
-    if (!isDeepEqual(clubRelays, this.#context.groupSettings?.clubRelays ?? []))
-      this.#context.updateSettingsNow({ clubRelays });
+    const { clubRelays: before = [], formerClubRelays: older = [] } =
+      this.#context.groupSettings ?? {};
+    if (isDeepEqual(clubRelays, before)) return;
+    const formerClubRelays = [...older, ...before].filter((url) => !clubRelays.includes(url));
+    this.#context.updateSettingsNow({ clubRelays, formerClubRelays });
   }
 
   /** A club server is its groups' file server too. */

@@ -244,6 +244,7 @@ export class GroupOpener implements OpenerState {
           inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
         readMark,
+        linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         staysOpenIfExcluded: true,
         takesOver: 'if-named-or-excluding',
         ...(target.kind === 'invite' && { earlyMessages }),

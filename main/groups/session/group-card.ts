@@ -19,6 +19,7 @@ import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';
+import { mayMoveClub } from '../../../shared/mailbox/server-member.ts';
 
 export interface CardSource {
   readonly ref: GroupRef;
@@ -57,6 +58,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
     ...source.directChat,
+    ...clubMoveOf(source),
     ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
     problem: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
@@ -79,6 +81,12 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     joinedAt: settings?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
+}
+
+function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove'> {
+  if (status !== null && mayMoveClub(status)) return { clubMove: 'possible' };
+  const stage = settings?.clubMove?.stage ?? 'done';
+  return stage === 'done' ? {} : { clubMove: stage };
 }
 
 /** A chat of two shows the other person's picture. */

@@ -145,6 +145,22 @@ export const groupSchema = v.object({
   isMailboxDecided: v.optional(v.boolean()),
   /** Those of the group's relays that are club servers. */
   clubRelays: v.optional(v.array(v.string())),
+  /** The club relays that it has had before. Direct chats on one of them follow the group. */
+  formerClubRelays: v.optional(v.array(v.string())),
+  /** See `PeerOptions.linkRelays`. They are dropped once one of the group's own relays answers. */
+  linkRelays: v.optional(v.array(v.string())),
+  /** The last move to a new club server that the user has begun here. */
+  clubMove: v.optional(
+    v.object({
+      stage: v.picklist(['running', 'refused', 'done']),
+      adminLink: v.string(),
+      server: v.object({ origin: v.string(), pass: v.string() }),
+      /** The group's id before the move, hex. */
+      groupId: v.string(),
+      /** The key of the new server's invite. */
+      inviteKey: v.optional(v.string()),
+    }),
+  ),
   /** When this app last tried to replace failing relays, milliseconds since 1970. */
   relaysCheckedAt: v.optional(number),
   /** For a direct chat: the colours that its two people have in the group where it began. */

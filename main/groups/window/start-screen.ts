@@ -13,7 +13,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { parseInvite } from '../../peer/keys/invite.ts';
+import { parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { isByMail, type JoinTarget, joinTargetOf } from '../opener/join-target.ts';
@@ -24,6 +24,8 @@ import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
 import { beginJoin, joinsTo, mailJoinWith, renewMailJoin } from '../joins.ts';
+import { isLinkByServer } from '../../../shared/mailbox/server-member.ts';
+import { relayName } from '../../../shared/mailbox/relay-text.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
@@ -135,7 +137,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
     const { inviterName = '', groupId, groupName, people, relays, seeds } = parsed.value;
-    const existingGroup = this.#deps.manager.findByGroupId(hexOf(groupId))?.ref ?? null;
+    const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
       groupName,
@@ -145,6 +147,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
       ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
+      ...(isLinkByServer(parsed.value) && !people && { newServer: relayName(relays?.[0] ?? '') }),
     });
   }
 
@@ -258,14 +261,24 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /**
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
-   * with the invite's seeds.
+   * with the invite's seeds and, for a club that may have moved, its relays.
    */
-  async #showGroupOf({ groupId, parsedLink }: JoinTarget): Promise<boolean> {
-    const session = groupId === null ? null : this.#deps.manager.findByGroupId(groupId);
+  async #showGroupOf({ parsedLink }: JoinTarget): Promise<boolean> {
+    const session = parsedLink && this.#groupOf(parsedLink);
     if (session === null) return false;
     this.#window.select(session.ref);
-    if (!session.hasConnectedPeer)
-      await session.opener.reopenGroup({ seeds: parsedLink?.seeds ?? [] });
+    const { settingsStore } = this.#deps;
+    const { relays = [], seeds = [] } = parsedLink ?? {};
+    const known = settingsStore.group(session.ref)?.clubRelays ?? [];
+    const mayHaveMoved =
+      known.length > 0 && areClubRelays(relays) && relays.join() !== known.join();
+    if (mayHaveMoved) settingsStore.updateGroupNow(session.ref, { linkRelays: [...relays] });
+    if (mayHaveMoved || !session.hasConnectedPeer) await session.opener.reopenGroup({ seeds });
     return true;
+  }
+
+  /** A club gets a new id when it moves, which its members may learn only through this link. */
+  #groupOf({ groupId, origin = groupId, relays = [] }: ParsedInviteLink): GroupSession | null {
+    return this.#deps.manager.findByGroupId(hexOf(areClubRelays(relays) ? origin : groupId));
   }
 }

@@ -1,17 +1,19 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
-import type { MailDevice } from '../../../shared/mailbox/directory.ts';
+import type { MailDevice, ReplacedRelays } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order-keys.ts';
 import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { addressOf } from './nostr/address.ts';
+import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
+import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 
 export type MailTopologyDeps = Pick<
   GroupParts,
-  'directories' | 'group' | 'history' | 'memberDescriber' | 'runner' | 'status'
+  'directories' | 'group' | 'history' | 'memberDescriber' | 'options' | 'runner' | 'status'
 >;
 
 export class MailTopology {
@@ -87,9 +89,10 @@ export class MailTopology {
   }
 
   get mailGroup(): MailGroup {
-    const { group, status } = this.#deps;
+    const { group, options, status } = this.#deps;
     const { commit } = status.current();
-    const { absent, devices, relays } = this;
+    const { absent, devices } = this;
+    const relays = [...new Set([...this.relays, ...(options.linkRelays?.() ?? [])])];
     return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#relayOverlap };
   }
 
@@ -102,12 +105,27 @@ export class MailTopology {
       (invite) => isUsableWithinGrace(invite, wall) && roster.isMakerEntitled(invite),
     );
     return {
-      replaced: directories.mail.replaced(roster, pending),
+      replaced: directories.mail
+        .replaced(roster, pending)
+        .filter((list) => !this.#isOfRemovedServer(list)),
       invitedAt: (key) =>
         roster.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
         0,
       oldestInviteAt: Math.min(...open.map(({ madeAt }) => madeAt ?? 0)),
     };
+  }
+
+  /** A club server's relay ends with its membership, and its address may get another owner. */
+  #isOfRemovedServer({ by, relays }: ReplacedRelays): boolean {
+    const { directories, group } = this.#deps;
+    return (
+      areClubRelays(relays) &&
+      [...group.roster.excluded].some(
+        ([key, removal]) =>
+          hasFeature(directories.profiles.featuresOf(key), LIMITATION.oneGroup) &&
+          by.some(({ sentAt }) => sentAt <= removal.sentAt),
+      )
+    );
   }
 
   /** The other current members that mail can't reach, because they are not among {@link devices}. */

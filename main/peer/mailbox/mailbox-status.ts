@@ -1,13 +1,18 @@
 /** Builds the mailbox's part of a peer's status. */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { isFormerMember } from '../../../shared/model.ts';
-import type { MailboxStatus, RelayStatus } from '../../../shared/status/mailbox.ts';
+import {
+  isRelayUnavailable,
+  type MailboxStatus,
+  type RelayStatus,
+} from '../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
+import { areClubRelays } from '../../../shared/mailbox/club-server.ts';
 
 const SILENCE_MS = 60 * DAY_MS;
 
@@ -56,9 +61,20 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     ...(isFetching && mayAnswer && { isFetching: true }),
     ...(phonesNeedComputer(sources) && { phonesNeedComputer: true }),
     ...(withoutQuorumSince !== null && { withoutQuorumSince }),
+    ...lostServerOf(relays, mailStore),
     ...roomStatusOf(sources),
     ...joinStatusOf(sources),
   };
+}
+
+function lostServerOf(
+  relays: readonly RelayStatus[],
+  { machine }: MailStore,
+): Pick<MailboxStatus, 'serverSeenAt'> {
+  const isLost = areClubRelays(relays.map(({ url }) => url)) && relays.every(isRelayUnavailable);
+  // Rounded, because a connected member counts as a contact too, and the status would change with every turn.
+  const serverSeenAt = machine.lastContactAt - (machine.lastContactAt % 60_000);
+  return isLost && serverSeenAt > 0 ? { serverSeenAt } : {};
 }
 
 function roomStatusOf(sources: StatusSources): Pick<MailboxStatus, 'isFull' | 'silentSince'> {

@@ -28,7 +28,7 @@ export interface PageFile {
   readonly gzipped: Uint8Array;
 }
 
-/** The page's files by URL path. Each is read and compressed once, at its first request. */
+/** The page's files by URL path. Each is read and compressed at its first request, and again if its settings change. */
 export type PageFiles = ReadonlyMap<string, () => Promise<PageFile>>;
 
 /** Null if `folder` has no page. */
@@ -41,14 +41,16 @@ export async function listPageFiles(
     const type = TYPES[extname(path)];
     if (type === undefined) continue;
     let loading: Promise<PageFile> | null = null;
+    let loadedWith = '';
     const name = relative(folder, path).split(sep).join('/');
     files.set(`/${name}`, () => {
-      loading ??= load(path, type, settings && pageEditsFor(settings(), hashOf)[name]).catch(
-        (error: unknown) => {
-          loading = null;
-          throw error;
-        },
-      );
+      const edit = settings && pageEditsFor(settings(), hashOf)[name];
+      const current = edit === undefined ? '' : JSON.stringify(settings?.());
+      if (current !== loadedWith) [loading, loadedWith] = [null, current];
+      loading ??= load(path, type, edit).catch((error: unknown) => {
+        loading = null;
+        throw error;
+      });
       return loading;
     });
   }

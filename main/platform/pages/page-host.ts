@@ -10,7 +10,7 @@ import type { PageServer } from './page-server.ts';
 /** What a club server adds to the page. */
 export interface PageServices {
   readonly routes: readonly PageRoute[];
-  /** The page's meta elements. Called when a file is first requested. */
+  /** The page's meta elements. Called when a file is requested. */
   readonly settings: () => Readonly<Record<string, string>>;
 }
 

@@ -38,6 +38,7 @@ import {
   type StartMode,
 } from './start-form.ts';
 import { PrivacyHint } from '../invite/privacy-hint.tsx';
+import { MoveOffer } from './move-offer.tsx';
 import '../shell/start-card.css';
 
 interface StartCardProps {
@@ -96,6 +97,9 @@ export function StartCard(props: StartCardProps) {
           <div className="field-error" role="alert">
             {error.message}
           </div>
+        )}
+        {invite?.newServer !== undefined && (
+          <MoveOffer link={form.inviteLink.trim()} server={invite.newServer} />
         )}
         {mode === null ? (
           <StartChoice {...fields} onRefuse={attempt.refuse} />

@@ -26,6 +26,7 @@ import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
+import { ClubServerNotice } from '../mailbox/club-server-notice.tsx';
 
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
   const warning = useChat((state) => state.warning);
@@ -56,6 +57,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
           <DismissButton onClick={dismissWarning} />
         </NoticeBanner>
       )}
+      <ClubServerNotice />
       <ConnectionNotice />
       <AdmittingNotice />
       <ExpiredMailNotice />

@@ -14,6 +14,25 @@ export const mailbox = {
     admits:
       'Du kannst schon schreiben. Der Server der Gruppe lässt dich herein, sobald er antwortet.',
     name: { question: 'Wie heißt deine Gruppe?', button: 'Namen geben' },
+    lost: {
+      since: 'Seit über einem Tag kein Kontakt zum Server der Gruppe.',
+      inPage: 'Ist er für immer weg, bringt eine Sicherung deine Chats zum nächsten.',
+      inApp: 'Ist die Gruppe umgezogen, öffne eine neue Einladung zu ihr.',
+      button: 'Sicherung anlegen',
+    },
+    move: {
+      offer: (server: string) =>
+        `Ist der Server deiner Gruppe für immer weg? Dann kann ${server} ihn ersetzen. Sein Betreiber kann die ganze Gruppe lesen.`,
+      button: (group: string) => `Mit „${group}“ umziehen`,
+      orNew: 'Oder fang mit einer leeren Gruppe neu an:',
+      running:
+        'Die Gruppe zieht um. Lass Lockstep offen und schick danach allen eine neue Einladung.',
+      notPossible:
+        'Nur ein Admin kann mit einer Gruppe umziehen, und nur, solange ihr Server weg ist.',
+      refused:
+        'Der neue Server wird schon benutzt, oder sein Link ist abgelaufen. Bitte seinen Betreiber um einen neuen Link.',
+      unreachable: 'Der neue Server antwortet nicht. Versuch es später noch einmal.',
+    },
   },
   mailbox: {
     title: 'Briefkasten',

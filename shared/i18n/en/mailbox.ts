@@ -13,6 +13,23 @@ export const mailbox = {
     readsAlong: 'whoever runs it reads along',
     admits: 'You can write already. The group’s server lets you in as soon as it answers.',
     name: { question: 'What is your group called?', button: 'Give it a name' },
+    lost: {
+      since: 'No contact with the group’s server for over a day.',
+      inPage: 'If it is gone for good, a backup takes your chats to the next one.',
+      inApp: 'If the group has moved, open a new invitation to it.',
+      button: 'Make a backup',
+    },
+    move: {
+      offer: (server: string) =>
+        `Is your group’s server gone for good? Then ${server} can take its place. Whoever runs it can read the whole group.`,
+      button: (group: string) => `Move “${group}” here`,
+      orNew: 'Or start anew, with an empty group:',
+      running: 'The group is moving. Keep Lockstep open, then send everybody a new invitation.',
+      notPossible: 'Only an admin can move a group, and only while its server is gone.',
+      refused:
+        'The new server is in use already, or its link has run out. Ask whoever runs it for a new link.',
+      unreachable: 'The new server does not answer. Try again later.',
+    },
   },
   mailbox: {
     title: 'Mailbox',

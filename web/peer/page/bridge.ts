@@ -43,6 +43,11 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
       onJoined();
       return joined;
     },
+    async moveClub(args) {
+      const moved = await inWorker.moveClub(args);
+      if (moved.ok) onJoined();
+      return moved;
+    },
     async leaveGroup(args) {
       const { groups } = await inWorker.getApp({});
       const id = groups.find(({ ref }) => ref === args.group)?.crossDeviceId ?? '';

@@ -33,6 +33,9 @@ export function isServedGroup(
   { data, deviceLink, inviteLink }: PeerOptions,
 ): boolean {
   const stored = settingsStore.groups().find(({ ref }) => settingsStore.folderOf(ref) === data);
+  // The page was loaded, and may stay cached, from before the move.
+  if (stored?.clubMove !== undefined && stored.clubMove.server.origin === location.origin)
+    return true;
   const { parsedLink } = joinTargetOf({ inviteLink: deviceLink ?? inviteLink });
   const origin = stored ? bytesOfHex(stored.origin) : (parsedLink?.origin ?? parsedLink?.groupId);
   return origin !== undefined && servedGroupHashOf(origin) === clubServer;

@@ -30,6 +30,7 @@ import type { LazyDeviceService } from '../lazy-device-service.ts';
 import { cpSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { assembleGroups } from '../../assemble.ts';
+import { MailServerProvider } from '../../mailbox/mail-server-provider.ts';
 
 const HOST = '127.0.0.1';
 
@@ -97,6 +98,9 @@ export class TestApp {
       host: HOST,
       capabilities: DESKTOP_CAPABILITIES,
       pages: null,
+      ...(this.given.mailbox instanceof MailServerProvider && {
+        mailServerProvider: this.given.mailbox,
+      }),
     });
     const { devices } = user;
     const direct = { ...user.direct, view: () => user.view().direct ?? null };
