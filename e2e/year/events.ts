@@ -70,6 +70,8 @@ export type YearEvent =
   | CopyEvent
   | ServerEvent
   | RelayEvent
+  /** The server is lost for good, and the admin on `device` moves the club to a fresh one. */
+  | { readonly kind: 'move-club'; readonly device: DeviceName }
   | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }

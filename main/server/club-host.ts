@@ -1,5 +1,5 @@
 /** What `--serve` adds to a headless peer: the stores, the forwarder and the health check as routes, and the group's set-up. */
-import { randomInt } from 'node:crypto';
+import { crypto } from '#platform/crypto';
 import { join } from 'node:path';
 import { FORWARDER_PATH, relayUrlOf, type MoveRequest } from '../../shared/mailbox/club-server.ts';
 import { isInviteUsable, APP_FOUNDER_ID } from '../../shared/model.ts';
@@ -78,7 +78,7 @@ export class ClubHost {
     this.routes = [
       storesRoute,
       forwarderRoute(),
-      moveRoute((request) => this.#decideMove(request)),
+      moveRoute((request) => this.decideMove(request)),
       this.#healthRoute(),
     ];
     // The admin needs the page to finish a move.
@@ -91,7 +91,7 @@ export class ClubHost {
   }
 
   /** A repeated request gets the same answer. A link has its invite's private key, so a matching key proves that the sender has the link. */
-  #decideMove({ adminLink, inviteLink }: MoveRequest): MoveVerdict {
+  decideMove({ adminLink, inviteLink }: MoveRequest): MoveVerdict {
     const parsed = parseInvite(adminLink);
     if (!parsed.ok) return 'malformed';
     const { key } = parsed.value.bearerInvite.invite;
@@ -107,7 +107,7 @@ export class ClubHost {
     const origin = groupOriginIn(inviteLink);
     if (origin === null || origin === this.#groupOrigin) return 'malformed';
     // Random, because the ids of the group's earlier servers stay taken.
-    const id = randomInt(3 * APP_FOUNDER_ID, 1_000 * APP_FOUNDER_ID);
+    const id = crypto.randomInt(3 * APP_FOUNDER_ID, 1_000 * APP_FOUNDER_ID);
     const move = { authorisedBy: key, unusedGroup: this.#groupOrigin, inviteLink, id };
     const state = { ...this.#state, adminInvite: null, move };
     if (!this.#save(state)) return 'later';

@@ -17,6 +17,9 @@ export function publicUrlOf(url: string): string {
   return url.replace('://127.0.0.1:8601', SERVER_ORIGIN.replace('http', ''));
 }
 
+/** The club server's other routes by URL. Each returns its status code. */
+export const routes = new Map<string, (body: string) => number>();
+
 /** By URL. */
 export const blobs = new Map<string, { readonly bytes: Uint8Array; readonly until: number }>();
 
@@ -25,6 +28,8 @@ export async function httpRequest(request: HttpRequest): Promise<HttpOutcome> {
   const url = publicUrlOf(request.url);
   await sleep(LATENCY_MS);
   if (downOrigins.has(new URL(url).origin)) return 'lost';
+  const routed = routes.get(url)?.(new TextDecoder().decode(body));
+  if (routed !== undefined) return { status: routed, date: Date.now(), body: new Uint8Array() };
   if (body !== undefined)
     blobs.set(`${new URL(url).origin}/${headers['X-SHA-256']}`, {
       bytes: Uint8Array.from(body),

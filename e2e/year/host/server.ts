@@ -8,21 +8,23 @@ import { parseCommandLine } from '../../../main/cli/options.ts';
 import { BufferedStdout } from '../../../main/cli/output.ts';
 import { createClub } from '../../../main/cli/serve.ts';
 import type { PeerEvent } from '../../../main/peer/peer-event.ts';
-import { openSqliteLogStore, pinDatabase } from '../../../main/peer/storage/sqlite-log-store.ts';
+import { pinDatabase } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { SERVER_FOLDER } from '../../../main/platform/server-folder.ts';
 import { newServerState, saveServerState } from '../../../main/server/server-state.ts';
 import type { Logger } from '../../../main/util/logger.ts';
 import { LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
-import { PASS_BYTES } from '../../../shared/mailbox/club-server.ts';
+import { PASS_BYTES, MOVE_PATH, type MoveRequest } from '../../../shared/mailbox/club-server.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { advance, drive } from './clock.ts';
-import { blobs, downOrigins, SERVER_ORIGIN } from './file-servers.ts';
+import { blobs, downOrigins, SERVER_ORIGIN, routes } from './file-servers.ts';
 import { crash, replaceFolder } from './folders.ts';
 import { fakeServices } from './platform.ts';
-import { relayAt, SERVER_RELAY } from './relays.ts';
+import { relayAt, SERVER_RELAY, serverRelay } from './relays.ts';
 import { memoryTransport, SERVER_HOST } from './transport.ts';
+import { MOVE_STATUS } from '../../../main/server/move-route.ts';
+import { ok } from '../../../shared/util/result.ts';
 
 export const SERVER_NAME = 'Server';
 const START_MS = 5_000;
@@ -41,14 +43,19 @@ export class Server {
   #run: { readonly headless: HeadlessPeer; readonly exited: Promise<void> } | null = null;
   #origin: string | null = null;
   #isKilled = false;
+  #passCount = 0;
   #restoreStores: (() => void) | null = null;
 
   constructor(folder: string, logger: Logger) {
     this.#folder = folder;
     this.#logger = logger;
-    // The server's own choice of a pass is not seeded.
-    const pass = '00'.repeat(PASS_BYTES);
-    saveServerState(join(folder, SERVER_FOLDER), { ...newServerState(), pass });
+    this.#choosePass();
+  }
+
+  /** The server's own choice is not seeded. */
+  #choosePass(): void {
+    const pass = String(this.#passCount++).padStart(2 * PASS_BYTES, '0');
+    saveServerState(join(this.#folder, SERVER_FOLDER), { ...newServerState(), pass });
   }
 
   get isUp(): boolean {
@@ -65,24 +72,33 @@ export class Server {
     const parsed = parseCommandLine(['--data', this.#folder, '--serve', SERVER_ORIGIN]);
     if (!parsed.ok || typeof parsed.value === 'string') throw new Error('bad server options');
     const options = parsed.value;
-    const club = createClub(options, must(options.serve, 'it serves'), logger, (line) => {
-      if (line.startsWith(`${SERVER_ORIGIN}/#`)) this.adminLink = line.slice(line.indexOf('#') + 1);
+    const club = createClub(options, must(options.serve, 'it serves'), logger, {
+      onMove: (): void => headless.restart(),
+      print: (line) => {
+        if (line.startsWith(`${SERVER_ORIGIN}/#`))
+          this.adminLink = line.slice(line.indexOf('#') + 1);
+      },
     });
     if (!club.ok) throw new Error(club.error);
     const { host, peerOptions } = club.value;
+    routes.set(
+      SERVER_ORIGIN + MOVE_PATH,
+      (body) => MOVE_STATUS[host.decideMove(JSON.parse(body) as MoveRequest)],
+    );
+    host.openStores = () => Promise.resolve(ok(null));
+    serverRelay.url = host.relayUrl;
     const isKilled = (): boolean => this.#isKilled;
-    const headless = new HeadlessPeer({
+    const headless: HeadlessPeer = new HeadlessPeer({
       options,
       output: new BufferedStdout(new PassThrough(), nothing),
       input: null,
       logger,
-      services: {
+      overrides: () => ({
         features: OWN_FEATURES | (1 << LIMITATION.oneGroup),
-        ...peerOptions,
+        ...peerOptions(),
         ...fakeServices(this.pushed, isKilled),
-        openStore: openSqliteLogStore,
         createTransport: () => memoryTransport({ host: SERVER_HOST, isKilled }, () => this.#origin),
-      },
+      }),
       onEvent: (event) => {
         this.#track(event);
         host.onEvent(event);
@@ -142,6 +158,16 @@ export class Server {
     await this.stop();
     replaceFolder(this.#folder, `${this.#folder}.backup`);
     must(this.#restoreStores, 'there is a backup')();
+    await this.start();
+  }
+
+  /** The machine is lost without a backup, and a new one gets its name. */
+  async startAfresh(): Promise<void> {
+    await this.kill();
+    rmSync(this.#folder, { recursive: true });
+    relayAt(SERVER_RELAY).lose();
+    blobs.clear();
+    this.#choosePass();
     await this.start();
   }
 
