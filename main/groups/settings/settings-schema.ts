@@ -156,7 +156,7 @@ export const groupSchema = v.object({
       adminLink: v.string(),
       server: v.object({ origin: v.string(), pass: v.string() }),
       /** The group's id before the move, hex. */
-      groupId: v.string(),
+      groupId: v.optional(v.string()),
       /** The key of the new server's invite. */
       inviteKey: v.optional(v.string()),
     }),

@@ -22,12 +22,13 @@ function lacksName({ status }: ChatState): boolean {
 export function ClubNamePrompt() {
   const { openDialog } = useActions();
   const [isDismissed, setDismissed] = useState(false);
-  if (!useChat(lacksName) || isDismissed) return null;
+  const group = useChat(({ app }) => app.selected);
+  if (!useChat(lacksName) || isDismissed || group === null) return null;
   return (
     <Banner kind="club-name">
       <ComposerHint Icon={Pencil} onClose={() => setDismissed(true)}>
         {t.club.name.question}{' '}
-        <Button look="link" onClick={() => openDialog({ kind: 'name-group' })}>
+        <Button look="link" onClick={() => openDialog({ kind: 'name-group', group })}>
           {t.club.name.button}
         </Button>
       </ComposerHint>
