@@ -8,14 +8,22 @@ export const recovery = {
     title: 'Backup',
     about: 'A backup is one file with all your groups, files and settings, locked by six words.',
     where: 'Keep the file away from this computer, such as on a USB stick.',
+    withFiles: 'Include photos and files',
     saving: 'Backing up…',
     saved: 'Your backup is saved',
+    leftOut: (groups: readonly string[]) =>
+      `The backup lacks ${and(groups)}, whose data is damaged. Keep your earlier backups.`,
+    closing: {
+      message: 'A backup or restore is still running.',
+      detail: 'If you close Lockstep now, it has to start over.',
+    },
     stop: { title: 'Stop before it is finished?', yes: 'Stop', no: 'Go on' },
     restore: {
       title: 'Restore a backup',
       explained:
-        'Use only a backup of your own. If it is from another computer, stop using Lockstep there.',
-      keeps: 'The groups and settings that are here stay as they are.',
+        'Use only a backup of your own. If it is from another device, stop using Lockstep there.',
+      keeps:
+        'The groups and settings that are here stay as they are. Only a damaged group is replaced.',
       go: 'Restore',
       running: 'Restoring…',
       ready: 'Restart to finish',
@@ -31,6 +39,9 @@ export const recovery = {
       'too-large': 'This drive can’t hold such a large file. Choose another drive.',
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
       'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
+      'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
+      'needs-storage':
+        'This browser can’t store conversations, and a group relies on the one in this backup. Restore it in the app, or in another browser outside private mode.',
       'awaits-restart': 'Another backup was just restored. Restart Lockstep first.',
     },
     failed: (reason: string) => `That did not work. ${reason}`,
