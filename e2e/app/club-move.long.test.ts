@@ -159,11 +159,10 @@ test('a club moves to another address by backups, and to a fresh server there wi
   await first.kill();
   old.stop?.();
 
-  await cleo.app.page.addInitScript((aheadMs) => {
+  await cleo.app.page.evaluate((aheadMs) => {
     const { now } = Date;
-    if (location.hash === '#later') Date.now = () => now() + aheadMs;
+    Date.now = () => now() + aheadMs;
   }, 2 * DAY_MS);
-  await cleo.app.page.goto(`${old.origin}/?#later`);
   await cleo.app.page.getByRole('button', { name: t.club.lost.button }).waitFor();
   await cleo.app.saveScreenshots('club-server-lost');
 

@@ -46,7 +46,9 @@ export const webSockets: WebSockets = {
     if (socket === null) runtime.setImmediate(() => end(isForbidden ? 'forbidden' : 'lost'));
     socket?.addEventListener('open', () => listener.opened(), { signal });
     socket?.addEventListener('message', receive, { signal });
-    socket?.addEventListener('close', () => end('lost'), { signal });
+    // A socket that the page's CSP blocks, as to a club's former server, may get no `close`.
+    for (const type of ['close', 'error'])
+      socket?.addEventListener(type, () => end('lost'), { signal });
     return {
       send(text) {
         if (socket?.readyState === WebSocket.OPEN) socket.send(text);
