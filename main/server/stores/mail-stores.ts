@@ -47,7 +47,9 @@ export async function openMailStores(
   };
   return ok<MailStores>({
     route: {
-      answer: (...request) => closing === null && files.answer(...request),
+      answer: (request, response, client) =>
+        closing === null &&
+        (files.answer(request, response, client) || relay.answer(request, response)),
       upgrade: (...request) => closing === null && relay.upgrade(...request),
     },
     usage: () => thread.usage,
