@@ -20,6 +20,7 @@ https://caddy.localhost:${port} {
 const nginxConfig = (port: number, upstream: number): string => `
 daemon off; master_process off; pid nginx.pid; error_log stderr notice; events {}
 http {
+  ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${kind};`).join(' ')}
   server {
     listen 127.0.0.1:${port} ssl;
     ssl_certificate cert.pem;
