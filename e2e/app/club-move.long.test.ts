@@ -1,4 +1,4 @@
-/** Three phones outlive two club servers. With LOCKSTEP_PROXIES=1 the packed program runs behind Caddy, and then behind nginx. */
+/** Three phones outlive their club server. With LOCKSTEP_PROXIES=1 the packed program runs behind Caddy, and then behind nginx. */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -140,7 +140,8 @@ async function expectWhole(phones, server, standing, text) {
   for (const phone of [ada, ben]) await select(phone, CLUB);
 }
 
-test('a club moves to another address by backups, and to a fresh server there without', async () => {
+test('a club moves to another address by backups', async () => {
+  launcher.console.provokes(/^connection-refused .*GONE_ON/);
   const program = hasProxies ? await installServer(launcher.folder) : cliPath;
   const open = () => Phone.open(launcher, 'about:blank', ['--ignore-certificate-errors']);
   const phones = [await open(), await open(), await open()];
@@ -179,6 +180,8 @@ test('a club moves to another address by backups, and to a fresh server there wi
   }
   await expectWhole(phones, second, standing, 'New address');
 
+  // Otherwise the year's story `moved-club` covers a move under the same name.
+  if (!hasProxies) return;
   await second.kill();
   const third = await freshServer(program, address);
   await ada.app.page.goto(third.link);

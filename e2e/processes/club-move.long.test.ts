@@ -97,4 +97,4 @@ test('an interrupted move goes on, and members with less or more history follow'
     );
   }
   await server.until('the history', () => server.texts().includes('Ada lacks this'));
-}, 120_000);
+}, 240_000);

@@ -17,7 +17,7 @@ export function MoveOffer({ link, server }: { readonly link: string; readonly se
       () => void selectGroup({ group: club }),
     );
   return (
-    <section className="start-form">
+    <section className="start-form start-move">
       <p>{t.club.move.offer(server)}</p>
       {clubs.map(({ name, ref }) => (
         <Button
@@ -35,7 +35,7 @@ export function MoveOffer({ link, server }: { readonly link: string; readonly se
           {problem}
         </p>
       )}
-      <p className="start-note">{t.club.move.orNew}</p>
+      <p>{t.club.move.orNew}</p>
     </section>
   );
 }
