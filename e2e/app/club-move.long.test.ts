@@ -126,6 +126,12 @@ async function standingAt(phone) {
 
 async function expectWhole(phones, server, standing, text) {
   const [ada, ben, cleo] = phones;
+  // A page reopens its group when it follows.
+  const { id } = server.events.findLast(({ event }) => event === 'ready');
+  for (const phone of phones)
+    await expect
+      .poll(async () => (await ask(phone, 'getSnapshot')).status, { timeout: 60_000 })
+      .toMatchObject({ leader: id, established: true, progress: null });
   await cleo.say(text);
   await server.until(text, () => server.texts().includes(text));
   for (const phone of phones) {
