@@ -164,15 +164,18 @@ export class UserServices implements GroupListener, DraftListener {
 
 function summaryOf(status: PeerStatus): string {
   const { direct, mailbox, members, progress } = status;
-  const people = members.map(({ departed, features, key, name, person, picture, excluded }) => [
-    key,
-    name,
-    person,
-    picture,
-    features,
-    departed,
-    excluded,
-  ]);
+  const people = members.map(
+    ({ departed, features, key, name, person, picture, excluded, replacedBy }) => [
+      key,
+      name,
+      person,
+      picture,
+      features,
+      departed,
+      excluded,
+      replacedBy,
+    ],
+  );
   const relays = [relayUrlsOf(status), isClubServerLost(status)];
   return JSON.stringify([direct, mailbox?.state, relays, progress === null, people]);
 }

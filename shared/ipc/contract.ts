@@ -103,11 +103,19 @@ export interface GroupCard {
   readonly description?: string;
   /** The record of the group's picture; absent unless its file is on this disk. */
   readonly picture?: MessageId;
+  /** Like `picture`, for the user's own picture in this group. */
+  readonly ownPicture?: MessageId;
   readonly phase: GroupPhase['kind'];
   /** A direct chat between two people. `name` is then the other person's name. */
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
+  /** The direct chat is closed: the admin named `admin` has confirmed that its other person is now `who` in `group`. */
+  readonly replacement?: {
+    readonly admin: string;
+    readonly group: GroupRef;
+    readonly who: PersonKey;
+  };
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
   /** The user's move of this club to a new server. One that was `refused` can begin again. */
