@@ -23,6 +23,7 @@ const PRIORITY = [
   'turn',
   'long-history',
   // Lasting states.
+  'club-server',
   'lost-vote',
   'old-copy',
   'storage',
@@ -32,6 +33,7 @@ const PRIORITY = [
   'admitting',
   'expired-mail',
   // Offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
+  'club-name',
   'iphone-icon',
   'notifications',
   'install',

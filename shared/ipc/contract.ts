@@ -118,6 +118,8 @@ export interface GroupCard {
   };
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
+  /** The user's move of this club to a new server. One that was `refused` can begin again. */
+  readonly clubMove?: 'possible' | 'running' | 'refused';
   /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */
   readonly readAsGuestUntil?: number;
   /** One short sentence when something is wrong. */
@@ -316,6 +318,8 @@ export interface InviteLinkInfo {
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
   readonly usesClubServer?: true;
+  /** The name of the club server whose first admin's link this may be. */
+  readonly newServer?: string;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
   readonly existingGroup: GroupRef | null;
 }
@@ -333,6 +337,7 @@ export type GroupPhase =
         readonly groupName: string;
         readonly until?: number;
         readonly people?: InvitePeople;
+        readonly isByServer?: true;
       };
       readonly hint: string | null;
       /** A member's screen shows the user's invite request, with this number. */

@@ -249,6 +249,7 @@ export class GroupOpener implements OpenerState {
           inviteRequests && ((requester) => inviteRequests.handleInviteRequest(ref, requester)),
         logger,
         readMark,
+        linkRelays: () => this.#context.groupSettings?.linkRelays ?? [],
         startsReadOnly: this.#deps.startsReadOnly,
         staysOpenIfExcluded: true,
         takesOver: 'if-named-or-excluding',
