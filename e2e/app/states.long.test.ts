@@ -321,7 +321,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await hood.waitFor();
   expect(await hood.getByRole('region', { name: t.protocolPanel.quorum }).count()).toBe(0);
 
-  await alarm.getByRole('button', { name: t.fork.useGroupOrder }).click();
+  await alarm.getByRole('button', { name: t.fork.repair }).click();
   await again.page.getByText(t.fork.repaired).waitFor();
   await expect
     .poll(() => again.messages('final'))

@@ -1,7 +1,6 @@
 /** The People tab: all members, online ones first. Large groups get a search field. */
 import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
-import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
@@ -236,12 +235,10 @@ function PersonRow({ note, person }: { readonly person: Person; readonly note?: 
 }
 
 /** Without such a person, a mark for browsers would tell nobody apart. A club server is no person. */
-function hasPersonWithApp({ members }: PeerStatus): boolean {
-  return members.some(
+function hasPersonWithApp(status: PeerStatus): boolean {
+  return status.members.some(
     (device) =>
-      device.learner !== true &&
-      !isFormerMember(device) &&
-      !hasFeature(device.features ?? 0, LIMITATION.oneGroup),
+      device.learner !== true && !isFormerMember(device) && !isServerMember(status, device.key),
   );
 }
 

@@ -30,7 +30,7 @@ export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => vo
         {coverable.length > 0 ? texts.wouldOpen(coverable.map(sanitizeLine)) : texts.nothingToOpen}
       </p>
       <UncoveredGroups groups={uncovered} />
-      <p className="field-hint">{texts.olderApps}</p>
+      <p className="field-hint">{texts.coversLater}</p>
       {(file !== null || hasOtherFiles) && <p className="dialog-note">{texts.replaces}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">

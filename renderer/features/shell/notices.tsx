@@ -49,7 +49,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
             <Button
               onClick={() => (isRemoved ? run('leave-group') : void forkGroup({ how: 'repair' }))}
             >
-              {isRemoved ? t.health.removed.forget : t.fork.useGroupOrder}
+              {isRemoved ? t.health.removed.forget : t.fork.repair}
             </Button>
           </div>
         </Banner>

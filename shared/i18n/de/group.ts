@@ -119,7 +119,7 @@ export const group = {
     awaits: (names: string) =>
       `Das ist eine ältere Kopie der Gruppe. Du kannst schreiben. Für die Nummern wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
     more: (number: number) => `${number} weitere`,
-    useGroupOrder: 'Reihenfolge übernehmen',
+    repair: 'Reihenfolge übernehmen',
     repaired:
       'Dieses Gerät folgt jetzt der Reihenfolge der Gruppe. Nachrichten, die es nur hier gab, bekommen neue Nummern.',
     alone: 'Sonst niemand mehr da?',

@@ -76,8 +76,7 @@ export const recovery = {
     offer: 'Verlierst du dieses Gerät, bringt dich eine Rettungsdatei zurück in deine Gruppen.',
     explained:
       'Verlierst du alle deine Geräte, bringen dich diese Datei und sechs Wörter zurück in deine Gruppen, mit deinem Namen und deinen Rechten. Die Nachrichten kommen dann von den anderen Mitgliedern.',
-    olderApps:
-      'Sie gilt auch für Gruppen, denen du später beitrittst. Wer ein älteres Lockstep hat, braucht ein Update, um einer dieser Gruppen beizutreten.',
+    coversLater: 'Sie gilt auch für Gruppen, denen du später beitrittst.',
     make: 'Rettungsdatei erstellen',
     makeAnother: 'Neue erstellen',
     replaces: 'Frühere Dateien gelten nicht mehr, sobald du diese speicherst.',

@@ -126,7 +126,7 @@ export const group = {
     awaits: (names: string) =>
       `This is an older copy of the group. You can write. Numbers go on once it has heard from ${names}, who may have newer messages.`,
     more: (number: number) => `${number} more`,
-    useGroupOrder: 'Use the group’s order',
+    repair: 'Use the group’s order',
     repaired:
       'This device now follows the group’s order. Messages that only it had get new numbers.',
     alone: 'Nobody else left?',

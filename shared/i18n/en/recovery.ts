@@ -72,8 +72,7 @@ export const recovery = {
     offer: 'If you lose this device, a recovery file brings you back into your groups.',
     explained:
       'If you lose all your devices, this file and six words bring you back into your groups, with your name and your rights. The messages then come from the other members.',
-    olderApps:
-      'It also covers groups that you join later. People with an older Lockstep have to update before they can join any of these groups.',
+    coversLater: 'It also covers groups that you join later.',
     make: 'Make a recovery file',
     makeAnother: 'Make a new one',
     replaces: 'Earlier files stop working when you save this one.',
