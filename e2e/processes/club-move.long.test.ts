@@ -1,4 +1,5 @@
 /** A club moves to a new `--serve`. Its members are apps in this process, which reach the servers only by mail. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { TestApp } from '../../main/groups/devices/testing/apps.ts';
@@ -25,7 +26,8 @@ async function newServer() {
   const put = async (request) =>
     (await fetch(origin + MOVE_PATH, { method: 'PUT', body: JSON.stringify(request) })).status;
   const peer = start();
-  return { link: (await peer.event('admin-invite')).link, origin, peer, put, start };
+  const state = () => JSON.parse(readFileSync(join(home, 'club', 'server', 'server.json'), 'utf8'));
+  return { state, link: (await peer.event('admin-invite')).link, origin, peer, put, start };
 }
 
 async function joinAs(name, link) {
@@ -67,6 +69,9 @@ test('an interrupted move goes on, and members with less or more history follow'
   await cleo.say(CLUB, 'Ada lacks this');
   await hasFinal(cleo, 'Ada lacks this');
   await old.peer.kill();
+  // An earlier attempt has handed over an invite that nobody will answer.
+  expect(await fresh.put({ adminLink: fresh.link, inviteLink: oldLink })).toBe(204);
+  await until(async () => expect(await fresh.put({ adminLink: fresh.link })).toBe(204));
 
   await ada.start();
   await until(() => expect(ada.card(CLUB).clubMove).toBe('possible'));
@@ -75,7 +80,7 @@ test('an interrupted move goes on, and members with less or more history follow'
   valueOf(await move(ada, fresh.link));
   await ada.kill();
   await ada.start();
-  await expect.poll(() => fresh.put({ adminLink: fresh.link })).toBe(409);
+  await until(() => expect(fresh.state().move.inviteLink).not.toBe(oldLink));
   await fresh.peer.kill();
   const server = fresh.start();
   await until(() => expect(ada.card(CLUB).clubMove).toBeUndefined());
@@ -97,4 +102,5 @@ test('an interrupted move goes on, and members with less or more history follow'
     );
   }
   await server.until('the history', () => server.texts().includes('Ada lacks this'));
+  expect(await fresh.put({ adminLink: fresh.link })).toBe(409);
 }, 240_000);

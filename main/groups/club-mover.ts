@@ -102,7 +102,9 @@ export class ClubMover {
     }
     if (move.inviteKey === undefined) {
       if (status.established) return this.#replaceServer(club, move);
-      return status.groupId === move.groupId && session.opener.forkGroup({ how: 'create' });
+      if (status.groupId === move.groupId) return session.opener.forkGroup({ how: 'create' });
+      // Without a vote, this device has followed the move of another admin.
+      return self.voter || this.#store(club, { ...move, stage: 'done' });
     }
     const server = status.members.find(({ invitedWith }) => invitedWith === move.inviteKey);
     if (server === undefined) return this.#handOverInvite(club, move);
@@ -130,7 +132,7 @@ export class ClubMover {
   async #handOverInvite(club: ActiveMembership, move: ClubMove): Promise<void> {
     const { membership } = club.peer;
     const invite = membership.invites().find(({ key }) => key === move.inviteKey);
-    if (!invite?.link) return;
+    if (!invite?.link) return this.#store(club, { ...move, inviteKey: undefined });
     const request = { adminLink: move.adminLink, inviteLink: invite.link };
     if (!invite.isRevoked && (await this.#ask(move.server, request)) !== 'refused') return;
     await membership.revokeInvite({ inviteKey: invite.key });

@@ -90,25 +90,32 @@ export class ClubHost {
     return this.#state.move;
   }
 
-  /** A repeated request gets the same answer. A link has its invite's private key, so a matching key proves that the sender has the link. */
+  /**
+   * The admin gives up her old server between the first request and the last. So a link that has once been accepted stays valid past its
+   * expiry, and until this server has the group. A link has its invite's private key, so a matching key proves that the sender has the link.
+   */
   decideMove({ adminLink, inviteLink }: MoveRequest): MoveVerdict {
     const parsed = parseInvite(adminLink);
     if (!parsed.ok) return 'malformed';
     const { key } = parsed.value.bearerInvite.invite;
-    if (this.move !== undefined)
-      return key === this.move.authorisedBy &&
-        inviteLink !== undefined &&
-        groupOriginIn(inviteLink) === this.#groupOrigin
-        ? 'accepted'
-        : 'refused';
+    const { adminInvite, move: begun, moveInvite } = this.#state;
+    if (
+      key === moveInvite &&
+      inviteLink !== undefined &&
+      isSameInvite(inviteLink, begun?.inviteLink)
+    )
+      return 'accepted';
     if (this.#peer === null || this.#groupOrigin === null) return 'later';
-    if (key !== this.#state.adminInvite || !isUnused(this.#peer, key)) return 'refused';
-    if (inviteLink === undefined) return 'accepted';
+    const isValid = key === moveInvite || (key === adminInvite && isUsable(this.#peer, key));
+    if (!isValid || this.#peer.status().members.length > 1) return 'refused';
+    this.#state = { ...this.#state, moveInvite: key };
+    if (inviteLink === undefined) return this.#save(this.#state) ? 'accepted' : 'later';
     const origin = groupOriginIn(inviteLink);
-    if (origin === null || origin === this.#groupOrigin) return 'malformed';
+    const unusedGroup = begun?.unusedGroup ?? this.#groupOrigin;
+    if (origin === null || origin === unusedGroup) return 'malformed';
     // Random, because the ids of the group's earlier servers stay taken.
     const id = crypto.randomInt(3 * APP_FOUNDER_ID, 1_000 * APP_FOUNDER_ID);
-    const move = { authorisedBy: key, unusedGroup: this.#groupOrigin, inviteLink, id };
+    const move = { unusedGroup, inviteLink, id };
     const state = { ...this.#state, adminInvite: null, move };
     if (!this.#save(state)) return 'later';
     this.#state = state;
@@ -217,12 +224,16 @@ export class ClubHost {
   }
 }
 
-/** Whether nobody has ever joined, and the first admin's link is still valid. */
-function isUnused(peer: Peer, adminInvite: string): boolean {
-  const invite = peer.membership.invites().find(({ key }) => key === adminInvite);
-  return (
-    peer.status().members.length === 1 && invite !== undefined && isInviteUsable(invite, Date.now())
-  );
+function isUsable(peer: Peer, inviteKey: string): boolean {
+  return peer.membership
+    .invites()
+    .some((each) => each.key === inviteKey && isInviteUsable(each, Date.now()));
+}
+
+/** The rest of a link changes with its group. */
+function isSameInvite(link: string, other = ''): boolean {
+  const [a, b] = [parseInvite(link), parseInvite(other)];
+  return a.ok && b.ok && a.value.bearerInvite.invite.key === b.value.bearerInvite.invite.key;
 }
 
 function groupOriginIn(inviteLink: string): string | null {

@@ -14,10 +14,10 @@ const schema = v.object({
   pass: v.pipe(v.string(), v.regex(/^[0-9a-f]*$/), v.length(2 * PASS_BYTES)),
   /** The key of the invite whose guest is yet to be made admin. */
   adminInvite: v.nullish(v.string(), null),
+  /** The key of the first admin's invite with which a move has begun. */
+  moveInvite: v.optional(v.string()),
   move: v.optional(
     v.object({
-      /** The key of the first admin's invite, which has authorised the move. */
-      authorisedBy: v.string(),
       /** The origin of the group that the server had founded, hex. */
       unusedGroup: v.string(),
       inviteLink: v.string(),

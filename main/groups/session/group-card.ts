@@ -19,7 +19,8 @@ import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';
-import { mayMoveClub } from '../../../shared/mailbox/server-member.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-member.ts';
 
 export interface CardSource {
   readonly ref: GroupRef;
@@ -89,7 +90,10 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove'> {
   if (status !== null && mayMoveClub(status)) return { clubMove: 'possible' };
   const stage = settings?.clubMove?.stage ?? 'done';
-  return stage === 'done' ? {} : { clubMove: stage };
+  const hasServer =
+    stage === 'refused' &&
+    status?.members.some((each) => isCurrentMember(each) && isServerMember(status, each.key));
+  return stage === 'done' || hasServer === true ? {} : { clubMove: stage };
 }
 
 /** A chat of two shows the other person's picture. */

@@ -122,6 +122,7 @@ export class MailTopology {
       areClubRelays(relays) &&
       [...group.roster.excluded].some(
         ([key, removal]) =>
+          (key === group.knownGroup?.roots.founder || group.roster.appointedAt(key) > 0) &&
           hasFeature(directories.profiles.featuresOf(key), LIMITATION.oneGroup) &&
           by.some(({ sentAt }) => sentAt <= removal.sentAt),
       )

@@ -44,7 +44,7 @@ export const direct = {
     replaced: {
       label: 'Altes Handy',
       body: (admin: string, name: string) =>
-        `${admin} hat das neue Handy von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier.`,
+        `${admin} hat das neue Handy von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,
       write: 'An das neue Handy schreiben',
     },
     began: (who: string) => `${who} hat diesen Chat begonnen`,

@@ -53,7 +53,8 @@ export const recovery = {
       'too-large': 'Dieses Laufwerk fasst keine so große Datei. Wähle ein anderes.',
       unreadable: 'Die neue Datei ließ sich nicht wieder lesen. Wähle ein anderes Laufwerk.',
       'inside-data': 'Wähle einen Ort außerhalb des Datenordners von Lockstep.',
-      'nothing-new': 'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert.',
+      'nothing-new':
+        'Alle Gruppen dieses Backups sind schon hier. Nichts wurde geändert. Bist du einer neu beigetreten, verlass sie zuerst.',
       'nothing-intact':
         'Es wurde kein Backup erstellt, weil die Daten aller Gruppen beschädigt sind.',
       'needs-storage':

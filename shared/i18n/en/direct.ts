@@ -46,7 +46,7 @@ export const direct = {
     replaced: {
       label: 'Old phone',
       body: (admin: string, name: string) =>
-        `${admin} confirmed ${name}’s new phone. This chat led to the old one, so it is closed. Unsent messages stay here.`,
+        `${admin} confirmed ${name}’s new phone. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,
       write: 'Write to the new phone',
     },
     began: (who: string) => `${who} began this chat`,

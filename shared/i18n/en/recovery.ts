@@ -51,7 +51,8 @@ export const recovery = {
       'too-large': 'This drive can’t hold such a large file. Choose another drive.',
       unreadable: 'The new file could not be read back. Choose another drive.',
       'inside-data': 'Choose a place outside Lockstep’s own data folder.',
-      'nothing-new': 'All groups of this backup are already here. Nothing was changed.',
+      'nothing-new':
+        'All groups of this backup are already here. Nothing was changed. If you have joined one anew, leave it first.',
       'nothing-intact': 'No backup was made, because the data of all groups is damaged.',
       'needs-storage':
         'This browser can’t store conversations, and a group relies on the one in this backup. Restore it in the app, or in another browser outside private mode.',
