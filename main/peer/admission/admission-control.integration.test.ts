@@ -17,7 +17,7 @@ import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { Refusal } from '../network/connections.ts';
 import { AdmissionControl } from './admission-control.ts';
 import { ForkEvidence } from './fork-evidence.ts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 /** The owner's callbacks, which a test may override. */
 interface Situation {
@@ -25,7 +25,7 @@ interface Situation {
   isCatchingUp: boolean;
 }
 
-function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster } {
+function admissionControlIn(now: Situation, deps = {}): AdmissionControl & { roster: Roster } {
   const roster = new Roster(founder.publicKey, {
     hasValidSignature: () => true,
     verify: verifySignature,
@@ -39,6 +39,7 @@ function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster
     writeRecord: () => Promise.resolve(false),
     isMailboxFull: () => false,
     onTurnedAway: () => undefined,
+    ...deps,
   });
   return Object.assign(control, { roster });
 }
@@ -46,14 +47,14 @@ function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster
 /** Authorises a peer that claims to have been admitted with this invite. */
 async function authoriseNewPeer(
   control: AdmissionControl,
-  { bearerInvite, voucher, remoteGroupId = testGroup.id }: Claim,
+  { bearerInvite, seq = 0, voucher, remoteGroupId = testGroup.id }: Claim,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
   const admission = admissionFromBearerInvite(bearerInvite, key);
   const { id: group, roots } = testGroup;
   const message = voucher?.(admission);
   const credentials = {
-    ...({ kind: 'member', roots, seq: 0, inviteChain: [admission] } as const),
+    ...({ kind: 'member', roots, seq, inviteChain: [admission] } as const),
     ...(message && { voucher: message }),
   };
   const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
@@ -68,6 +69,7 @@ async function authoriseNewPeer(
 }
 
 interface Claim {
+  readonly seq?: number;
   readonly bearerInvite: BearerInvite;
   /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
@@ -132,6 +134,26 @@ test('an expired invite admits only peers with a member’s admission record fro
     admissionRecordOf(admissionFromBearerInvite(expiredTicket, createIdentity().publicKey), 999);
   expect(await codeOf({ bearerInvite: expiredTicket, voucher: ofAnother })).toBe('INVITE_EXPIRED');
 });
+
+test.each([
+  { seq: 1, leads: false, vouchedAt: 999, written: [999] },
+  { seq: 9, leads: true, vouchedAt: 999, written: [999] },
+  { seq: 9, leads: false, vouchedAt: 999, written: [] },
+  { seq: 1, leads: true, vouchedAt: 1_001, written: [] },
+  { seq: 1, leads: true, vouchedAt: undefined, written: [] },
+])(
+  'an admission that a restore has lost is written again: %j',
+  async ({ leads, seq, vouchedAt, written }) => {
+    const writeRecord = vi.fn().mockResolvedValue(false);
+    const control = admissionControlIn(
+      { hasQuorum: true, isCatchingUp: false },
+      { leads: () => leads, writeRecord },
+    );
+    const voucher = vouchedAt && ((each) => admissionRecordOf(each, vouchedAt));
+    await authoriseNewPeer(control, { bearerInvite: expiredTicket, seq, voucher });
+    expect(writeRecord.mock.calls.map((call) => call[2])).toEqual(written);
+  },
+);
 
 test('a peer from before a fork learns of the fork only if it was admitted', async () => {
   const control = admissionControlIn({ hasQuorum: true, isCatchingUp: false });

@@ -62,12 +62,13 @@ export interface AdmissionDeps {
   readonly roster: ReadonlyRoster;
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
+  readonly leads: () => boolean;
   readonly isCatchingUp: () => boolean;
   readonly isMailboxFull: () => boolean;
   /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
   readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
   /** Writes a record; resolves once it is durable, with false if it was rejected. */
-  readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
+  readonly writeRecord: (type: number, content: Uint8Array, sentAt?: number) => Promise<boolean>;
   /** A joining peer was refused on its connection; `name` is from its HELLO. */
   readonly onTurnedAway: (admission: Admission, name: string) => void;
 }
@@ -148,8 +149,11 @@ export class AdmissionControl {
     // The roster has every admission up to the commit index, and lacks this peer. So such a claim is false, or a restore has lost the record.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
     const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
-    if (claimsCommittedSeq && !isOtherFork)
-      return this.#readmit(remote, inviteChain, credentials.voucher);
+    // A leader knows that of a higher seq too.
+    if (!isOtherFork && (claimsCommittedSeq || (credentials.seq !== 0 && this.#deps.leads()))) {
+      const readmitted = this.#readmit(remote, inviteChain, credentials.voucher);
+      if (readmitted !== null || claimsCommittedSeq) return readmitted ?? NOT_INVITED;
+    }
     const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
     // Check only the chain of a peer from another fork: the handshake will notify it of the fork instead of connecting it.
     return refusal !== null || isOtherFork
@@ -157,19 +161,19 @@ export class AdmissionControl {
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
   }
 
-  /** Admits a peer that shows a member's record of its admission as a newcomer, if its invite still allows that. */
+  /** Admits a peer again, as of the date of the member's record that it shows. Null if its invite doesn't allow that. */
   #readmit(
     remote: AuthenticatedPeer,
     [first]: readonly Admission[],
     voucher: Message | undefined,
-  ): Refusal | Promise<Refusal | null> {
+  ): Promise<Refusal | null> | null {
     const { key } = remote.peer;
     const isAllowed =
       first?.joiner === key &&
       voucher !== undefined &&
       this.#roster.isVoucherFor(key, voucher) &&
-      this.#roster.admissionProblem(first, wallNow()) === null;
-    return isAllowed ? this.#admitOnce(remote, first) : NOT_INVITED;
+      this.#roster.admissionProblem(first, voucher.sentAt) === null;
+    return isAllowed ? this.#admitOnce(remote, first, voucher.sentAt) : null;
   }
 
   /** Whether `device` is a member, or has an invite chain that starts at a member and whose first invite's terms allow the admission. */
@@ -334,14 +338,22 @@ export class AdmissionControl {
   }
 
   /** Concurrent connections of one joining peer share one decision. */
-  #admitOnce(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+  #admitOnce(
+    remote: AuthenticatedPeer,
+    admission: Admission | null,
+    at = wallNow(),
+  ): Promise<Refusal | null> {
     const joinerKey = remote.peer.key;
-    const inProgress = this.#inProgress.get(joinerKey) ?? this.#admit(remote, admission);
+    const inProgress = this.#inProgress.get(joinerKey) ?? this.#admit(remote, admission, at);
     this.#inProgress.set(joinerKey, inProgress);
     return inProgress.finally(() => this.#inProgress.delete(joinerKey));
   }
 
-  async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+  async #admit(
+    remote: AuthenticatedPeer,
+    admission: Admission | null,
+    at: number,
+  ): Promise<Refusal | null> {
     const joinerKey = remote.peer.key;
     const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
       this.#deps.onTurnedAway(refused, remote.peer.name);
@@ -350,19 +362,19 @@ export class AdmissionControl {
     // Another member may just have admitted it.
     if (!this.#roster.isAuthorised(joinerKey)) {
       if (admission === null) return NOT_INVITED;
-      const problem = this.#roster.admissionProblem(admission, wallNow());
+      const problem = this.#roster.admissionProblem(admission, at);
       if (problem !== null) return refuse(problem, admission);
       if (this.#lacksRoomFor(admission)) {
         this.#deps.onTurnedAway(admission, remote.peer.name);
         return GROUP_FULL_REFUSAL;
       }
       if (!this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
-      if (!(await this.#writeAdmission(remote, admission))) return WAIT;
+      if (!(await this.#writeAdmission(remote, admission, at))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
     await this.#waitForCommit(joinerKey);
     if (this.#roster.isAuthorisedByFinalLog(joinerKey)) return null;
-    const problem = admission && this.#roster.finalAdmissionProblem(admission, wallNow());
+    const problem = admission && this.#roster.finalAdmissionProblem(admission, at);
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
 
@@ -370,8 +382,13 @@ export class AdmissionControl {
   #writeAdmission(
     { features = 0, peer }: AuthenticatedPeer,
     admission: Admission,
+    at: number,
   ): Promise<boolean> {
-    const written = this.#deps.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
+    const written = this.#deps.writeRecord(
+      admissionTypeOf(admission),
+      encodeAdmission(admission),
+      at,
+    );
     if (hasLearnerFlag(features)) {
       void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
     }

@@ -245,10 +245,11 @@ export class GroupState {
       roster: this.#roster,
       commitIndex: () => runner.commitIndex,
       hasQuorum: () => runner.replica?.status().established === true,
+      leads: () => (runner.replica?.inspect().leading ?? null) !== null,
       isCatchingUp: () => !runner.isCaughtUp,
       isMailboxFull: this.#deps.isMailboxFull,
       wouldBeRefused: this.#deps.wouldBeRefused,
-      writeRecord: (type, content) => outbox.sendWithoutEvent(type, content),
+      writeRecord: (type, content, sentAt) => outbox.sendWithoutEvent(type, content, sentAt),
       onTurnedAway: (admission, name) => this.turnedAway.track(admission, name),
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);

@@ -29,7 +29,7 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
     >
       <p>{isOldCopy ? t.fork.oldCopyWords : body}</p>
-      {takeover === 'makes-admin' && <p>{t.fork.makesAdmin}</p>}
+      {takeover === 'makes-admin' && !lacksAdmin && <p>{t.fork.makesAdmin}</p>}
     </ConfirmDialog>
   );
 }

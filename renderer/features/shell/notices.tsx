@@ -119,7 +119,7 @@ function RepairedNotice() {
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed) return null;
   return (
-    <NoticeBanner kind="old-copy" role="status">
+    <NoticeBanner kind="old-copy" Icon={ListChecks} className="notice-news" role="status">
       <p>{t.fork.repaired}</p>
       <DismissButton onClick={() => setDismissed(true)} />
     </NoticeBanner>

@@ -128,7 +128,7 @@ export const group = {
     more: (number: number) => `${number} more`,
     repair: 'Use the group’s order',
     repaired:
-      'This device now follows the group’s order. Messages that only it had get new numbers.',
+      'This device now follows the group’s order. Messages that the group lacked get new numbers.',
     alone: 'Nobody else left?',
     oldCopyTitle: 'Go on with this copy?',
     oldCopyWords:
