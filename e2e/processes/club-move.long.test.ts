@@ -55,6 +55,9 @@ const hasFinal = (app, text) =>
 test('an interrupted move goes on, and members with less or more history follow', async () => {
   const [old, fresh] = await Promise.all([newServer(), newServer()]);
   const ada = await joinAs('Ada', old.link);
+  expect(valueOf(ada.session.startScreen.readInvite(fresh)).newServer).toBe(
+    new URL(fresh.origin).host,
+  );
   const oldLink = await inviteBy(ada);
   const [ben, cleo] = await Promise.all([joinAs('Ben', oldLink), joinAs('Cleo', oldLink)]);
   const move = (app, link) => app.user.moveClub({ club: app.group(CLUB).ref, link });

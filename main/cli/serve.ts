@@ -14,6 +14,7 @@ import type { CommandLine } from './options.ts';
 import type { ServeOption } from './pages.ts';
 import { printable } from './terminal/status-lines.ts';
 import { holdsGroup, setGroupAside } from '../server/unused-group.ts';
+import { SERVER_NAME } from '../../shared/mailbox/server-member.ts';
 
 /** Above every id that an app gives. */
 const JOINING_SERVER_ID = 2 * APP_FOUNDER_ID;
@@ -79,7 +80,7 @@ function defaultsOf(
   const { hostname } = new URL(origin);
   return {
     // With another founder's id the group would have typed ids, and its admins could not take over from a lost server by mail.
-    newFolder: { id: move?.id ?? (joins ? JOINING_SERVER_ID : APP_FOUNDER_ID), name: 'Server' },
+    newFolder: { id: move?.id ?? (joins ? JOINING_SERVER_ID : APP_FOUNDER_ID), name: SERVER_NAME },
     ...(move && { id: null, inviteLink: move.inviteLink }),
     groupName: groupName ?? (nameError(hostname) === null ? hostname : null),
     port: port ?? (host === null ? 0 : null),

@@ -26,12 +26,14 @@ export function humansOf(group: Group): readonly MemberPerson[] {
   return personsOf(group.members).filter(({ key }) => !isServerMember(group, key));
 }
 
-/** A club server's own invite links name no inviter. */
+/** A club server's default name. Its invite links name this inviter even if it has another. */
+export const SERVER_NAME = 'Server';
+
 export function isLinkByServer(link: {
   readonly inviterName?: string;
   readonly relays?: readonly string[];
 }): boolean {
-  return link.inviterName === undefined && areClubRelays(link.relays ?? []);
+  return link.inviterName === SERVER_NAME && areClubRelays(link.relays ?? []);
 }
 
 /** Whether the group's mailbox is on club servers, and this peer reaches none of them. */

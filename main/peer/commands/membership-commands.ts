@@ -51,7 +51,7 @@ import {
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { humansOf, isServerMember } from '../../../shared/mailbox/server-member.ts';
+import { humansOf, isServerMember, SERVER_NAME } from '../../../shared/mailbox/server-member.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
@@ -282,7 +282,7 @@ export class MembershipCommands {
       .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const inviterName = isServerMember(status, status.key)
-      ? ''
+      ? SERVER_NAME
       : (selfMemberOf(status)?.name ?? '');
     const { roster } = this.#deps.group;
     const relays = this.#deps.directories.mail.relays(roster);
