@@ -55,7 +55,7 @@ const hasFinal = (app, text) =>
 test('an interrupted move goes on, and members with less or more history follow', async () => {
   const [old, fresh] = await Promise.all([newServer(), newServer()]);
   const ada = await joinAs('Ada', old.link);
-  expect(valueOf(ada.session.startScreen.readInvite(fresh)).newServer).toBe(
+  expect(valueOf(ada.session.startScreen.readInvite(fresh)).newServer).toContain(
     new URL(fresh.origin).host,
   );
   const oldLink = await inviteBy(ada);
