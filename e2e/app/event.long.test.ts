@@ -73,7 +73,7 @@ async function createEvent(ada) {
   await ada.reads(form.incomplete);
   await fill(ada, form.end.time, '09:00');
   await submit(ada);
-  await ada.reads(form.endsEarly);
+  await ada.reads(form.noEndDate);
   expect(await axeViolations(ada.app)).toEqual([]);
   await fill(ada, form.end.time, '12:00');
   await submit(ada);

@@ -16,6 +16,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const peer = { notes, status: () => status };
   const group = {
     ref: 'ref',
+    hasMembershipEnded: false,
     phase: { kind: 'open', origin: 'id' },
     peerHandle: { newestInstance: peer, status: peer.status },
   };
