@@ -1,4 +1,4 @@
-/** The limits of the relay and the file server. They admit 150 devices, even behind one address. docs/limits.md repeats them. */
+/** The limits of the relay and the file server. They admit 150 devices, even behind one address. */
 import { LETTER_EXPIRY_MS } from '../../../shared/mailbox/state.ts';
 import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 
