@@ -36,13 +36,14 @@ async function select({ app }, title) {
   await app.page.getByRole('heading', { name: title, exact: true }).waitFor();
 }
 
+/** The two proxies stand for two sites, also when neither runs. */
 async function newAddress(proxy) {
   const port = await freePort();
   return {
     port,
     ...(hasProxies
       ? await startProxy(launcher, proxy, port)
-      : { origin: `http://127.0.0.1:${port}` }),
+      : { origin: `http://${proxy === 'caddy' ? '127.0.0.1' : 'localhost'}:${port}` }),
   };
 }
 

@@ -16,9 +16,12 @@ let layers: readonly Layer[] = [];
 /** A `history.go()` of this module is under way. Entries pushed meanwhile would be lost. */
 let isRewinding = false;
 
-/** While `isOpen`, and in touch mode only, the back gesture calls `onBack` unless a later layer is open. */
+/** While `isOpen`, on a touch screen, the back gesture calls `onBack` unless a later layer is open. */
 export function useBackGesture(isOpen: boolean, onBack: () => void): void {
-  const isActive = useIsTouch() && isOpen;
+  // The layer outlasts touch mode: removing its entry would cancel a navigation that is under way.
+  const hadTouch = useRef(false);
+  if (useIsTouch()) hadTouch.current = true;
+  const isActive = hadTouch.current && isOpen;
   const latest = useRef(onBack);
   latest.current = onBack;
   useEffect(() => {
