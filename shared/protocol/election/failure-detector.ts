@@ -113,6 +113,10 @@ export class FailureDetector {
     return this.#intervalMs + Math.max(0, late);
   }
 
+  hasMissedHeartbeat(now: number): boolean {
+    return now - this.#lastLifeAt >= 2 * this.#intervalMs;
+  }
+
   isSuspect(now: number): boolean {
     return this.phi(now) >= this.#config.phiThreshold;
   }

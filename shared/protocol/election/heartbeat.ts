@@ -73,7 +73,12 @@ export function announceBurst(s: ReplicaState): void {
   let common: CommonFields | null = null;
   for (const id of recipients) {
     const peer = s.peers.get(id);
-    if (!peer?.delay.trackBurst(s.now, bytes, intervalMs * config.floorIntervals)) continue;
+    if (peer === undefined) continue;
+    // A burst does not explain an earlier silence. Otherwise the backlog that a hung leader causes would excuse it for ever longer.
+    const allowedMs = peer.detector.hasMissedHeartbeat(s.now)
+      ? 0
+      : intervalMs * config.floorIntervals;
+    if (!peer.delay.trackBurst(s.now, bytes, allowedMs)) continue;
     if (intervalMs <= peer.announcedMs) continue;
     peer.announcedMs = intervalMs;
     // An earlier stamp, so that its echo does not confirm the burst.
