@@ -1053,6 +1053,22 @@ describe('an open group', () => {
     expect(group?.snapshot().unread?.count).toBe(2);
   });
 
+  test.each([
+    ['is sent afterwards', null, ''],
+    ['stays in the draft if that fails', 'PORT_IN_USE', 'hello'],
+  ])('a text written while it is reopened %s', async (_, refusal, draft) => {
+    const ref = await openGroup();
+    const closed = gate();
+    Object.assign(fakePeer, { refusal, startupEvents: [ready], stopped: closed.passed });
+    const reopening = manager.get(ref).opener.reopenGroup();
+    const sending = controller.drafts.sendText({ group: ref, text: 'hello', replyTo: null });
+    const meanwhile = settingsStore.draft(ref);
+    closed.open();
+    await reopening;
+    expect((await sending).ok).toBe(refusal === null);
+    expect([meanwhile, settingsStore.draft(ref)]).toEqual(['hello', draft]);
+  });
+
   test('reports a failure to reopen', async () => {
     const ref = await openGroup();
     fakePeer.refusal = 'PORT_IN_USE';

@@ -60,10 +60,17 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     text,
     topic,
   }: Args<'sendText'>): Promise<ResponseTo<'sendText'>> {
-    const open = this.#deps.manager.get(ref)?.openGroup ?? null;
-    if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
-    const sent = runCommand(open.peerHandle, ({ messages }) =>
-      messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
+    const session = this.#deps.manager.get(ref);
+    const notOpen = REQUESTS.sendText.fallback(t.errors.notOpen);
+    if (session?.phase.kind !== 'open') return notOpen;
+    const sent = Promise.resolve(
+      session.opener.betweenRestarts(() =>
+        session.openGroup === null
+          ? notOpen
+          : runCommand(session.openGroup.peerHandle, ({ messages }) =>
+              messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
+            ),
+      ),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
     const isInTopic = this.#deps.settingsStore.group(ref)?.topic !== undefined;

@@ -102,6 +102,8 @@ export class GroupOpener implements OpenerState {
   /** The fork that the peer has asked for before the group was open. */
   #dueFork: ForkRequest['kind'] | null = null;
   #forking: Promise<Result<null, FormError>> | null = null;
+  /** The newest reopening of a group that stays on screen meanwhile. */
+  #reopening: Promise<unknown> | null = null;
   #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
@@ -182,7 +184,15 @@ export class GroupOpener implements OpenerState {
   }
 
   /** Opens a stored group, after stopping its peer if that runs. */
-  async reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+  reopenGroup(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+    const reopening = this.#reopen(overrides).finally(() => {
+      if (this.#reopening === reopening) this.#reopening = null;
+    });
+    if (this.#phase.kind === 'open') this.#reopening = reopening;
+    return reopening;
+  }
+
+  async #reopen(overrides: ReopenOverrides): Promise<Result<null, FormError>> {
     await this.#endAttempt('to-reopen');
     const stored = this.#context.groupSettings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
@@ -194,12 +204,14 @@ export class GroupOpener implements OpenerState {
   /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
     // Between a fork's two attempts there is no peer to stop, or to write a departure.
-    await this.betweenForks(() => this.#endAttempt(mode));
+    while (this.#forking !== null) await this.#forking;
+    await this.#endAttempt(mode);
   }
 
-  /** Runs `work` now or, while the peer restarts on a fork, afterwards. */
-  betweenForks<Value>(work: () => Value | Promise<Value>): Value | Promise<Value> {
-    return this.#forking === null ? work() : this.#forking.then(() => this.betweenForks(work));
+  /** Runs `work` now or, while the peer restarts, afterwards. */
+  betweenRestarts<Value>(work: () => Value | Promise<Value>): Value | Promise<Value> {
+    const restart = this.#forking ?? this.#reopening;
+    return restart === null ? work() : restart.then(() => this.betweenRestarts(work));
   }
 
   async #endAttempt(mode?: StopMode | 'to-reopen'): Promise<void> {

@@ -134,7 +134,7 @@ function withGroup(answer: RouteHandler<GroupSession>): RouteHandler<RequestHand
 
 function withOpenGroup(answer: RouteHandler<OpenGroup>): RouteHandler<RequestHandlers> {
   return withGroup((session, name, args) =>
-    session.opener.betweenForks(() => {
+    session.opener.betweenRestarts(() => {
       const open = session.openGroup;
       return open === null
         ? ipc.REQUESTS[name].fallback(t.errors.notOpen)
