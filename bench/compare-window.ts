@@ -2,27 +2,29 @@
  * Compares the apps of two built checkouts: `npx node bench/compare-window.ts --with ../other`. Each gets a long history
  * from its own generator, and the measurements alternate. Processor time is that of all processes, on Linux.
  *
- * Options: --pairs N, --messages N, --only disk, start or scroll, --data FOLDER keeps the histories.
+ * Options: --pairs N, --messages N, --changes N, --only disk, start, scroll or changes, --data FOLDER keeps the histories.
  */
 import './set-up.ts';
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { freePort } from '../e2e/free-port.ts';
 import { lastOf, type makeAppData } from '../e2e/long-history.ts';
+import { PeerProcess } from '../e2e/processes/peer-process.ts';
 import { processorMsOfAll, untilIdle } from '../e2e/usage.ts';
 import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
 import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
 import { root } from '../scripts/lib/paths.mjs';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
+import { countFinals, timeOf } from './measure.ts';
 import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
 import { readBenchOptions } from './options.ts';
 
-const { messages, pairs, selected, ...values } = readBenchOptions({
-  counts: { pairs: 9, messages: 100_000 },
+const { changes, messages, pairs, selected, ...values } = readBenchOptions({
+  counts: { pairs: 9, messages: 100_000, changes: 20_000 },
   texts: ['with', 'data'],
-  parts: ['disk', 'start', 'scroll'],
+  parts: ['disk', 'start', 'scroll', 'changes'],
 });
 if (values.with === undefined || !existsSync(join(values.with, 'dist', 'main', 'index.js'))) {
   console.error('--with takes the folder of another checkout that is built.');
@@ -103,12 +105,46 @@ function firstSeqInView(list: HTMLElement): number {
   return Number(rows.find((row) => row.getBoundingClientRect().bottom > top)?.dataset['seq']);
 }
 
-try {
-  const sides = [
-    await prepare('other', resolve(values.with)),
-    await prepare('this', root),
-  ] as const;
-  printHeading(pairs);
+/** A program edits one message and reacts to it, alternately, while the app leads their group and shows the message. */
+async function changeOneMessage(checkout: string): Promise<Figures> {
+  const [home, port] = [mkdtempSync(join(launcher.folder, 'program-')), await freePort()];
+  const peer = new PeerProcess({
+    home,
+    env: await launcher.environment(),
+    program: join(checkout, 'dist', 'main', 'cli.js'),
+    args: ['--json', '--data', join(home, 'data'), '--id', '1', '--port', String(port)],
+  });
+  launcher.onClose(async () => void (await peer.kill()));
+  const message = await peer.say({ cmd: 'send', text: 'first' });
+  const joining = ['--id', '2', '--host', '127.0.0.1', '--seed', `1:127.0.0.1:${port}`];
+  const app = await launcher.open({
+    checkout,
+    args: [...joining, '--port', String(await freePort())],
+  });
+  await peer.statusWhere('the app leads', ({ established, leader }) => established && leader === 2);
+  await untilIdle(app.pid);
+  const [appBefore, peerBefore] = [processorMsOfAll(app.pid), peer.processorMs];
+  const final = Promise.withResolvers<void>();
+  let left = changes;
+  countFinals(peer, (count) => (left -= count) <= 0 && final.resolve());
+  const finalMs = await timeOf(() => {
+    for (let n = 0; n < changes; n += 2) {
+      const reaction = { cmd: 'react', message, emoji: '👍', on: n % 4 === 0 };
+      peer.send({ cmd: 'edit', message, text: `version ${n}` }, reaction);
+    }
+    return final.promise;
+  });
+  const figures = {
+    'changes of one message: all final, ms': finalMs,
+    'processor ms until then: the app': processorMsOfAll(app.pid) - appBefore,
+    'the program': peer.processorMs - peerBefore,
+  };
+  await Promise.all([app.kill(), peer.kill()]);
+  return figures;
+}
+
+async function compareHistories(other: string): Promise<void> {
+  const sides = [await prepare('other', other), await prepare('this', root)] as const;
   if (selected('disk')) await inTurns(sides, 1, disk);
   if (selected('start')) await inTurns(sides, pairs, start);
   if (selected('scroll')) {
@@ -118,6 +154,13 @@ try {
       return scroll(side, 'while the view is built');
     });
   }
+}
+
+try {
+  const other = resolve(values.with);
+  printHeading(pairs);
+  if (selected('disk') || selected('start') || selected('scroll')) await compareHistories(other);
+  if (selected('changes')) await inTurns([other, root], pairs, changeOneMessage);
 } finally {
   await launcher.close();
 }
