@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 import { promisify } from 'node:util';
-import { gzip } from 'node:zlib';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import { pageEditsFor } from '../../../shared/page-settings.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 
 /** Files of other kinds, such as source maps, are not served. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -20,12 +21,17 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
+/** The content encodings, the smaller first. Browsers accept no Brotli on plain http. */
+export const ENCODINGS = ['br', 'gzip'] as const;
+
+/** Higher qualities save little more, and the first visitor waits for them. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
+
 export interface PageFile {
   readonly type: string;
   readonly etag: string;
   readonly plain: Uint8Array;
-  /** Browsers accept no Brotli on plain http. */
-  readonly gzipped: Uint8Array;
+  readonly encoded: Readonly<Record<(typeof ENCODINGS)[number], () => Promise<Uint8Array>>>;
 }
 
 /** The page's files by URL path. Each is read and compressed at its first request, and again if its settings change. */
@@ -81,5 +87,9 @@ async function load(
   const stored = await readFile(path);
   const plain = edit === undefined ? stored : Buffer.from(edit(stored.toString()));
   const etag = `W/"${createHash('sha256').update(plain).digest('base64url')}"`;
-  return { type, etag, plain, gzipped: await promisify(gzip)(plain) };
+  const encoded = {
+    br: lazy(() => promisify(brotliCompress)(plain, BROTLI)),
+    gzip: lazy(() => promisify(gzip)(plain)),
+  };
+  return { type, etag, plain, encoded };
 }

@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { gunzipSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { ok } from '../../../shared/util/result.ts';
@@ -121,8 +121,13 @@ describe('the page server', () => {
     expect(page.body.toString()).toBe('index.html');
     expect(page.headers['content-security-policy']).toMatch(/^default-src 'none'; /);
     expect(page.headers['content-security-policy']).not.toMatch(/\*|'unsafe-/);
-    const script = await get(port, '/assets/a.js', { headers: { 'accept-encoding': 'gzip, br' } });
+    const script = await get(port, '/assets/a.js', {
+      headers: { 'accept-encoding': 'gzip, deflate' },
+    });
     expect(gunzipSync(script.body).toString()).toBe(SCRIPT);
+    const smaller = await get(port, '/assets/a.js', { headers: { 'accept-encoding': 'gzip, br' } });
+    expect(smaller.headers['content-encoding']).toBe('br');
+    expect(brotliDecompressSync(smaller.body).toString()).toBe(SCRIPT);
     const headers = { 'if-none-match': script.headers.etag };
     expect((await get(port, '/assets/a.js', { headers })).status).toBe(304);
     for (const path of ['/join/', '/app/'])

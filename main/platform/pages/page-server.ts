@@ -24,7 +24,7 @@ import { machineHosts } from '../network/interfaces.ts';
 import { TcpListener } from '../network/listener.ts';
 import { remoteAddressOf } from '../network/tls-transport.ts';
 import { clientOf, isLocalProxy } from './client-address.ts';
-import type { PageFiles } from './page-files.ts';
+import { ENCODINGS, type PageFiles } from './page-files.ts';
 import { originOf, securityHeaders } from './page-headers.ts';
 import type { PageRoute } from './page-route.ts';
 import { RequestGate } from './request-gate.ts';
@@ -169,7 +169,7 @@ export class PageServer {
     if (fragment !== undefined)
       return void response.writeHead(302, { location: `/#${fragment}` }).end();
     if (load === undefined) return void response.writeHead(404).end();
-    const { etag, gzipped, plain, type } = await load();
+    const { encoded, etag, plain, type } = await load();
     const common = {
       ...securityHeaders(this.#options.publicOrigin ?? origin),
       'cache-control': 'no-cache',
@@ -177,11 +177,12 @@ export class PageServer {
       etag,
     };
     if (headers['if-none-match'] === etag) return void response.writeHead(304, common).end();
-    const isGzipped = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
-    const body = isGzipped ? gzipped : plain;
+    const accepted = (headers['accept-encoding'] ?? '').split(/\W+/);
+    const encoding = ENCODINGS.find((name) => accepted.includes(name));
+    const body = encoding === undefined ? plain : await encoded[encoding]();
     response.writeHead(200, {
       ...common,
-      ...(isGzipped && { 'content-encoding': 'gzip' }),
+      ...(encoding && { 'content-encoding': encoding }),
       'content-length': body.length,
       'content-type': type,
     });
