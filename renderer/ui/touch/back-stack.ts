@@ -44,6 +44,8 @@ function setLayers(next: readonly Layer[]): void {
 export function syncHistory(): void {
   if (isRewinding) return;
   const depth = historyDepth();
+  // The lowest entry gets a depth too, so that a return to it differs from a new navigation.
+  if (history.state === null && layers.length > 0) history.replaceState({ depth }, '');
   for (let next = depth + 1; next <= layers.length; next += 1) {
     history.pushState({ depth: next }, '');
   }

@@ -8,7 +8,15 @@ export function buildSetting(name: string): string | null {
   return document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? null;
 }
 
-/** Removes the fragment from the URL, without adding a history entry. */
+const clearedFragments = new Set<string>();
+
+/** Removes the fragment from the URL, without adding a history entry. Earlier entries lose it when the user returns to them. */
 export function clearFragment(): void {
+  clearedFragments.add(location.hash);
   history.replaceState(history.state, '', location.pathname + location.search);
 }
+
+// The entries of the back stack have a state, while a link that is opened again has none.
+addEventListener('popstate', ({ state }) => {
+  if (state !== null && clearedFragments.has(location.hash)) clearFragment();
+});
