@@ -63,6 +63,9 @@ async function move(ada, server) {
   await ada.app.page.getByText(t.club.move.orNew).waitFor();
   await ada.app.saveScreenshots('club-move-offer');
   await press(ada, t.club.move.button(CLUB));
+  await ada.app.page.getByText(t.club.move.noWayBack).waitFor();
+  await ada.app.saveScreenshots('club-move-question');
+  await press(ada, t.club.move.confirm);
   const notice = ada.app.page.getByText(t.club.move.running);
   await notice.waitFor();
   await ada.app.saveScreenshots('club-moving');
@@ -71,6 +74,10 @@ async function move(ada, server) {
     'it alone votes',
     ({ id, lists, members }) => members.length > 1 && lists.join() === String(id),
   );
+  // The used link does not come back with an earlier history entry.
+  await ada.app.page.goBack();
+  expect(await ada.app.page.evaluate(() => location.hash)).toBe('');
+  await ada.tap(ada.app.page.getByRole('navigation').getByText(CLUB, { exact: true }));
 }
 
 async function foundClub(server, [ada, ben, cleo]) {

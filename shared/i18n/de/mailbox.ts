@@ -22,8 +22,14 @@ export const mailbox = {
     },
     move: {
       offer: (server: string) =>
-        `Ist der Server deiner Gruppe für immer weg? Dann kann ${server} ihn ersetzen. Sein Betreiber kann die ganze Gruppe lesen.`,
+        `Ist der Server deiner Gruppe für immer weg? Dann kann ${server} ihn ersetzen.`,
       button: (group: string) => `Mit „${group}“ umziehen`,
+      question: (group: string) => `Mit „${group}“ endgültig umziehen?`,
+      trust: (server: string) =>
+        `Wer ${server} betreibt, kann dann die ganze Gruppe lesen und ist Admin.`,
+      noWayBack:
+        'Kommt der alte Server zurück, zerfällt die Gruppe in zwei. Frag also vorher seinen Betreiber.',
+      confirm: 'Umziehen',
       orNew: 'Oder fang mit einer leeren Gruppe neu an:',
       running:
         'Die Gruppe zieht um. Lass Lockstep offen und schick danach allen eine neue Einladung.',

@@ -21,8 +21,14 @@ export const mailbox = {
     },
     move: {
       offer: (server: string) =>
-        `Is your group’s server gone for good? Then ${server} can take its place. Whoever runs it can read the whole group.`,
+        `Is your group’s server gone for good? Then ${server} can take its place.`,
       button: (group: string) => `Move “${group}” here`,
+      question: (group: string) => `Move “${group}” for good?`,
+      trust: (server: string) =>
+        `Whoever runs ${server} can then read the whole group, and is an admin.`,
+      noWayBack:
+        'If the old server comes back, the group splits in two. So ask whoever runs that one first.',
+      confirm: 'Move the group',
       orNew: 'Or start anew, with an empty group:',
       running: 'The group is moving. Keep Lockstep open, then send everybody a new invitation.',
       notPossible: 'Only an admin can move a group, and only while its server is gone.',
