@@ -110,6 +110,16 @@ async function openChatWith(phone, name) {
   await phone.app.page.getByRole('heading', { name: t.direct.empty.title(name) }).waitFor();
 }
 
+/** Waits until the mail and the score are in, since they move the poll away from under the finger. */
+async function vote(phone, option) {
+  await expect.poll(() => phone.textsOf('.header-words')).not.toContain(t.mailbox.fetching);
+  await hasScore(phone);
+  await phone.tap(option);
+  await expect
+    .poll(() => phone.textsOf('.seat[aria-pressed=true]'))
+    .toEqual([expect.stringContaining(option)]);
+}
+
 test.runIf(process.platform === 'linux')(
   'an organiser invites phones, and for five days every status is true',
   { timeout: 420_000 },
@@ -170,7 +180,7 @@ test.runIf(process.platform === 'linux')(
     setClock(3, 8);
     await mia.open();
     await mia.reads('The score');
-    await mia.tap('Friday');
+    await vote(mia, 'Friday');
     await mia.say('Who can give me a lift, @Ben?');
     await mia.hasTick('sent');
     await expect.poll(() => ben.rings().at(-1)).toBe('Mia: Who can give me a lift, @Ben?');
@@ -185,7 +195,7 @@ test.runIf(process.platform === 'linux')(
     await expect
       .poll(() => ben.app.conversation.innerText())
       .toMatch(/Hello from Mia.*New.*Which evening/s);
-    await ben.tap('Friday');
+    await vote(ben, 'Friday');
     await ben.say('I can');
     await ben.hasTick('sent');
     await openChatWith(ben, 'Cleo');
