@@ -17,6 +17,6 @@ export function clearFragment(): void {
 }
 
 // The entries of the back stack have a state, while a link that is opened again has none.
-addEventListener('popstate', ({ state }) => {
+window.addEventListener('popstate', ({ state }) => {
   if (state !== null && clearedFragments.has(location.hash)) clearFragment();
 });
