@@ -106,6 +106,10 @@ async function foundClub(server, [ada, ben, cleo]) {
     const { key } = (await ask(phone, 'getSnapshot')).status;
     await expect.poll(async () => JSON.stringify(await listAt(ada))).toContain(key);
   }
+  // The phones are connected only to the server, whose copy is no delivery.
+  await expect
+    .poll(() => ada.app.page.locator('.tick').last().getAttribute('data-tick'), { timeout: 90_000 })
+    .toMatch(/delivered|read/);
   await press(ben, t.common.more);
   await ben.tap(ben.app.page.getByRole('menuitem', { name: t.people.title, exact: true }));
   await ben.app.page.getByText(t.club.readsAlong).waitFor();

@@ -229,6 +229,19 @@ test('the read mark is posted again until it covers the mail', () => {
   expect(owed(6)).toBe('none');
 });
 
+test('an entry of a device that is online elsewhere gets a receipt, and another once it is read', () => {
+  const { machine, plan, post, state } = adaWith({ commit: 5 });
+  machine.onGroup({ ...machine.group, absent: [] });
+  const owed = (readTo) => plan({ readTo }) && state.receipt;
+  expect(owed(4)).toBe('none');
+  machine.onForwarded(5);
+  expect(owed(4)).toBe('due');
+  post(['a', 'b'], 4);
+  expect([owed(4), owed(5)]).toEqual(['none', 'due']);
+  post(['a', 'b'], 5);
+  expect(owed(6)).toBe('none');
+});
+
 test('the read mark is posted for mail that has got its number here', () => {
   const { hear, machine, plan, post, state } = adaWith({ commit: 5 });
   hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, coveredTo: 5 } });

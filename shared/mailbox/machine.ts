@@ -98,10 +98,11 @@ export class MailMachine {
   readonly #state: MailState;
   readonly #deposits: Deposits;
   /**
-   * `lastMailedSeq` is the commit index after the last mailed record was applied, and `reportedReadSeq` is the read mark in the last
-   * receipt that this device posted. While `reportedReadSeq < lastMailedSeq`, a new receipt is due whenever the user reads further.
+   * `lastMailedSeq` is the commit index after the last mailed record was applied, `lastForwardedSeq` is set by {@link onForwarded}, and
+   * `reportedReadSeq` is the read mark in the last receipt that this device posted. While that is below either of the others, a new receipt
+   * is due whenever the user reads further.
    */
-  readonly #reading = { lastMailedSeq: 0, reportedReadSeq: 0 };
+  readonly #reading = { lastMailedSeq: 0, lastForwardedSeq: 0, reportedReadSeq: 0 };
   /** The last pending record that came by mail. Until it is final, `lastMailedSeq` follows the commit index. */
   #lastMailedPendingId: MessageId | null = null;
   #lastContactAt: number;
@@ -361,6 +362,12 @@ export class MailMachine {
     Object.assign(progress, { commit, coveredTo, heardAt: wall, activeAt: wall, hasJoined });
   }
 
+  /** An entry's author is online, but not connected to this device. It posts no letter for this one, yet only a letter takes a receipt back. */
+  onForwarded(seq: Seq): void {
+    this.#reading.lastForwardedSeq = seq;
+    this.requireReceipt('due');
+  }
+
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
   requireReceipt(receipt: 'due' | 'refill'): void {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
@@ -387,9 +394,10 @@ export class MailMachine {
     if (this.#lastMailedPendingId !== null) this.#reading.lastMailedSeq = group.commit;
     if (!situation.pending.some(({ id }) => id === this.#lastMailedPendingId))
       this.#lastMailedPendingId = null;
-    const { lastMailedSeq, reportedReadSeq } = this.#reading;
-    if (reportedReadSeq < Math.min(lastMailedSeq, situation.readTo)) this.requireReceipt('due');
-    if (group.absent.length === 0) state.receipt = 'none';
+    const { lastForwardedSeq, lastMailedSeq, reportedReadSeq } = this.#reading;
+    const owedTo = Math.max(lastMailedSeq, lastForwardedSeq);
+    if (reportedReadSeq < Math.min(owedTo, situation.readTo)) this.requireReceipt('due');
+    if (group.absent.length === 0 && reportedReadSeq >= lastForwardedSeq) state.receipt = 'none';
     const needs = new PostingNeeds(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner(

@@ -13,7 +13,14 @@ import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 
 export type MailTopologyDeps = Pick<
   GroupParts,
-  'directories' | 'group' | 'history' | 'memberDescriber' | 'options' | 'runner' | 'status'
+  | 'directories'
+  | 'group'
+  | 'history'
+  | 'memberDescriber'
+  | 'onlinePeers'
+  | 'options'
+  | 'runner'
+  | 'status'
 >;
 
 export class MailTopology {
@@ -86,6 +93,14 @@ export class MailTopology {
       ].map(({ key }) => key),
     );
     return this.otherDevices.filter(({ member }) => !present.has(member.key));
+  }
+
+  /** Whether a device is online, but has no connection to this peer: two phones on one server, for example. */
+  isOnlineElsewhere(key: PeerKey): boolean {
+    const { directories, group, onlinePeers } = this.#deps;
+    if (key === group.self || onlinePeers.hasConnectionTo(key)) return false;
+    const device = directories.mail.deviceOf(key);
+    return device !== null && onlinePeers.isHeardByOthers(device.member.id);
   }
 
   get mailGroup(): MailGroup {

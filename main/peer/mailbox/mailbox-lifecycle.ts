@@ -5,6 +5,8 @@
 import type { Timer } from '#platform/runtime';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
+import { hasTrait } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { Situation } from '../../../shared/stance.ts';
@@ -215,6 +217,13 @@ export class MailboxLifecycle {
     )
       this.introduceVoters();
     this.#mailStore?.trackTurn(ready, self);
+    const forwarded = committed.findLast(
+      ({ author, body, kind }) =>
+        kind === 'message' &&
+        !hasTrait(recordTypeOf(body), 'bookkeeping') &&
+        this.#context.topology.isOnlineElsewhere(author),
+    );
+    if (forwarded !== undefined) this.#mailStore?.machine.onForwarded(forwarded.seq);
     if (events.some(({ kind }) => kind === 'durable')) this.#running?.retryRelays();
     if (status?.stale === true) this.#askForRefill();
     // This peer may just have been made admin.
