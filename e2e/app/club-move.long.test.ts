@@ -187,6 +187,10 @@ test('a club moves to another address by backups', async () => {
 
   const address = await newAddress('nginx');
   const second = await freshServer(program, address);
+  await cleo.app.page.goto(`${old.origin}/${new URL(second.link).hash}`);
+  await cleo.app.page.getByLabel(t.start.name).press('Enter');
+  await cleo.app.page.getByText(t.club.otherServer).waitFor();
+  await cleo.app.saveScreenshots('club-other-server');
   await ada.app.page.goto(second.link);
   await press(ada, t.backup.restore.title);
   await submitBackup(ada, backups[0]);

@@ -36,6 +36,8 @@ export interface StartScreenDeps {
   readonly accountName: () => string;
   /** Form values from the command line. */
   readonly prefill: Prefill;
+  /** Whether this host can reach an invite's group at all. Absent if it may reach any. */
+  readonly canReach?: (link: ParsedInviteLink) => boolean;
 }
 
 /** The part of `WindowController` that the start screen uses. */
@@ -95,6 +97,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const seeds = seed === '' ? [] : [seed];
     const target = joinTargetOf({ seeds, inviteLink: inviteLink || null, code: code || null });
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return ok(null);
+    if (target.parsedLink !== null && this.#deps.canReach?.(target.parsedLink) === false)
+      return err({ field: null, code: 'BAD_INVITE', message: t.club.otherServer });
     return this.#join(requested, target);
   }
 

@@ -13,6 +13,8 @@ export const mailbox = {
     readsAlong: 'sein Betreiber liest mit',
     admits:
       'Du kannst schon schreiben. Der Server der Gruppe lässt dich herein, sobald er antwortet.',
+    otherServer:
+      'Diese Gruppe benutzt nicht den Server dieser Seite. Öffne den Link direkt im Browser oder in der App für Computer.',
     name: { question: 'Wie heißt deine Gruppe?', button: 'Namen geben' },
     lost: {
       since: 'Seit über einem Tag kein Kontakt zum Server der Gruppe.',

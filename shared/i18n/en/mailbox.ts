@@ -12,6 +12,8 @@ export const mailbox = {
   club: {
     readsAlong: 'whoever runs it reads along',
     admits: 'You can write already. The group’s server lets you in as soon as it answers.',
+    otherServer:
+      'That group doesn’t use this page’s server. Open the link itself in your browser, or in the app for computers.',
     name: { question: 'What is your group called?', button: 'Give it a name' },
     lost: {
       since: 'No contact with the group’s server for over a day.',

@@ -35,7 +35,7 @@ import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { withMembershipBackup } from './membership-store.ts';
 import { isMetered } from './metered.ts';
-import { isServedGroup, ownClubRelays, ownServersOf } from './own-server.ts';
+import { isServedGroup, leadsToServer, ownClubRelays, ownServersOf } from './own-server.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, DATA_ROOT, loadBackups, readFile } from './system-requests.ts';
@@ -167,6 +167,8 @@ export class BrowserHost {
       // The page offers updates itself.
       update: () => null,
       accountName: () => '',
+      canReach: (link) =>
+        pageInfo.clubServer === null || leadsToServer(link, pageInfo.clubServer, location.origin),
       send: (event) => {
         if (event.kind === 'app-changed') this.#lastScreen.invalidate();
         post({ kind: 'event', event });

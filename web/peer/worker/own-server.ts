@@ -2,6 +2,7 @@
 import { knownClubRelays } from '../../../main/groups/mailbox/club-relays.ts';
 import { joinTargetOf } from '../../../main/groups/opener/join-target.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
+import type { ParsedInviteLink } from '../../../main/peer/keys/invite.ts';
 import { servedGroupHashOf } from '../../../main/peer/network/pages/served-group.ts';
 import type { PeerOptions } from '../../../main/peer/peer-options.ts';
 import { bytesOfHex } from '../../../main/util/bytes.ts';
@@ -24,6 +25,14 @@ export function ownClubRelays(settingsStore: SettingsStore, origin: string): rea
   return clubServersIn(knownClubRelays(settingsStore))
     .filter((club) => club.origin === origin)
     .map(relayUrlOf);
+}
+
+/** Whether an invite's group uses the club server at `origin`. Its page's Content Security Policy allows no other server. */
+export function leadsToServer(link: ParsedInviteLink, clubServer: string, origin: string): boolean {
+  return (
+    servedGroupHashOf(link.origin ?? link.groupId) === clubServer ||
+    clubServersIn(link.relays ?? []).some((club) => club.origin === origin)
+  );
 }
 
 /** Whether a peer belongs to the club server's own group: see `PageInfo.clubServer`. A handshake for any other would reveal its id. */
