@@ -16,6 +16,8 @@ export interface ProtocolConfig {
   readonly quietAfterMs: number;
   /** Number of peers from which heartbeats between followers and the steps of an election slow down with the size (T4, T5). */
   readonly largeGroup: number;
+  /** Messages that all peers of a large group together may have on the way to the leader, roughly (T12). */
+  readonly inflowMessages: number;
   /** A peer may be silent for this many of its heartbeat intervals. */
   readonly floorIntervals: number;
   /** A leader that no witness hears is given up once it is overdue by this many times `heartbeatMs` (T11). A busy process is late by less. */
@@ -97,6 +99,7 @@ export const defaultConfig: ProtocolConfig = {
   quietFactor: 4,
   quietAfterMs: 10_000,
   largeGroup: 8,
+  inflowMessages: 512,
   floorIntervals: 3,
   verdictIntervals: 4,
   rankWaitMs: 20,

@@ -87,6 +87,12 @@ export function isLargeGroup(s: ReplicaState): boolean {
   return s.pace.crowding >= 1;
 }
 
+/** How many messages each peer may have on the way to the leader, whatever the others send (T12). */
+export function inflowShare(s: ReplicaState): number {
+  if (!isLargeGroup(s)) return Infinity;
+  return Math.ceil(s.config.inflowMessages / Math.max(1, s.peers.size));
+}
+
 /** How late a frame from this peer may be, or from any peer, milliseconds. */
 export function patienceMs(s: ReplicaState, peer?: PeerState): number {
   const delayMs = Math.max(s.pace.delayMs, peer?.delay.ms ?? 0);

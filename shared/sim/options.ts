@@ -334,6 +334,8 @@ function drawConfig(random: Random): ProtocolConfig {
     quietFactor: random.pick([1, 2, 4]),
     quietAfterMs: heartbeatMs * 10,
     largeGroup: random.pick([3, 8, 8]),
+    // Small enough for a schedule's few messages to be pulled (T12).
+    inflowMessages: heartbeatMs === 100 ? 4 : defaultConfig.inflowMessages,
     preVoteMs: random.pick([60, 150]),
     prepareMs: random.pick([200, 400]),
     syncMs: random.pick([300, 800]),

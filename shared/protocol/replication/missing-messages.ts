@@ -22,6 +22,13 @@ export class MissingMessages {
   /** The ids requested from any peer. */
   readonly #all = new Set<MessageId>();
 
+  /** The ids in all outstanding requests. */
+  get askedCount(): number {
+    let count = 0;
+    for (const { asking } of this.#peers.values()) count += asking.size;
+    return count;
+  }
+
   has(id: MessageId): boolean {
     return this.#all.has(id);
   }

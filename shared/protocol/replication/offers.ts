@@ -2,7 +2,7 @@
 import { isFinalLearner } from '../membership/learners.ts';
 import { type PendingOffer, type Want, sameRun } from '../frames.ts';
 import { send } from '../output.ts';
-import { patienceMs } from '../pace.ts';
+import { inflowShare, patienceMs } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
 import { isKnownVoter } from '../trust.ts';
@@ -37,7 +37,14 @@ const STRANGERS_WANTED_MAX = 4_096;
  */
 const WANT_TIMEOUT_FACTOR = 8;
 
+/** Offers that follow each other share a frame. */
 export function sendOffer(s: ReplicaState, to: PeerId, ids: readonly MessageId[]): void {
+  const last = s.out.sends.at(-1);
+  const open = last?.to === to && last.frame.kind === 'offer' ? last.frame.ids : null;
+  if (open !== null && open.length + ids.length <= OFFER_IDS_MAX) {
+    (open as MessageId[]).push(...ids);
+    return;
+  }
   for (let i = 0; i < ids.length; i += OFFER_IDS_MAX) {
     send(s, to, { kind: 'offer', ids: ids.slice(i, i + OFFER_IDS_MAX) });
   }
@@ -121,8 +128,12 @@ export function requestNext(s: ReplicaState, from: PeerId, messages: readonly Me
   sendWant(s, from);
 }
 
+/** A peer gets its share of the inflow, or half of it all while the others leave that unused (T12). */
 export function sendWant(s: ReplicaState, to: PeerId): void {
-  const ids = s.missingMessages.next(to, s.config.batchEntries, s.now);
+  const { batchEntries, inflowMessages } = s.config;
+  const unused = Math.floor(inflowMessages / 2) - s.missingMessages.askedCount;
+  const count = Math.min(batchEntries, Math.max(inflowShare(s), unused));
+  const ids = s.missingMessages.next(to, count, s.now);
   if (ids.length > 0) send(s, to, { kind: 'want', ids });
 }
 

@@ -6,7 +6,7 @@
  */
 import { type Submit, type Tentative, sameRun } from '../frames.ts';
 import { afterWrites, emit, send, sendSubmit, unaskedBytesMax, write } from '../output.ts';
-import { isOverdue, patienceMs } from '../pace.ts';
+import { inflowShare, isOverdue, patienceMs } from '../pace.ts';
 import type { PeerState } from '../peers.ts';
 import { type ReplicaState, leaderRoute } from '../state.ts';
 import type { Message, MessageId, PeerId } from '../types.ts';
@@ -61,9 +61,11 @@ export function onOwnDurable(s: ReplicaState, message: Message): void {
     orderSubmissions(s, [{ message, from: s.self.id, provisionalSeq: null }]);
   } else if (s.pending.bytes <= s.config.windowBytes) {
     const route = leaderRoute(s);
-    if (route !== null) sendSubmit(s, route, message);
+    if (route === null) return;
+    if (s.pending.size <= inflowShare(s) || followsIndirectly(s)) sendSubmit(s, route, message);
+    else sendOffer(s, route, [message.id]);
   }
-  // A larger backlog is offered by id instead, and the leader pulls it at its own pace.
+  // A larger backlog is offered at the next resubmission. The leader pulls what is offered at its own pace.
 }
 
 /**

@@ -243,4 +243,30 @@ export const paceMutants: readonly Mutant[] = [
     ],
     scheduleBudget: null,
   },
+  {
+    name: 'flood-is-pushed',
+    breaks: 'In a large group a peer sends only its share of messages unasked (T12).',
+    script: 'pace/flood-is-pulled.txt',
+    edits: [
+      {
+        file: 'replication/submission.ts',
+        find: 's.pending.size <= inflowShare(s)',
+        replace: 'true',
+      },
+    ],
+    scheduleBudget: null,
+  },
+  {
+    name: 'flood-is-pulled-at-once',
+    breaks: 'The leader of a large group asks for a share of messages at a time (T12).',
+    script: 'pace/flood-is-pulled.txt',
+    edits: [
+      {
+        file: 'replication/offers.ts',
+        find: 'next(to, count, s.now)',
+        replace: 'next(to, batchEntries, s.now)',
+      },
+    ],
+    scheduleBudget: null,
+  },
 ];
