@@ -61,9 +61,15 @@ export function wasVoter(s: ReplicaState, peer: Pick<PeerInfo, 'id' | 'key'>): b
   return false;
 }
 
-/** True if this peer may fetch final entries from `peer` (V8, M12). */
+/** True if this peer may fetch final entries from `peer` (V8, M12, M13). */
 export function isSource(s: ReplicaState, peer: PeerState): boolean {
-  return isTrustedPeer(s, peer) || isRolledBackAlone(s);
+  return isTrustedPeer(s, peer) || isRolledBackAlone(s) || mayBeLaterVoter(s, peer);
+}
+
+/** The voters that a stale peer meets may have missed the same entries, among them the one that gave this computer a vote (M13). */
+function mayBeLaterVoter(s: ReplicaState, peer: PeerState): boolean {
+  if (!s.isStale || s.role.kind === 'following' || s.learners.has(peer.key)) return false;
+  return s.now - peer.metAt >= s.config.aloneMs;
 }
 
 /** True if this peer acts on such a frame from `peer`. */

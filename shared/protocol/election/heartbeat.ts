@@ -10,15 +10,9 @@ import { followEstablished, followCommitIndex } from '../replication/follower.ts
 import { sendEmptyAccept } from '../replication/leader.ts';
 import { offerRun } from '../replication/offers.ts';
 import type { Following } from '../roles.ts';
-import {
-  type ReplicaState,
-  isRolledBackAlone,
-  isSelfVoter,
-  isStandingDown,
-  leaderThrough,
-} from '../state.ts';
+import { type ReplicaState, isSelfVoter, isStandingDown, leaderThrough } from '../state.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
-import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
+import { isSource, isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { type PeerId, type Position, bytesEqual, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
@@ -178,7 +172,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);
   if (isPlausible) followCommitIndex(s, peer, heartbeat);
-  else if (isRolledBackAlone(s)) startCatchUp(s, heartbeat.commitIndex);
+  else if (isSource(s, peer)) startCatchUp(s, heartbeat.commitIndex);
 }
 
 /** Whether the sender's commit index counts other entries than this log's. No tick may rest on it then. */

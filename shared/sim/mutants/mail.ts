@@ -165,6 +165,13 @@ export const mailMutants: readonly Mutant[] = [
     scheduleBudget: null,
   },
   {
+    name: 'later-voter-gives-nothing-back',
+    breaks: 'A stale peer without a leader fetches from a computer that it does not know (M13).',
+    script: 'mail/recovers-from-a-later-voter.txt',
+    edits: [{ file: 'trust.ts', find: ' || mayBeLaterVoter(s, peer)', replace: '' }],
+    scheduleBudget: null,
+  },
+  {
     name: 'letters-hand-out-votes',
     breaks: 'No voter set changes by mail without a checkpoint (M12).',
     script: 'mail/recovers-from-a-learner.txt',
