@@ -4,7 +4,7 @@
  */
 import { type Features, isCurrentMember, type MemberDevice, type MemberPerson } from './model.ts';
 
-/** Bit numbers, 0 to 27, by feature name. Bit 15 is free: no version has used it. */
+/** Bit numbers, 0 to 26, by feature name. Bit 15 is free: no version has used it. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
@@ -67,6 +67,8 @@ export const LIMITATION = {
 
 /** A bit in the HELLO that is not a feature: it marks the sender as a learner (a non-voting member). */
 const IS_LEARNER = 30;
+/** Another: the sender's history differs from the group's, and it has stopped or is being repaired. */
+const HAS_STOPPED = 27;
 
 /** Features that only concern a connection's two ends and need not be announced to the group. */
 const CONNECTION_FEATURES =
@@ -75,7 +77,8 @@ const CONNECTION_FEATURES =
   (1 << FEATURE.recent) |
   (1 << FEATURE.compactEntries) |
   (1 << FEATURE.compactAccepts) |
-  (1 << IS_LEARNER);
+  (1 << IS_LEARNER) |
+  (1 << HAS_STOPPED);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function recordFeaturesIn(features: Features): Features {
@@ -89,6 +92,14 @@ export function asLearner(features: Features): Features {
 
 export function hasLearnerFlag(features: Features): boolean {
   return hasFeature(features, IS_LEARNER);
+}
+
+export function asStopped(features: Features): Features {
+  return (features | (1 << HAS_STOPPED)) >>> 0;
+}
+
+export function hasStoppedFlag(features: Features): boolean {
+  return hasFeature(features, HAS_STOPPED);
 }
 
 export function hasFeature(features: Features, feature: number): boolean {

@@ -377,7 +377,7 @@ export type WarningCode =
   | 'UNREACHABLE'
   | 'DIVERGED'
   | 'NOT_READY'
-  /** The data are an old copy: the peer closes, and rejoins under a new id when it is reopened. */
+  /** The data are an old copy: the peer closes, and goes on as one, or under a new id, when it is reopened. */
   | 'ROLLED_BACK'
   /** The data are a backup or lack a file: the peer is not a quorum by itself until it has met a voter. */
   | 'STALE'
@@ -426,6 +426,8 @@ export interface PeerError {
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */
   readonly isGone?: true;
+  /** The data are of a member that has left the group. */
+  readonly hasLeft?: true;
   /** A machine-readable cause of a rejected command or option. Every `BAD_COMMAND` has one. */
   readonly reason?: RejectionReason;
 }

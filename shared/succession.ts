@@ -132,7 +132,8 @@ export interface Stall {
 export function stallOf(status: PeerStatus, observed: Observations): Stall | null {
   const { diverged, established, progress, succession, voterSets } = status;
   const self = selfMemberOf(status);
-  if (diverged || progress !== null || voterSets.length === 0) return null;
+  if (diverged || progress !== null) return null;
+  if (voterSets.length === 0 && (succession === undefined || status.commit === 0)) return null;
   if (self === null || isFormerMember(self)) return null;
   const { absent } = statusQuorumOf(status);
   const voters = votersOf(status).filter(({ id }) => absent.includes(id));
@@ -141,8 +142,12 @@ export function stallOf(status: PeerStatus, observed: Observations): Stall | nul
     const kind = established ? null : stallWithTypedIds(status, observed, voters);
     return kind && { kind, missing, takeover: 'allowed' };
   }
-  if (!succession.isInformed) return null;
+  // An old copy waits for its witnesses, and says so.
+  if (!succession.isInformed || status.stale === true) return null;
   const kind = established ? null : stallKindOf(status, observed, succession);
+  // The voters are here, and wait for the confirmation of their logs.
+  if (kind === 'voters-apart' && missing.length === 0 && soleVoterOf(status) !== status.key)
+    return null;
   if (actsAsAdmin(status, self)) return kind && { kind, missing, takeover: 'allowed' };
   const admins = status.members.filter((each) => each.admin === true && !isFormerMember(each));
   const silenceMs = Math.min(...admins.map((admin) => silenceOf(status, observed, admin)));
@@ -160,6 +165,9 @@ function stallKindOf(
   observed: Observations,
   { successor, waitingSince = Infinity }: SuccessionStatus,
 ): Stall['kind'] | null {
+  // This peer has followed a fork whose first entry has not arrived. A restore of its author may have erased the only copy.
+  if (status.voterSets.length === 0)
+    return observed.now - waitingSince < STALLED_AFTER_MS ? null : 'voters-silent';
   if (successor !== undefined) {
     const isMember = status.members.some(
       (member) => member.key === successor.key && !isFormerMember(member),

@@ -1,6 +1,7 @@
 /** Restores and repairs over connections alone, in groups without typed ids. */
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import type { StartOptions } from './cluster.ts';
 import { backUp, backupOf, restore } from './fixtures/backup.ts';
 import { reads } from './fixtures/mailbox.ts';
 import {
@@ -78,6 +79,84 @@ test.each([
     expect(await agreedTexts(group)).toEqual(['missed', ...talk]);
   },
 );
+
+/** Ben is away while Dan joins, gets a vote, and a text becomes final. Then Ada's backup from before comes back. */
+async function restoredAfterNewVoter(others: StartOptions = {}) {
+  const group = await groupWith([]);
+  for (const id of [BEN, CLEO]) await admit(group, id, others);
+  await backUp(group, ADA);
+  await group.peer(BEN).quit();
+  await admit(group, DAN, others);
+  await commit(group, CLEO, ['before']);
+  await restore(group, ADA);
+  injectWait('ANSWERS_AWAITED_MS', 100);
+  await reopen(group, ADA).finally(() => vi.unstubAllEnvs());
+  return group;
+}
+
+test.each([
+  ['this version', {}, 1],
+  ['36bebdaa5', released('36bebdaa5'), 2],
+])('of two orders with a quorum each, an admin keeps one, beside %s', async (_, others, taps) => {
+  const group = await restoredAfterNewVoter(others);
+  const start = (id: number) => group.startPeer(id, [], { ...others, joinBy: [] });
+  await start(BEN);
+  await commit(group, BEN, ['after']);
+  const losers = await Promise.all([start(CLEO), start(DAN)]);
+  await group.peer(ADA).statusWhere('it offers to keep', ({ conflict }) => conflict === true);
+  group.peer(ADA).send({ cmd: 'go-on' });
+  for (const peer of losers) {
+    await peer.event('gone-on');
+    peer.send({ cmd: 'come-along' });
+    if (taps === 2) await repair(peer, 'after');
+    await peer.until('it has the kept order', () => peer.texts().includes('after'));
+  }
+  expect(await agreedTexts(group)).toEqual(['after', 'before']);
+  await group.peer(ADA).statusWhere('the conflict is over', ({ conflict }) => !conflict);
+});
+
+test('a copy fetches from a connected voter that it does not know, and gives no number again', async () => {
+  const group = await restoredAfterNewVoter();
+  await reopen(group, DAN);
+  await group.peer(ADA).until('it has the text', () => group.peer(ADA).texts().includes('before'));
+  await reopen(group, BEN, CLEO);
+  expect(await agreedTexts(group)).toEqual(['before']);
+});
+
+test('the higher of two keeps its vote when an unmarked copy comes back', async () => {
+  const group = await groupWith([BEN]);
+  await group.peer(ADA).ask({ cmd: 'history', limit: 1 });
+  await group.stop();
+  cpSync(group.dataOf(ADA), backupOf(group, ADA), { recursive: true });
+  for (const text of numbered('lost', 3)) {
+    await reopen(group, ADA, BEN);
+    await commit(group, BEN, [text]);
+    if (text !== 'lost 2') await group.stop();
+  }
+  await restore(group, ADA);
+  const [ada] = await reopen(group, ADA);
+  await commit(group, ADA, ['kept']);
+  const [ben] = await reopen(group, BEN);
+  await ada.until('it knows', () => ada.events.some(({ code }) => code === 'ROLLED_BACK'));
+  await repair(ben, 'kept');
+  expect(await agreedTexts(group)).toEqual(['kept', ...numbered('lost', 3)]);
+});
+
+test('a copy of a member who has left ends once it learns of that, and at each later start', async () => {
+  const group = await groupWith([BEN]);
+  await backUp(group, BEN);
+  group.peer(BEN).send({ cmd: 'leave' });
+  const hasLeft = ({ members }) => members.some(({ departed }) => departed);
+  await group.peer(ADA).statusWhere('Ben has left', hasLeft);
+  await restore(group, BEN);
+  const [ada] = await reopen(group, ADA);
+  for (let start = 0; start < 2; start++) {
+    const copy = group.spawnPeer(BEN, [], { joinBy: [] });
+    await copy.ended();
+    expect(copy.events.findLast(({ event }) => event === 'error').message).toMatch(/has left/);
+  }
+  expect(hasLeft(await ada.status())).toBe(true);
+});
 
 test('a member that 28ed89e6 has stopped is repaired after the update, and stays an admin', async () => {
   const older = { ...released('28ed89e6'), joinBy: [] };

@@ -28,6 +28,7 @@ export function warningsOf(screen: ChatState): readonly string[] {
   return [
     health.tone !== 'calm' && health.kind,
     status.stale === true && !status.established && 'old copy',
+    status.conflict === true && 'another order',
     conversation.messageBelowGap !== null && 'missing messages',
     warning !== null && warning.message,
     ...(app.damage ?? []),

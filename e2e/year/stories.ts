@@ -36,6 +36,24 @@ const TAKEOVER_BY_BEN: readonly YearEvent[] = [
   { kind: 'visit', on: 'Ben.phone' },
 ];
 
+/** Ben's laptop is backed up without a vote, gets the only one, gives a number that only Dan sees, and is restored. */
+const RESTORE_BEFORE_THE_VOTE: readonly YearEvent[] = [
+  ...founding('Ada.laptop', 'Cleo.phone', 'Dan.phone'),
+  { kind: 'invite', on: 'Ada.laptop' },
+  { kind: 'join', on: 'Ben.laptop', meets: 'Ada.laptop' },
+  { kind: 'make-admin', on: 'Ada.laptop', who: 'Ben' },
+  SETTLE,
+  // Who quits last keeps the vote.
+  { kind: 'meet', on: 'Ada.laptop', device: 'Ben.laptop' },
+  SETTLE,
+  { kind: 'back-up', device: 'Ben.laptop' },
+  { kind: 'meet', on: 'Ben.laptop', device: 'Ada.laptop' },
+  { kind: 'write', on: 'Ben.laptop' },
+  { kind: 'visit', on: 'Dan.phone' },
+  { kind: 'pass', days: 90 },
+  { kind: 'restore-backup', device: 'Ben.laptop' },
+];
+
 const RACE_FOR_A_SEAT: readonly YearEvent[] = [
   { kind: 'pick', on: 'Cleo.phone', option: 1 },
   { kind: 'pick', on: 'Ben.phone', option: 1 },
@@ -379,6 +397,42 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'write', on: 'Ben.phone' },
     { kind: 'pass', days: 2 },
     { kind: 'write', on: 'Ben.phone' },
+    SETTLE,
+  ],
+  'restored-before-the-vote': [
+    ...RESTORE_BEFORE_THE_VOTE,
+    { kind: 'visit', on: 'Ben.laptop', beside: ['Cleo.phone'] },
+    { kind: 'write', on: 'Ben.laptop', beside: ['Ada.laptop'] },
+    { kind: 'write', on: 'Ben.laptop' },
+    SETTLE,
+  ],
+  'restored-before-the-vote-by-mail': [
+    ...RESTORE_BEFORE_THE_VOTE,
+    { kind: 'visit', on: 'Ben.laptop' },
+    { kind: 'visit', on: 'Cleo.phone' },
+    { kind: 'visit', on: 'Ben.laptop' },
+    { kind: 'visit', on: 'Ada.laptop' },
+    { kind: 'write', on: 'Ben.laptop' },
+    { kind: 'write', on: 'Ben.laptop' },
+    SETTLE,
+  ],
+  'old-copy-after-a-restore': [
+    ...LAPTOP_AND_TWO,
+    { kind: 'back-up', device: 'Ada.laptop' },
+    { kind: 'write', on: 'Ada.laptop' },
+    SETTLE,
+    { kind: 'restore-backup', device: 'Ada.laptop' },
+    { kind: 'write', on: 'Ada.laptop' },
+    SETTLE,
+    { kind: 'copy-folder', device: 'Ada.laptop' },
+    { kind: 'write', on: 'Ada.laptop', beside: ['Cleo.phone'] },
+    { kind: 'write', on: 'Ada.laptop' },
+    { kind: 'visit', on: 'Ben.phone' },
+    { kind: 'pass', days: 90 },
+    { kind: 'restore-folder', device: 'Ada.laptop' },
+    { kind: 'write', on: 'Ada.laptop', beside: ['Cleo.phone'] },
+    { kind: 'write', on: 'Ada.laptop' },
+    { kind: 'write', on: 'Ada.laptop' },
     SETTLE,
   ],
   'restored-one-of-two': [

@@ -10,7 +10,7 @@ import {
   type Seq,
 } from '../../shared/model.ts';
 import { badCommand } from '../peer/command-errors.ts';
-import type { PeerEvent } from '../peer/peer-event.ts';
+import type { AnnouncedFork, PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../util/logger.ts';
 import { forkRequestOf } from '../peer/data-folder/fork.ts';
@@ -85,7 +85,7 @@ export class HeadlessPeer {
   /** The peer closes and reopens: after `restart`, or with a new id because the data folder was an old copy. */
   #mustReopen = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
-  #announcedFork: Uint8Array | null = null;
+  #announcedFork: AnnouncedFork | null = null;
   /** This peer's own invite request. It is `due` from the seeds' refusal until the peer has closed. */
   #ownRequest: 'possible' | 'due' | 'none';
   #requestedLink: string | null = null;
@@ -268,7 +268,7 @@ export class HeadlessPeer {
         this.fork('create');
         return;
       case 'fork-announced':
-        this.#announcedFork = event.roots;
+        this.#announcedFork = event;
         if (event.followsAutomatically) this.fork('follow');
         break;
       case 'ready':

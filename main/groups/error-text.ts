@@ -25,8 +25,6 @@ export function warningText(error: PeerError): string {
       return t.errors.noAddress(error.about ?? '');
     case 'VERSION':
       return versionErrorText(error);
-    case 'DIVERGED':
-      return t.errors.leftOut;
     case 'DAMAGED':
       return t.errors.damaged(error.about ?? '');
     case 'CLOCK':

@@ -38,7 +38,7 @@ export type PeerEvent =
       readonly kind: 'fork-announced';
       /** The device that created the fork. */
       readonly by: PeerKey;
-      /** This peer follows the fork without asking the user, as shared/stance.ts decides. */
+      /** This peer follows the fork without asking the user, as shared/recovery/stance.ts decides. */
       readonly followsAutomatically: boolean;
       /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */
       readonly roots: Uint8Array;
@@ -54,3 +54,5 @@ export type PeerEvent =
   | { readonly kind: 'error'; readonly error: PeerError }
   /** The peer has stopped, after a graceful leave or a fatal error. */
   | { readonly kind: 'closed' };
+
+export type AnnouncedFork = Extract<PeerEvent, { kind: 'fork-announced' }>;

@@ -147,8 +147,8 @@ export type ForkRequest =
   | { readonly kind: 'create' }
   /** Give up the final entries that differ from the group's (data-folder/repair.ts). */
   | { readonly kind: 'repair' }
-  /** Follow a fork, whose `roots` one of its members has sent. */
-  | { readonly kind: 'follow'; readonly roots: Uint8Array };
+  /** Follow a fork, whose `roots` one of its members has sent. Unless it `isAutomatic`, the user consents to a repair too. */
+  | { readonly kind: 'follow'; readonly roots: Uint8Array; readonly isAutomatic?: boolean };
 
 /** Where the host keeps the texts that the user writes before being admitted. */
 export interface EarlyMessageStore {

@@ -326,7 +326,17 @@ export function awaitedVoters(status: PeerStatus): string {
 
 /** Whom a restored copy waits for: “Ben, Cleo and 3 more”. Empty if any member will do. */
 export function awaitedWitnesses(status: PeerStatus | null): string {
-  const names = [...new Set(status?.awaited?.map((key) => deviceOwnerLabel(status, key)))];
+  return someNames(status, status?.awaited);
+}
+
+/** The names of the members that go on with another order; empty if there is no conflict. */
+export function rivalNames(status: PeerStatus | null): string {
+  return someNames(status, status?.conflictWith);
+}
+
+function someNames(status: PeerStatus | null, devices: readonly PeerKey[] = []): string {
+  if (status === null) return '';
+  const names = [...new Set(devices.map((key) => deviceOwnerLabel(status, key)))];
   const more = names.sort(t.compare).splice(AWAITED_NAMES_MAX).length;
   return t.and(more === 0 ? names : [...names, t.fork.more(more)]);
 }

@@ -17,6 +17,7 @@ const PRIORITY = [
   'restore-refused',
   'stopped',
   'forked',
+  'conflict',
   // Questions and news.
   'turned-away',
   'chat-invitation',

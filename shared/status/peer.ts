@@ -42,8 +42,12 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly groupId?: string;
   /** The ids before each fork, which older invites carry. */
   readonly formerGroupIds?: readonly string[];
-  /** The devices that must confirm this peer's log before its vote counts (shared/stance.ts). */
+  /** The devices that must confirm this peer's log before its vote counts (shared/recovery/stance.ts). */
   readonly awaited?: readonly PeerKey[];
+  /** Set if members go on with another order, and this peer has not stopped. An admin can keep this order by a fork. */
+  readonly conflict?: true;
+  /** Those members' devices. */
+  readonly conflictWith?: readonly PeerKey[];
   /** This peer has just given up its own order for the group's. */
   readonly isRepaired?: true;
   /** Absent if the group has typed ids. */

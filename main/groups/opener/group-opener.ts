@@ -10,7 +10,6 @@ import {
   meansInvalidInvite,
   type PeerError,
   type PeerId,
-  type PeerKey,
   type PersonKey,
   type Seq,
 } from '../../../shared/model.ts';
@@ -20,7 +19,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkRequestOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { AnnouncedFork, PeerEvent } from '../../peer/peer-event.ts';
 import type { ForkRequest, OwnReadMark } from '../../peer/peer-options.ts';
 import { createGuard, reportBug } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
@@ -98,7 +97,7 @@ export class GroupOpener implements OpenerState {
   #attempt: OpeningAttempt | null = null;
   #selfPerson: PersonKey | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
-  #announcedFork: { readonly by: PeerKey; readonly roots: Uint8Array } | null = null;
+  #announcedFork: AnnouncedFork | null = null;
   /** The fork that the peer has asked for before the group was open. */
   #dueFork: ForkRequest['kind'] | null = null;
   #forking: Promise<Result<null, FormError>> | null = null;
@@ -164,7 +163,7 @@ export class GroupOpener implements OpenerState {
 
   /** Forks the group without members who never return, follows another member's fork, or repairs a log that differs. */
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
-    const fork = forkRequestOf(how, this.#announcedFork?.roots ?? null);
+    const fork = forkRequestOf(how, this.#announcedFork);
     if (fork === null || this.#forking !== null) return this.#forking ?? Promise.resolve(ok(null));
     this.#forking = this.reopenGroup({ fork }).finally(() => {
       this.#forking = null;
@@ -345,25 +344,21 @@ export class GroupOpener implements OpenerState {
   }
 
   /** Follows the fork, or asks the user. */
-  #onForkAnnounced({
-    by,
-    followsAutomatically,
-    roots,
-  }: Extract<PeerEvent, { kind: 'fork-announced' }>): void {
-    this.#announcedFork = { by, roots };
+  #onForkAnnounced(fork: AnnouncedFork): void {
+    const { by, followsAutomatically } = fork;
+    this.#announcedFork = fork;
     if (followsAutomatically) this.#forkUnasked('follow');
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
-  #onWarning({ joinProgress, peerHandle }: OpeningAttempt, error: PeerError): void {
+  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
     const isOpen = this.#phase.kind === 'open';
     // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
     if (isOpen && error.code === 'BLOCKED') return;
     // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
     if (isOpen && error.code === 'UNREACHABLE') return;
     // The status shows these for as long as they last.
-    if (error.code === 'STALE' || (error.code === 'DIVERGED' && peerHandle?.status().diverged))
-      return;
+    if (error.code === 'STALE' || error.code === 'DIVERGED') return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
       this.#context.emit({
@@ -383,7 +378,7 @@ export class GroupOpener implements OpenerState {
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.isIdUserTyped;
     if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
-    // The peer has already stored a new id in its data folder.
+    // The peer has already marked its data folder, or stored a new id there.
     if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
     if (!meansInvalidInvite(error.code) || !this.#mayAsk(attempt))
       return this.#fail(attempt, error);

@@ -11,6 +11,8 @@ import { type AdmissionControl, EVIDENCE_BYTES_MAX } from './admission-control.t
 export class ForkEvidence {
   readonly #group: GroupIdentity;
   readonly #admissions: AdmissionControl;
+  /** The ids of the rival forks whose evidence has arrived. */
+  #rivals: readonly Uint8Array[] = [];
 
   constructor(group: GroupIdentity, admissions: AdmissionControl) {
     this.#group = group;
@@ -24,11 +26,16 @@ export class ForkEvidence {
   refusalIfForked(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.fork?.former.some((old) => bytesEqual(old.id, remoteGroupId)) === true;
-    // If both sides have forked, only the one with the lower group id sends its fork evidence.
+    // If both sides have forked, the one with the lower group id speaks first. The other answers, since its fork may prevail.
     const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
-    if (!isFormer && !hasLowerId) return null;
+    const answers = this.#rivals.some((rival) => bytesEqual(rival, remoteGroupId));
+    if (!isFormer && !hasLowerId && !answers) return null;
     const message = 'the group has forked without this peer, which may join the fork';
     return { code: 'GONE_ON', message, evidence: this.encode() };
+  }
+
+  setRivals(ids: readonly Uint8Array[]): void {
+    this.#rivals = ids;
   }
 
   /** The fork's roots and its author's credentials: a member that was offline may lack the author's admission. */

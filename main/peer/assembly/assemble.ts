@@ -19,7 +19,7 @@ import { ReducedPictures } from '../commands/reduced-pictures.ts';
 import { SeatNotices } from '../commands/seat-notices.ts';
 import { TopicCommands } from '../commands/topic-commands.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
-import type { LogDoubts } from '../data-folder/log-doubts.ts';
+import { RecoveryStore } from '../data-folder/recovery-store.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
 import { InfoIndex } from '../group-info/info-index.ts';
@@ -48,7 +48,6 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
-import { Divergence } from '../services/divergence.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
@@ -58,7 +57,7 @@ import { ReadReceipts } from '../services/read-receipts.ts';
 import { RecentMessagesExchange } from '../services/recent-exchange.ts';
 import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
-import { Witnesses } from '../services/witnesses.ts';
+import { Testimony } from '../services/testimony.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { StanceKeeper } from '../succession/stance-keeper.ts';
 import { Succession } from '../succession/succession.ts';
@@ -72,7 +71,6 @@ export interface PeerInputs {
   readonly options: PeerOptions;
   readonly checkedOptions: CheckedOptions;
   readonly metadata: FolderMetadata;
-  readonly doubts: LogDoubts;
   /** Must be open. The peer takes ownership, and closes it. */
   readonly store: LogStore;
   /** The store has refused `options.fork`. */
@@ -88,7 +86,7 @@ export interface AssembledPeer extends TopLayerParts {
 
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
-  const { checkedOptions, doubts, hasForkFailed, onEvent, options, store } = inputs;
+  const { checkedOptions, hasForkFailed, onEvent, options, store } = inputs;
   const { data: folder, delayCatchUp, logger } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
@@ -130,7 +128,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const runtimeParts: RuntimeParts = {
     checkedOptions,
-    doubts,
     guard,
     runner,
     identity,
@@ -141,6 +138,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     nonce,
     options,
     outbox,
+    recovery: new RecoveryStore(store, () => status.invalidate()),
     store,
   };
 
@@ -171,7 +169,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const directories = new Directories(group);
   const onlinePeers = new OnlinePeers(network);
   const memberDescriber = new MemberDescriber({ checkedOptions, directories, group, onlinePeers });
-  const status = new StatusReporter({
+  const status: StatusReporter = new StatusReporter({
     ...runtimeParts,
     directories,
     group,
@@ -192,7 +190,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // services/
-  const divergence = new Divergence(groupParts);
   const learnerEnforcer = new LearnerEnforcer(groupParts);
   const ownExclusion = new OwnExclusion(groupParts);
   const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
@@ -218,14 +215,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ownExclusion,
     recentExchange,
     recentSource,
-    divergence,
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
-    readReceipts: new ReadReceipts({ ...groupParts, divergence }),
+    readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
-    witnesses: new Witnesses(groupParts),
+    testimony: new Testimony(groupParts),
   };
 
   // commands/ and the features
@@ -262,7 +258,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(infoIndex);
   status.register(mailbox);
-  status.register(divergence);
   status.register(stance);
   status.register(succession);
   const parts: TopLayerParts = {

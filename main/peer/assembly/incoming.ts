@@ -32,6 +32,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   return {
     onGroupLearned: (group: GroupIdentity) => deps.guard(() => startup.join(group)),
     onConnected: (peer, features) => {
+      deps.recovery.dispatch({ kind: 'met', by: peer.key });
       onlinePeers.onConnected(peer, features);
       files.onConnected(peer);
       recentExchange.onConnected(peer, features);
@@ -106,14 +107,14 @@ function onProtocolFrame(
 
 /** Acts on a heartbeat that shows the sender's final log to be a part of this one. The core acts on those that contradict it. */
 function compareHistories(
-  { divergence, history, readReceipts, runner }: IncomingDeps,
+  { history, readReceipts, runner, testimony }: IncomingDeps,
   from: PeerId,
   key: PeerKey,
   { commitHash, commitIndex }: Heartbeat,
 ): void {
   const own = history.recentHashAt(commitIndex);
   if (commitIndex > runner.commitIndex || !bytesEqual(own ?? commitHash, commitHash)) return;
-  if (own !== undefined) divergence.onAgreement(key, commitIndex);
+  if (own !== undefined) testimony.onAgreement(key, commitIndex, true);
   readReceipts.onSameHistory(from);
 }
 
@@ -152,13 +153,16 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { forkAnnouncements, ownExclusion, refusalHandler, stance }: IncomingDeps,
+  { forkAnnouncements, ownExclusion, refusalHandler, stance, testimony }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
-  const { by, code, evidence, isVerifiedMember, promised } = refused;
+  const { by, code, evidence, isVerifiedMember, key } = refused;
   const isRolledBack = code === 'ROLLED_BACK' && by === 'them' && isVerifiedMember;
-  if (isRolledBack && stance.restoresPromise(promised)) return;
-  if (evidence !== undefined && code === 'GONE_ON') forkAnnouncements.receive(evidence);
+  if (isRolledBack && stance.keepsIdAfter(refused)) return;
+  if (code === 'DIVERGED' && by === 'them' && isVerifiedMember && key !== null)
+    testimony.onRefusedAsDiverged(key);
+  if (evidence !== undefined && code === 'GONE_ON')
+    forkAnnouncements.receive(evidence, isVerifiedMember ? key : null);
   else if (evidence === undefined || code !== 'REMOVED' || !ownExclusion.applyEvidence(evidence)) {
     refusalHandler.handle(refused);
   }

@@ -13,13 +13,13 @@ import { reportBug } from '../../util/guard.ts';
 import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
 import { badCommand } from '../command-errors.ts';
 import { forkGroup } from '../data-folder/fork.ts';
-import { LogDoubts } from '../data-folder/log-doubts.ts';
+import { importDoubts } from '../data-folder/recovery-store.ts';
 import { repairLog } from '../data-folder/repair.ts';
 import { staleWarning } from '../data-folder/stale-folder.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { checkOptions, type PeerOptions } from '../peer-options.ts';
 import { type PeerTraceListener, Tracer } from '../runtime/tracer.ts';
-import type { LogStoreOpener } from '../storage/log-store.ts';
+import type { LogStore, LogStoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
 import type { StopMode } from './shutdown.ts';
@@ -52,19 +52,18 @@ export async function openPeer(
     });
   let store = await openStore();
   if (!store.ok) return store;
-  const doubts = await LogDoubts.load(options.data, options.logger);
-  // A browser may have lost the log that differed.
-  if ((store.value.stored.durable?.commitIndex ?? 0) === 0) doubts.update({ conflict: null });
+  const reopen = (outdated: LogStore): ReturnType<LogStoreOpener> =>
+    outdated.close().then(openStore);
+  if (await importDoubts(store.value, options.data)) store = await reopen(store.value);
+  if (!store.ok) return store;
   let hasForkFailed = false;
   if (options.fork !== undefined) {
     const forked = await (options.fork.kind === 'repair'
-      ? repairLog(store.value, doubts)
-      : forkGroup(store.value, doubts, options.fork));
-    await doubts.whenSaved();
+      ? repairLog(store.value)
+      : forkGroup(store.value, options.fork));
     hasForkFailed = !forked.ok;
     if (!forked.ok) onEvent({ kind: 'error', error: forkRejected(forked.error) });
-    await store.value.close();
-    store = await openStore();
+    store = await reopen(store.value);
     if (!store.ok) return store;
   }
   const id = await effectiveId(options.id, store.value);
@@ -81,7 +80,6 @@ export async function openPeer(
     checkedOptions: checked.value,
     metadata: metadata.value,
     store: store.value,
-    doubts,
     hasForkFailed,
     onEvent,
   });
@@ -186,7 +184,7 @@ function publicApiOf(parts: AssembledPeer) {
      * Tells one connected peer, or all, how far the user has read. Offline members learn it from this peer's next letter in the mailbox.
      */
     sendReadReceipt(receipt: ReadReceipt, to?: PeerId): void {
-      if (!parts.divergence.differs) parts.network.sendEphemeral(receipt, to);
+      if (!parts.recovery.differs) parts.network.sendEphemeral(receipt, to);
       parts.mailbox.onReadMarkAdvanced();
     },
 

@@ -193,7 +193,7 @@ export class RecordApplier {
           lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged':
-        this.#deps.divergence.onDiverged(event);
+        this.#deps.testimony.onDiverged(event);
         return;
       case 'left':
         shutdown.onLeft();

@@ -6,7 +6,7 @@ import { err, type Result } from '../../../shared/util/result.ts';
 import { reportBug } from '../../util/guard.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
-import { rejoinWithNewId } from '../data-folder/rejoin.ts';
+import { rejoin } from '../data-folder/rejoin.ts';
 import type { TopLayerParts } from './parts.ts';
 
 /** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the remaining time is reserved for closing. */
@@ -114,6 +114,7 @@ export class Shutdown {
   async #windDown(mode: StopMode): Promise<void> {
     const { lifecycle, mailbox, outbox, runner, stance, succession } = this.#deps;
     if (mode !== 'graceful') {
+      stance.beginLeaving();
       mailbox.introduceVoters();
       void outbox.send(DEPARTURE, new Uint8Array(0));
       if (succession.mustHandOver)
@@ -122,7 +123,7 @@ export class Shutdown {
     runner.runTurn();
     lifecycle.enter('stopping');
     outbox.rejectQueued(CLOSED_BEFORE_STORED);
-    const restarts = mode === 'graceful' && (stance.isAboutToFork || this.#deps.divergence.differs);
+    const restarts = mode === 'graceful' && (stance.isAboutToFork || this.#deps.recovery.differs);
     const steps = restarts ? [outbox.whenDrained()] : [this.#leaveVoterSet(), mailbox.flush()];
     await waitAtMost(Promise.all(steps), LEAVE_MS);
     if (mode !== 'graceful' && stance.hold === 'handed-over') await mailbox.flush(HANDOVER_MS);
@@ -162,11 +163,8 @@ export class Shutdown {
     // A broken part must not keep the store open: the folder could then be neither reopened nor exported.
     for (const part of [this.#deps.mailbox, files, network, this.#deps.detachedMessages])
       await part.close().catch(reportBug);
-    const { rollbackPromisedEpoch } = lifecycle;
-    if (rollbackPromisedEpoch !== null) {
-      await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromisedEpoch);
-    }
-    await this.#deps.doubts.whenSaved();
+    const { rollback } = lifecycle;
+    if (rollback !== null) await rejoin({ metadata, store }, runner.durablePromise, rollback);
     await store.close();
     outbox.rejectAll(OUTCOME_UNKNOWN);
     lifecycle.emit({ kind: 'closed' });

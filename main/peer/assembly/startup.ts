@@ -23,17 +23,10 @@ import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { DEFAULT_HOST } from '../peer-options.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
+import { HAS_LEFT } from '../services/refusal-handler.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { RecordApplier } from './record-applier.ts';
 import type { Shutdown } from './shutdown.ts';
-
-/** The error for starting a peer that has left its group. Without it, a service that restarts automatically would rejoin the group. */
-const LEFT_PERMANENTLY: PeerError = {
-  code: 'BAD_OPTION',
-  message:
-    'This peer has left its group for good. To join a group, choose an empty folder with --data.',
-  fatal: true,
-};
 
 export interface StartupDeps extends TopLayerParts {
   readonly applier: Pick<RecordApplier, 'replay'>;
@@ -61,8 +54,10 @@ export class Startup {
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
-    if (group.roster.departed.has(group.self) && options.staysOpenIfExcluded !== true)
-      return err(LEFT_PERMANENTLY);
+    // The app takes back a leave that was interrupted, but not one that an old copy has learnt of.
+    const mayReturn = options.staysOpenIfExcluded === true && !metadata.current.stale;
+    if (store.stored.recovery.hasLeft || (group.roster.departed.has(group.self) && !mayReturn))
+      return err(HAS_LEFT);
     const listening = await network.listen();
     if (!listening.ok) return listening;
     const isReadOnly = options.startsReadOnly?.() === true;

@@ -12,6 +12,7 @@ import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { recordId } from '../../../shared/record/record.ts';
+import { type RecoveryEvent, reduce } from '../../../shared/recovery/recovery.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { compareBytes } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -27,31 +28,30 @@ import {
   readRoots,
 } from '../keys/group-id.ts';
 import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../keys/identity.ts';
+import type { AnnouncedFork } from '../peer-event.ts';
 import type { ForkRequest } from '../peer-options.ts';
 import { chainHash } from '../record/verification.ts';
 import { type LogStore, readAllEntries } from '../storage/log-store.ts';
-import type { LogDoubts } from './log-doubts.ts';
 
 /** See {@link createFork}. */
 const ID_CANDIDATES = 16;
 const ID_TRIES_MAX = 1_024;
 
-/** The request to create a fork, or to follow the one with `encodedRoots`. Null if there is none to follow. */
+/** The request to create a fork, or to follow the announced one. Null if there is none to follow. */
 export function forkRequestOf(
   kind: ForkRequest['kind'],
-  encodedRoots: Uint8Array | null,
+  announced: AnnouncedFork | null,
 ): ForkRequest | null {
   if (kind !== 'follow') return { kind };
-  return encodedRoots === null ? null : { kind, roots: encodedRoots };
+  return announced && { kind, roots: announced.roots, isAutomatic: announced.followsAutomatically };
 }
 
 /** Rewrites the store of a peer that is not running. On failure it returns an error message, and leaves the store unchanged. */
 export async function forkGroup(
   store: LogStore,
-  doubts: LogDoubts,
   request: Exclude<ForkRequest, { kind: 'repair' }>,
 ): Promise<Result<null, string>> {
-  const { durable, metadata, group } = store.stored;
+  const { durable, metadata, group, recovery } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
   if (group === null || durable === null || metadata === null || roots === null) {
     return err('this peer belongs to no group');
@@ -94,16 +94,18 @@ export async function forkGroup(
     );
   }
   const ops = [...(await cutAfter(store, durable, lastKeptSeq)), ...firstVoterSet];
-  const { doubt } = doubts.current;
-  doubts.update({
-    conflict: differs ? { seq: lastKeptSeq, by: [fork.by], differs } : null,
-    // Answers about another fork count for nothing.
-    doubt:
-      request.kind === 'create' ? null : doubt && { ...doubt, answers: {}, firstAnswerAt: null },
-    ...(request.kind === 'create' && { repair: null }),
-  });
-  await doubts.whenSaved();
-  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, lastKeptSeq, ops);
+  const event: RecoveryEvent =
+    request.kind === 'create'
+      ? { kind: 'forked' }
+      : {
+          kind: 'followed',
+          by: fork.by,
+          keptTo: lastKeptSeq,
+          differs,
+          askedAt: request.isAutomatic ? null : wallNow(),
+        };
+  const forked = { ...group, roots: encodeRoots(next.roots) };
+  await store.saveFork(forked, lastKeptSeq, ops, reduce(recovery, event));
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (request.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });

@@ -1,7 +1,7 @@
 /**
- * Recovery from a rollback, such as a restored backup. Other peers have seen this peer promise epochs that its data folder has no record
- * of, so it must not vote under its old id. The peer keeps its key, and so its name, rights and messages, and becomes a voter again under a
- * new id (rule S11 in shared/protocol/README.md).
+ * Recovery from a rollback, such as a snapshot that came back. Other peers have seen this peer promise epochs that its data folder has no
+ * record of, so its vote must not count as before. It goes on as a known old copy (M8 in shared/protocol/README.md), or becomes a voter
+ * again under a new id (S11). It keeps its key, and so its name, rights and messages.
  */
 import { compareEpochs, type Epoch } from '../../../shared/protocol/types.ts';
 import type { LogStore } from '../storage/log-store.ts';
@@ -15,17 +15,21 @@ export function promiseAfterRefusal(own: Epoch, theirs: Epoch | null): Epoch {
     : { ...own, number: own.number + 1 };
 }
 
-/**
- * Gives a stopped peer a new id. `theirPromise` is the promise of the member that refused it. The stored promise is raised too,
- * because older apps compare promises regardless of the id.
- */
-export async function rejoinWithNewId(
+/** How a peer goes on after a member has refused it. */
+export interface Rollback {
+  /** That member's promise. */
+  readonly promised: Epoch | null;
+  readonly keepsId: boolean;
+}
+
+/** Marks a stopped peer's folder, or gives it a new id. The stored promise is raised too, because older apps compare promises regardless of the id. */
+export async function rejoin(
   { metadata, store }: { readonly metadata: MetadataStore; readonly store: LogStore },
   ownPromise: Epoch,
-  theirPromise: Epoch,
+  { keepsId, promised }: Rollback,
 ): Promise<void> {
-  // Persist the new id first, so that a crash can't pair the old id with the new promise.
-  await metadata.update({ selfId: randomJoinerId() });
-  const epoch = promiseAfterRefusal(ownPromise, theirPromise);
+  // This comes first, so that a crash can't pair the old vote with the new promise.
+  await metadata.update(keepsId ? { stale: 'restored' } : { selfId: randomJoinerId() });
+  const epoch = promiseAfterRefusal(ownPromise, promised);
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

@@ -1,10 +1,12 @@
 /** The policy of the handshake: which peers may connect, why the others are refused, and which credentials this peer presents. */
-import { FEATURE, hasFeature, hasLearnerFlag } from '../../../shared/features.ts';
+import { FEATURE, hasFeature, hasLearnerFlag, hasStoppedFlag } from '../../../shared/features.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
+import { avoids } from '../../../shared/recovery/recovery.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { BROWSERS_FORBIDDEN_REFUSAL } from '../admission/admission-refusals.ts';
+import { wallNow } from '../../util/clock.ts';
+import { BROWSERS_FORBIDDEN_REFUSAL, WAIT } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
@@ -12,7 +14,7 @@ import type { GroupState } from './group-state.ts';
 
 export interface ConnectionAuthoriserDeps extends Pick<
   RuntimeParts,
-  'inviteCredentials' | 'runner'
+  'inviteCredentials' | 'recovery' | 'runner'
 > {
   readonly group: GroupState;
 }
@@ -53,6 +55,8 @@ export class ConnectionAuthoriser {
     const { features = 0, peer } = remote;
     const control = this.#deps.group.admissionControl;
     this.#trackOutdated(peer.key, features);
+    const hasYielded = hasStoppedFlag(features);
+    this.#deps.recovery.dispatch({ kind: 'heard', by: peer.key, hasYielded });
     const ban = hasLearnerFlag(features) ? this.refusalIfBrowsersForbidden(peer.key) : null;
     if (ban !== null) return Promise.resolve(control?.refusalIfExcluded(peer.key) ?? ban);
     return (
@@ -60,10 +64,11 @@ export class ConnectionAuthoriser {
     );
   }
 
-  /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
+  /** The last check of a handshake: refuses an app that is too old, a device that a repair avoids, a taken id, and a promise that was rolled back. */
   refusalAfterHandshake(peer: ConnectedPeer): Refusal | null {
     if (this.#outdatedPeers.has(peer.key)) return LACKS_MULTI_DEVICE;
-    const { group, runner } = this.#deps;
+    const { group, recovery, runner } = this.#deps;
+    if (avoids(recovery.current, peer.key, runner.commitIndex, wallNow())) return WAIT;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
   }
 

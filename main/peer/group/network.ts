@@ -4,8 +4,10 @@ import { asLearner } from '../../../shared/features.ts';
 import type { PeerInfo, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
+import { hasYielded } from '../../../shared/recovery/recovery.ts';
 import type { NatTraversalState } from '../../../shared/status/peer.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { wallNow } from '../../util/clock.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
@@ -39,6 +41,7 @@ export interface PeerNetworkDeps extends Pick<
   | 'metadata'
   | 'nonce'
   | 'options'
+  | 'recovery'
   | 'runner'
   | 'store'
 > {
@@ -183,6 +186,7 @@ export class PeerNetwork {
             : err('closed'),
         handlers: this.#handlers(),
         features: this.isLearner ? asLearner(features) : features,
+        hasStopped: () => hasYielded(this.#deps.recovery.current, runner.commitIndex, wallNow()),
         frames: this.#deps.events().frames,
         guard: this.#deps.guard,
         logger: options.logger,

@@ -13,6 +13,7 @@ import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { MailInput } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { avoids } from '../../../shared/recovery/recovery.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
@@ -35,8 +36,8 @@ export interface LetterApplierDeps extends Pick<
   | 'accessEnforcer'
   | 'detachedMessages'
   | 'directories'
-  | 'divergence'
-  | 'doubts'
+  | 'recovery'
+  | 'testimony'
   | 'forkAnnouncements'
   | 'group'
   | 'runner'
@@ -102,12 +103,21 @@ export class LetterApplier {
     await this.#requestRefillIfNeeded(letters, newIds);
   }
 
-  /** What a letter means in this peer's fork of the group. With typed ids, forks are separate groups. */
+  /** What a letter means in this peer's fork of the group. With typed ids, forks are separate groups. A repair takes no numbers from a device that it avoids. */
   #inOwnFork(mail: ReceivedLetter): ReceivedLetter | null {
     const { hasTypedIds, knownGroup } = this.#deps.group;
     if (knownGroup === null) return null;
     const other = otherForkOf(mail.letter, knownGroup);
-    if (other === null) return mail;
+    const { commitIndex } = this.#deps.runner;
+    if (other === null) {
+      const isAvoided = avoids(
+        this.#deps.recovery.current,
+        mail.letter.sender.key,
+        commitIndex,
+        wallNow(),
+      );
+      return isAvoided ? acrossFork(mail, { prevails: true, sharedTo: commitIndex }) : mail;
+    }
     return hasTypedIds ? null : acrossFork(mail, other);
   }
 
@@ -175,7 +185,7 @@ export class LetterApplier {
    * mark can't be taken back, so it doesn't count beside a checkpoint that this log has yet to reach.
    */
   #withSharedNumbers(letter: Letter, comparisons: readonly Comparison[]): Letter {
-    const { doubts, group, runner } = this.#deps;
+    const { group, recovery, runner } = this.#deps;
     const { commitIndex, replica } = runner;
     const { receipt } = letter;
     const held = comparisons.filter(({ checkpoint }) => checkpoint.seq <= receipt.commit);
@@ -186,7 +196,7 @@ export class LetterApplier {
     // A voter in doubt has assigned no seq since the copy was made.
     const isOther =
       held.some(({ kind }) => kind === 'conflict') ||
-      (exceedsVoter && doubts.current.doubt === null);
+      (exceedsVoter && recovery.current.doubt === null);
     if (isOther) return { ...letter, segment: null, receipt: { ...receipt, commit: 0, readTo: 0 } };
     const isUnchecked = exceedsVoter || held.some(({ checkpoint }) => checkpoint.seq > commitIndex);
     return isUnchecked && commitIndex > 0
@@ -219,14 +229,16 @@ export class LetterApplier {
 
   /** Only what a signer says of its own log shows which history goes on. A forwarded checkpoint may be of one that it has lost. */
   #trackOwnWord({ receipt, sender, sentAt }: Letter, comparisons: readonly Comparison[]): void {
-    const { divergence } = this.#deps;
+    const { testimony } = this.#deps;
     const own = comparisons.filter(
       ({ checkpoint: { by, seq } }) => by === sender.key && seq <= receipt.commit,
     );
-    if (own.some(({ checkpoint, kind }) => kind === 'agrees' && checkpoint.seq === receipt.commit))
-      return divergence.onAgreement(sender.key, receipt.commit);
+    const agrees = ({ checkpoint, kind }: Comparison): boolean =>
+      kind === 'agrees' && checkpoint.seq === receipt.commit;
+    if (own.some(agrees)) return testimony.onAgreement(sender.key, receipt.commit, true);
+    if (comparisons.some(agrees)) testimony.onAgreement(sender.key, receipt.commit, false);
     for (const comparison of own)
-      if (comparison.kind === 'conflict') divergence.onConflict(sender.key, comparison.at, sentAt);
+      if (comparison.kind === 'conflict') testimony.onConflict(sender.key, comparison.at, sentAt);
   }
 
   /** Skips a gap that is too long for a refill, and the segments that continue from it: this peer stops asking for them by mail. */

@@ -23,7 +23,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
       hasValidSignature: (one) => verifier.isSignedByAuthor(one),
     },
     network: {},
-    divergence: { differs: false },
+    recovery: { differs: false },
     readReceipts: { own: { seq: 0 } },
     topology: { devices: [] },
     mailStore: { data: { coveredTo: 500, checkpoint: null, blobs: { checkpoint: null } } },

@@ -41,7 +41,7 @@ const READ_BYTES = 256 * 1024;
 export interface LetterComposerDeps extends Pick<
   ServiceParts,
   | 'detachedMessages'
-  | 'divergence'
+  | 'recovery'
   | 'group'
   | 'history'
   | 'identity'
@@ -78,7 +78,7 @@ export class LetterComposer {
       this.#deps;
     const log = history.snapshot();
     const current = group.knownGroup;
-    if (log === null || current === null || this.#deps.divergence.differs) return null;
+    if (log === null || current === null || this.#deps.recovery.differs) return null;
     const { commit, hash, promised, uncommitted } = log;
     const pending = withoutDeletedContent(uncommitted, detachedMessages.all(), group);
     const coveredTo = Math.max(commit, mailStore.data.coveredTo);

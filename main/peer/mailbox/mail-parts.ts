@@ -128,7 +128,7 @@ export function assembleMail(
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
-      if (isNewest) deps.witnesses.onLetter(letter);
+      if (isNewest) deps.testimony.onLetter(letter);
     },
     onExclusionNotice: (notice, postedAt) => admission.exclusionNotices.track(notice, postedAt),
   });

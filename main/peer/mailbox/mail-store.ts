@@ -93,7 +93,7 @@ const STATE = v.object({
   hasAnnouncedFork: v.boolean(),
   /** The time of the oldest letter of such a fork; null if there was none, and 0 if an older version has not noted it. */
   forkMailSince: v.optional(v.nullable(count), 0),
-  /** Older versions have this in place of a doubt in doubts.json. */
+  /** Older versions have this in place of a stored doubt. */
   isUnconfirmed: v.optional(v.boolean(), false),
   /** For each device that has asked to join by mail, the group id in its invite. It awaits its welcome under that id. */
   invitedTo: v.optional(v.record(key, hex), () => ({})),

@@ -9,7 +9,7 @@ import { hasTrait } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
-import type { Situation } from '../../../shared/stance.ts';
+import type { Situation } from '../../../shared/recovery/stance.ts';
 import { MAIL_FETCH_TIMEOUT_MS } from '../../../shared/status/mailbox.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
@@ -119,8 +119,8 @@ export class MailboxLifecycle {
       // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
-    const { repair } = this.#deps.doubts.current;
-    if (repair !== null && repair.after === store.stored.durable?.commitIndex) {
+    const { repair } = this.#deps.recovery.current;
+    if (repair !== null && repair.cuts > 0 && repair.after === store.stored.durable?.commitIndex) {
       mailStore.forgetAfter(repair.after);
       mailStore.requireReceipt('refill');
     }
@@ -160,7 +160,7 @@ export class MailboxLifecycle {
       this.#isFetching = false;
       this.#context.onChange();
     }
-    if (this.#deps.doubts.current.doubt !== null) this.#deps.runner.schedule();
+    if (this.#deps.recovery.current.doubt !== null) this.#deps.runner.schedule();
   }
 
   /** Ends the replica's wait for mail at startup. Called once the backlog is applied, or on timeout. */

@@ -3,7 +3,7 @@
  * the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first is kept for as long as it answers
  * pings. The manager never interprets protocol frames.
  */
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
+import { asStopped, FEATURE, hasFeature } from '../../../shared/features.ts';
 import {
   type Features,
   type PeerInfo,
@@ -343,10 +343,10 @@ export class ConnectionManager {
   }
 
   #hello(): Hello {
-    const { features, self, nonce, promised } = this.#deps;
+    const { features, hasStopped, self, nonce, promised } = this.#deps;
     return {
       versions: VERSIONS,
-      features,
+      features: hasStopped?.() === true ? asStopped(features) : features,
       groupId: this.#group?.id ?? null,
       id: self.id,
       name: self.name,

@@ -196,6 +196,8 @@ export interface ConnectionManagerDeps {
   readonly handlers: ConnectionHandlers;
   /** The features that this peer announces in its HELLO. */
   readonly features: Features;
+  /** Whether the HELLO says that this peer has stopped. */
+  readonly hasStopped?: () => boolean;
   /** Frame handlers by feature number. Frames of other features are ignored. */
   readonly frames: ReadonlyMap<number, FeatureFrameHandler>;
   readonly logger: Logger;

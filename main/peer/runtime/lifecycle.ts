@@ -3,10 +3,10 @@
  * a fatal error here. shutdown.ts does the teardown that follows.
  */
 import type { PeerError } from '../../../shared/model.ts';
-import { type Epoch, EPOCH_ZERO } from '../../../shared/protocol/types.ts';
 import { Timeouts } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { Rollback } from '../data-folder/rejoin.ts';
 import type { PeerEvent } from '../peer-event.ts';
 
 export interface LifecycleOwner {
@@ -28,7 +28,7 @@ export class Lifecycle {
   readonly #logger: Logger;
   #startError: PeerError | null = null;
   readonly #entered = new Set<LifecycleState>();
-  #rollbackPromisedEpoch: Epoch | null = null;
+  #rollback: Rollback | null = null;
 
   constructor(logger: Logger, owner: LifecycleOwner) {
     this.#logger = logger;
@@ -59,9 +59,9 @@ export class Lifecycle {
     return this.#startError;
   }
 
-  /** The promise of the member that detected a rollback of this peer's data; null without a rollback. */
-  get rollbackPromisedEpoch(): Epoch | null {
-    return this.#rollbackPromisedEpoch;
+  /** Null unless a member has detected a rollback of this peer's data. */
+  get rollback(): Rollback | null {
+    return this.#rollback;
   }
 
   enter(state: LifecycleState): void {
@@ -88,12 +88,12 @@ export class Lifecycle {
   }
 
   /**
-   * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it under
-   * a new id (main/peer/data-folder/rejoin.ts).
+   * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it
+   * (main/peer/data-folder/rejoin.ts).
    */
-  failAsRolledBack(error: PeerError, theirPromise: Epoch | null): void {
+  failAsRolledBack(error: PeerError, rollback: Rollback): void {
     if (this.isClosing) return;
-    this.#rollbackPromisedEpoch = theirPromise ?? EPOCH_ZERO;
+    this.#rollback = rollback;
     this.emit({ kind: 'error', error });
     this.#owner.close();
   }

@@ -3,7 +3,7 @@ import type { Guard } from '../../util/guard.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
-import type { LogDoubts } from '../data-folder/log-doubts.ts';
+import type { RecoveryStore } from '../data-folder/recovery-store.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
 import type { LogStore } from '../storage/log-store.ts';
@@ -14,7 +14,6 @@ import type { Outbox } from './outbox.ts';
 /** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
 export interface RuntimeParts {
   /** For work that no caller awaits: a timer, a callback of the host, a background promise. */
-  readonly doubts: LogDoubts;
   readonly guard: Guard;
   readonly checkedOptions: CheckedOptions;
   readonly identity: Identity;
@@ -27,6 +26,7 @@ export interface RuntimeParts {
   readonly nonce: number;
   readonly options: PeerOptions;
   readonly outbox: Outbox;
+  readonly recovery: RecoveryStore;
   readonly runner: CoreRunner;
   readonly store: LogStore;
 }

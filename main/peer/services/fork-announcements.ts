@@ -1,9 +1,9 @@
-/** Collects members' claims that the group has forked without this peer. shared/stance.ts decides what follows from them. */
+/** Collects members' claims that the group has forked without this peer. shared/recovery/stance.ts decides what follows from them. */
 import type { ForkAnnouncement, ForkReaction } from '../../../shared/fork-policy.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import type { SeenFork } from '../../../shared/stance.ts';
+import type { Rivalry, SeenFork } from '../../../shared/recovery/stance.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { decodeFork } from '../data-folder/fork.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -26,7 +26,7 @@ interface Claim extends ForkAnnouncement {
   readonly evidence: Uint8Array;
   /** The last seq that this peer's history shares with the fork. */
   readonly sharedTo: Seq;
-  /** The devices whose letters show that they are in the fork. */
+  /** The members that have shown that they are in the fork. */
   readonly followers: Set<PeerKey>;
   heardAt: number;
   reported: ForkReaction | null;
@@ -69,7 +69,7 @@ export class ForkAnnouncements {
         : (this.#withoutQuorumSince ?? monotonicNow());
   }
 
-  /** Handles the evidence of a fork, from a GONE_ON refusal or from the letter of `follower`. */
+  /** Handles the evidence of a fork, from a GONE_ON refusal or a letter. `follower` is its sender, if that is known to be a member. */
   receive(evidence: Uint8Array, follower: PeerKey | null = null): void {
     const known = [...this.#claims.values()].find((claim) => bytesEqual(claim.evidence, evidence));
     const claim = known ?? this.#add(evidence, follower !== null);
@@ -105,6 +105,9 @@ export class ForkAnnouncements {
     };
     this.#claims.set(by, claim);
     for (const key of [...this.#claims.keys()].slice(0, -CLAIMS_MAX)) this.#claims.delete(key);
+    const rivals = [...this.#claims.values()].filter((each) => this.#rivalryOf(each) !== null);
+    if (!this.#deps.group.hasTypedIds)
+      knownGroup.forkEvidence.setRivals(rivals.map((rival) => rival.fork.id));
     return claim;
   }
 
@@ -122,7 +125,8 @@ export class ForkAnnouncements {
       .map((claim) => ({
         ...claim,
         partedAt: this.#disconnectedAt.get(claim.by) ?? null,
-        prevails: this.#prevails(claim),
+        rivalry: this.#rivalryOf(claim),
+        hasMembers: this.#speakerOf(claim) !== undefined,
         // This folder may be an old copy of the fork's author.
         isEntitled: claim.by === self || [claim.by, ...claim.followers].some(mayTakeOver),
         author: standingOf(claim.by),
@@ -137,19 +141,27 @@ export class ForkAnnouncements {
     const followsAutomatically = reaction === 'follow';
     this.#deps.lifecycle.emit({
       kind: 'fork-announced',
-      by,
+      by: this.#speakerOf(claim) ?? by,
       followsAutomatically,
       roots: claim.evidence,
     });
   }
 
-  /** Of two rival forks an admin's prevails over another member's. */
-  #prevails({ by, fork }: Claim): boolean {
+  /** The fork's author or, after its removal, a member that has followed it. */
+  #speakerOf({ by, followers }: Claim): PeerKey | undefined {
+    const { roster } = this.#deps.group;
+    return roster.excluded.has(by) ? [...followers].find((key) => roster.isCurrentMember(key)) : by;
+  }
+
+  #rivalryOf({ by, followers, fork, sharedTo }: Claim): Rivalry | null {
     const { knownGroup, roster } = this.#deps.group;
-    if (!knownGroup?.roots.fork || hasHadId(fork, knownGroup.id)) return true;
-    const isByAdmin = roster.isAdminWithoutFork(by);
-    return isByAdmin === roster.isAdminWithoutFork(knownGroup.roots.fork.by)
-      ? supersedes(fork, knownGroup)
-      : isByAdmin;
+    if (!knownGroup?.roots.fork || hasHadId(fork, knownGroup.id)) return null;
+    const own = knownGroup.roots.fork.by;
+    return {
+      hasLowerId: supersedes(fork, knownGroup),
+      isByAdmin: roster.wasAdminAt(by, sharedTo),
+      isOwnByAdmin: roster.wasAdminAt(own, sharedTo),
+      hasOwnAuthor: own !== by && followers.has(own),
+    };
   }
 }

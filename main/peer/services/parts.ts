@@ -4,7 +4,6 @@ import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import type { Divergence } from './divergence.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { OwnExclusion } from './own-exclusion.ts';
@@ -12,14 +11,13 @@ import type { ReadReceipts } from './read-receipts.ts';
 import type { RecentMessagesExchange } from './recent-exchange.ts';
 import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
-import type { Witnesses } from './witnesses.ts';
+import type { Testimony } from './testimony.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
   readonly accessEnforcer: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;
   readonly diagnostics: Diagnostics;
-  readonly divergence: Divergence;
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
@@ -28,5 +26,5 @@ export interface ServiceParts extends GroupParts {
   readonly recentExchange: RecentMessagesExchange;
   readonly recentSource: RecentMessagesSource;
   readonly refusalHandler: RefusalHandler;
-  readonly witnesses: Witnesses;
+  readonly testimony: Testimony;
 }

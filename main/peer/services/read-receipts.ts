@@ -3,11 +3,11 @@ import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { GroupParts } from '../group/parts.ts';
-import type { Divergence } from './divergence.ts';
 
-interface ReadReceiptsDeps extends Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'options'> {
-  readonly divergence: Divergence;
-}
+type ReadReceiptsDeps = Pick<
+  GroupParts,
+  'group' | 'lifecycle' | 'network' | 'options' | 'recovery'
+>;
 
 export class ReadReceipts {
   readonly #deps: ReadReceiptsDeps;
@@ -30,8 +30,8 @@ export class ReadReceipts {
 
   /** A new connection gets the receipt only now: in another history its seq would mean another message. */
   onSameHistory(peer: PeerId): void {
-    const { divergence, network } = this.#deps;
-    if (this.#owed.delete(peer) && !divergence.differs) network.sendEphemeral(this.own, peer);
+    const { network, recovery } = this.#deps;
+    if (this.#owed.delete(peer) && !recovery.differs) network.sendEphemeral(this.own, peer);
   }
 
   /** How far a device's user has read, as far as this peer knows. This device's own mark is returned even if read receipts are off. */

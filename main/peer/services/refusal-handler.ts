@@ -50,6 +50,23 @@ const ROLLED_BACK_ERROR: PeerError = {
   fatal: false,
 };
 
+export const OLD_COPY_ERROR: PeerError = {
+  code: 'ROLLED_BACK',
+  message:
+    'This data folder is an old copy: the group has seen a newer one. This peer goes on with it like with a ' +
+    'restored backup.',
+  fatal: false,
+};
+
+/** Without it, a service that restarts automatically would rejoin the group, and so would an old copy. */
+export const HAS_LEFT: PeerError = {
+  code: 'BAD_OPTION',
+  message:
+    'This peer has left its group for good. To join a group, choose an empty folder with --data.',
+  fatal: true,
+  hasLeft: true,
+};
+
 export const BROWSERS_FORBIDDEN: PeerError = {
   code: 'BROWSERS_FORBIDDEN',
   message: 'An admin has forbidden browsers in this group. Join with the app, or ask an admin.',
@@ -170,7 +187,8 @@ export class RefusalHandler {
       ? fatalError('NOT_INVITED')
       : this.#fatalErrorFor(refused);
     const mismatch = versionError(refused);
-    if (error?.code === 'ROLLED_BACK') lifecycle.failAsRolledBack(error, refused.promised);
+    if (error?.code === 'ROLLED_BACK')
+      lifecycle.failAsRolledBack(error, { promised: refused.promised, keepsId: false });
     else if (error !== null) lifecycle.fail(error);
     else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (code === 'DIVERGED' && by === 'them' && isVerifiedMember && peer !== null)

@@ -12,6 +12,7 @@ import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { DELETION } from '../../../shared/record/record-types.ts';
+import { HEALTHY, type Recovery } from '../../../shared/recovery/recovery.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
@@ -256,6 +257,12 @@ export class LogDatabase {
   /** Records why the folder may lack acknowledged writes; null clears it. Inside {@link transaction} only. */
   markStale(stale: Staleness | null): void {
     this.#updateState({ stale });
+  }
+
+  /** Inside {@link transaction} only. */
+  saveRecovery(recovery: Recovery): void {
+    const text = JSON.stringify(recovery);
+    this.#updateState({ recovery: text === JSON.stringify(HEALTHY) ? null : text });
   }
 
   /** Replaces the folder's metadata; inside {@link transaction} only. */

@@ -6,6 +6,7 @@
 import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
+import type { Recovery } from '../../../shared/recovery/recovery.ts';
 import type { Result } from '../../../shared/util/result.ts';
 
 export interface StoredGroup {
@@ -49,6 +50,7 @@ export interface StoredState {
   readonly group: StoredGroup | null;
   /** Null as long as `group` is. */
   readonly durable: DurableState | null;
+  readonly recovery: Recovery;
 }
 
 /** How much of the log's tail is loaded at opening. */
@@ -110,9 +112,16 @@ export interface LogStore {
   readonly saveGroup: (group: StoredGroup, first: Entry | null) => Promise<void>;
   /**
    * Switches the folder to a fork of its group (`data-folder/fork.ts`): resets the commit index to `keep`, then applies
-   * `ops`. Atomic.
+   * `ops`, and replaces the stored `recovery` if one is given. Atomic.
    */
-  readonly saveFork: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
+  readonly saveFork: (
+    group: StoredGroup,
+    keep: Seq,
+    ops: readonly WriteOp[],
+    recovery?: Recovery,
+  ) => Promise<void>;
+  /** Resolves when it is durable. */
+  readonly saveRecovery: (recovery: Recovery) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
   /**

@@ -9,6 +9,7 @@ import type { Entry, Message, MessageId } from '../../../shared/protocol/types.t
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import type { Recovery } from '../../../shared/recovery/recovery.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { Alarm } from '../../util/clock.ts';
@@ -100,9 +101,18 @@ class SqliteLogStore implements LogStore {
     await this.saveFork(group, null, ops);
   }
 
-  async saveFork(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
+  async saveFork(
+    group: StoredGroup,
+    keep: Seq | null,
+    changes: readonly WriteOp[],
+    recovery?: Recovery,
+  ): Promise<void> {
     const ops = packOps(changes);
-    await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops }));
+    await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops, recovery }));
+  }
+
+  async saveRecovery(recovery: Recovery): Promise<void> {
+    await this.#request((token) => ({ kind: 'save-recovery', token, recovery }));
   }
 
   write({ number, ops, urgent }: Write): void {

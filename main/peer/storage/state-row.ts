@@ -27,6 +27,7 @@ export interface StateRow {
   /** Null once the journal of an older layout is replayed (legacy-journal.ts). */
   journal_key: number | null;
   stale: Staleness | null;
+  recovery: string | null;
   /** Not covered by the row's checksum: it differs between the database file and its WAL (wal-checkpointer.ts). */
   readonly needs_wal: number;
   /** Null until the first write. */
@@ -63,6 +64,7 @@ export function stateChecksumOf(state: StateRow, { pending, known }: RowCounts):
     // Omitted while null, so that the checksums of older layouts stay valid.
     ...(state.journal_key === null ? [] : [state.journal_key]),
     ...(state.stale === null ? [] : [state.stale]),
+    ...(state.recovery === null ? [] : [state.recovery]),
   ];
   return sha256(encodeUtf8(JSON.stringify(content)));
 }

@@ -1,5 +1,6 @@
 /** Messages between `SqliteLogStore` and the storage server. */
 import type { PeerError, Seq } from '../../../shared/model.ts';
+import type { Recovery } from '../../../shared/recovery/recovery.ts';
 import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
 import type { PackedStoredState } from './stored-state.ts';
 
@@ -15,7 +16,9 @@ export type StorageRequest =
       readonly keep: Seq | null;
       /** Packed operations for the same transaction, such as a founder's first entry and promise. */
       readonly ops: Uint8Array;
+      readonly recovery: Recovery | undefined;
     }
+  | { readonly kind: 'save-recovery'; readonly token: number; readonly recovery: Recovery }
   | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
   | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }
   /** Checkpoints, and then leaves the database file unchanged until `unpin`. */

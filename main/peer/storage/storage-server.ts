@@ -189,6 +189,10 @@ export class StorageServer {
       case 'save-group':
         this.#db.saveGroup(request.group, request.keep);
         this.#db.apply(request.ops);
+        if (request.recovery !== undefined) this.#db.saveRecovery(request.recovery);
+        return NOTHING;
+      case 'save-recovery':
+        this.#db.saveRecovery(request.recovery);
         return NOTHING;
       case 'find-ids':
         return this.#db.findIds(request.ids);
@@ -222,7 +226,7 @@ export class StorageServer {
 }
 
 function isWrite(request: StorageRequest): boolean {
-  return request.kind === 'write' || storesIdentity(request);
+  return request.kind === 'write' || request.kind === 'save-recovery' || storesIdentity(request);
 }
 
 /** Whether the request stores the identity of the peer or of its group. */

@@ -14,6 +14,7 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { HEALTHY, type Recovery } from '../../../shared/recovery/recovery.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -28,16 +29,17 @@ export type PackedStoredState = Omit<StoredState, 'durable'> & {
 };
 
 /** Decodes the result of {@link loadStored}, on the main thread. */
-export function unpackStored({ metadata, group, durable }: PackedStoredState): StoredState {
-  if (durable === null) return { metadata, group, durable };
-  return { metadata, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
+export function unpackStored({ durable, ...rest }: PackedStoredState): StoredState {
+  if (durable === null) return { ...rest, durable };
+  return { ...rest, durable: { ...durable, tail: unpackEntries(durable.tail) } };
 }
 
 /** The database must have passed the integrity checks. */
 export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredState {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const metadata = state.self_id === null ? null : metadataOf(state, state.self_id);
-  if (state.group_id === null) return { metadata, group: null, durable: null };
+  const recovery = state.recovery === null ? HEALTHY : (JSON.parse(state.recovery) as Recovery);
+  if (state.group_id === null) return { metadata, group: null, durable: null, recovery };
   const group: StoredGroup = {
     id: plainCopy(state.group_id),
     roots: plainCopy(must(state.group_roots, 'state.group_roots is set')),
@@ -48,6 +50,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   return {
     metadata,
     group,
+    recovery,
     durable: {
       promised: { number: state.promised_number, leader: state.promised_leader },
       commitIndex: state.mark,

@@ -1,28 +1,32 @@
-/** Gathers the observations for shared/stance.ts, and carries its stance out. Nothing else holds the vote, or asks the host for a fork. */
+/** Gathers the observations for shared/recovery/stance.ts, and carries its stance out. Nothing else holds the vote, or asks the host for a fork. */
+import { runtime } from '#platform/runtime';
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { MailInput, Ready } from '../../../shared/protocol/ready.ts';
-import type { Epoch } from '../../../shared/protocol/types.ts';
-import { needsChallenge, type Stance, stanceOf } from '../../../shared/stance.ts';
+import {
+  doubtsAtStart,
+  needsChallenge,
+  rivalsOf,
+  runningRepairOf,
+} from '../../../shared/recovery/recovery.ts';
+import { reactionToRefusal, type Stance, stanceOf } from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { soleVoterOf, STALLED_AFTER_MS } from '../../../shared/succession.ts';
+import { soleVoterOf } from '../../../shared/succession.ts';
 import { wallNow } from '../../util/clock.ts';
 import { promiseAfterRefusal } from '../data-folder/rejoin.ts';
-import { runningRepairOf } from '../data-folder/repair.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import { now } from '../mailbox/now.ts';
+import type { ConnectionRefused } from '../network/connections.ts';
 import type { ServiceParts } from '../services/parts.ts';
-
-/** An action restarts the peer, so it waits this long for a command of several records to complete. A hold acts at once. */
-const ACT_DELAY_MS = 300;
+import { HAS_LEFT, mayRefuseFatally, OLD_COPY_ERROR } from '../services/refusal-handler.ts';
 
 export interface StanceKeeperDeps extends ServiceParts {
   readonly mailbox: Mailbox;
   /** See `Situation.hasForkFailed`. */
   readonly hasForkFailed: boolean;
-  /** Called a moment after the status has changed, if this peer is caught up and stays in its fork. */
+  /** Called after the status has changed, if this peer is caught up and stays in its fork. */
   readonly onCalm: () => void;
 }
 
@@ -34,9 +38,10 @@ export class StanceKeeper implements StatusExtension {
     abstains: false,
     awaited: [],
   };
-  #isHandingOver = false;
-  #isScheduled = false;
-  #hasAskedForRestart = false;
+  /** `own`: this folder has written a departure, or is about to. */
+  #departure: 'none' | 'own' | 'handing-over' = 'none';
+  /** An action restarts the peer, so none follows it. */
+  #acting: 'no' | 'soon' | 'restarting' = 'no';
 
   constructor(deps: StanceKeeperDeps) {
     this.#deps = deps;
@@ -48,7 +53,7 @@ export class StanceKeeper implements StatusExtension {
 
   /** Whether the host is about to reopen this peer on a rewritten log, which makes a graceful leave pointless. */
   get isAboutToFork(): boolean {
-    return this.#hasAskedForRestart || this.hold === 'forking';
+    return this.#acting === 'restarting' || this.hold === 'forking';
   }
 
   get commitLimit(): Seq {
@@ -56,28 +61,41 @@ export class StanceKeeper implements StatusExtension {
   }
 
   extend(status: PeerStatus): PeerStatus {
+    const { options, recovery } = this.#deps;
     const { awaited } = this.#applied;
-    return awaited.length === 0 ? status : { ...status, awaited };
+    const rivals = rivalsOf(recovery.current, status);
+    const isRepaired =
+      options.fork?.kind === 'repair' && runningRepairOf(recovery.current, wallNow()) !== null;
+    if (!recovery.differs && !isRepaired && awaited.length + rivals.length === 0) return status;
+    return {
+      ...status,
+      ...(recovery.differs ? { diverged: true } : isRepaired && { isRepaired }),
+      ...(awaited.length > 0 && { awaited }),
+      ...(rivals.length > 0 && { conflict: true, conflictWith: rivals }),
+    };
   }
 
   /** Raises the doubts of this start. Call after the mailbox has opened, and before the replica starts. */
   async open(): Promise<void> {
-    const { doubts, group, mailbox, metadata, options, witnesses } = this.#deps;
+    const { group, mailbox, metadata, options, recovery, store } = this.#deps;
     const { stale } = metadata.current;
     const since = mailbox.lastContactAt;
-    // A backup may have been made during an earlier doubt, whose answers must not count again.
-    if (stale && stale !== 'restored') doubts.update({ doubt: null });
-    if (stale) witnesses.raise('restored', since);
+    const commit = store.stored.durable?.commitIndex ?? 0;
+    recovery.dispatch({
+      kind: 'started',
+      isNewCopy: Boolean(stale) && stale !== 'restored',
+      commit,
+    });
     // The author of a fork has its whole history.
-    if (mailbox.reading !== 'off' && !group.hasTypedIds && options.fork?.kind !== 'create') {
-      if (wallNow() - since >= STALLED_AFTER_MS) witnesses.raise('away', since);
-      if (wallNow() - since > RETENTION_MS || mailbox.wasUnconfirmed)
-        witnesses.raise('mail-expired', since);
-    }
+    const reliesOnMail =
+      mailbox.reading !== 'off' && !group.hasTypedIds && options.fork?.kind !== 'create';
+    const awayMs = reliesOnMail ? wallNow() - since : 0;
+    const hasMailExpired = awayMs > RETENTION_MS || (reliesOnMail && mailbox.wasUnconfirmed);
+    for (const why of doubtsAtStart({ isStale: Boolean(stale), awayMs, hasMailExpired }))
+      recovery.dispatch({ kind: 'doubted', why, since });
+    if (group.roster.departed.has(group.self)) this.#departure = 'own';
     this.#applied = this.#decide();
-    if (!stale) return;
-    await doubts.whenSaved();
-    await metadata.update({ stale: 'restored' });
+    if (stale) await metadata.update({ stale: 'restored' });
   }
 
   /** See `Situation.isCaughtUp`. */
@@ -87,40 +105,51 @@ export class StanceKeeper implements StatusExtension {
   }
 
   #decide(): Stance {
-    const { directories, doubts, forkAnnouncements, group, history, mailbox } = this.#deps;
+    const { directories, forkAnnouncements, group, history, mailbox, recovery } = this.#deps;
     const status = this.#deps.status.current();
     const handover = directories.handovers.by(soleVoterOf(status));
+    const isCaughtUp = this.isCaughtUp(status);
+    // A later entry may cancel the departure.
+    if (this.#isListedAsGone && isCaughtUp) recovery.dispatch({ kind: 'left' });
     return stanceOf({
+      ...this.#deps.testimony.observe(status),
+      recovery: recovery.current,
       now: now(),
       status,
       hasTypedIds: group.hasTypedIds,
       activeAt: (device) => mailbox.activeAt(device),
+      isAuthorised: (device) => group.roster.isAuthorised(device),
       mail: mailbox.reading,
-      isCaughtUp: this.isCaughtUp(status),
-      doubt: this.#deps.witnesses.observe(status),
+      isCaughtUp,
       forks: forkAnnouncements.observe(handover?.successor ?? null),
       withoutQuorumSince: forkAnnouncements.withoutQuorumSince,
       lastMessageSeq: history.lastMessageSeq,
       hasForkFailed: this.#deps.hasForkFailed,
       // The record outlasts an interrupted leave.
-      hasHandedOver: this.#isHandingOver || directories.handovers.by(group.self) !== null,
+      hasHandedOver:
+        this.#departure === 'handing-over' || directories.handovers.by(group.self) !== null,
       handover,
       takesOver: this.#deps.options.takesOver ?? 'if-named',
       isExcludedBySelf: (device) => group.roster.excluded.get(device)?.author === group.self,
-      repairedAfter: runningRepairOf(doubts.current)?.after ?? null,
     });
+  }
+
+  get #isListedAsGone(): boolean {
+    const { roster, self } = this.#deps.group;
+    return this.#departure === 'none' && roster.departed.has(self);
   }
 
   /** Decides anew, so that no turn of the replica runs on an outdated stance. A healthy group skips that. */
   beforeTurn(): void {
-    const { divergence, doubts, forkAnnouncements, mailbox, status, witnesses } = this.#deps;
-    const isHealthy = doubts.current.doubt === null && !divergence.differs;
-    if (isHealthy && this.hold === null && !forkAnnouncements.hasNews && !this.#isHandingOver)
-      return;
+    const { forkAnnouncements, recovery, status, testimony } = this.#deps;
+    const isHealthy = recovery.current.doubt === null && !recovery.differs && this.hold === null;
+    const hasNews =
+      forkAnnouncements.hasNews || this.#departure === 'handing-over' || this.#isListedAsGone;
+    if (isHealthy && !hasNews) return;
     const [before, stance] = [this.#applied, this.#decide()];
     this.#applied = stance;
-    if (stance.doubt !== 'open') this.#endDoubt(stance.doubt);
-    else if (mailbox.reading === 'read') witnesses.challenge();
+    if (stance.doubt !== 'open') this.#endDoubt(stance);
+    else if (stance.challenges) testimony.challenge();
     if ((before.hold === null) !== (stance.hold === null))
       this.#tell({ kind: stance.hold === null ? 'read' : 'hold' });
     if (before.hold !== stance.hold || before.awaited.join() !== stance.awaited.join())
@@ -128,20 +157,16 @@ export class StanceKeeper implements StatusExtension {
     if (stance.action.kind !== 'none') this.#actSoon();
   }
 
-  #endDoubt(outcome: 'confirmed' | 'moot'): void {
-    const { doubts, mailbox } = this.#deps;
-    const { doubt } = doubts.current;
+  #endDoubt({ doubt: outcome, unmet }: Stance): void {
+    const { mailbox, recovery } = this.#deps;
+    const { doubt } = recovery.current;
     if (doubt === null) return;
-    doubts.update({ doubt: null });
+    recovery.dispatch({ kind: 'reassured', unmet });
     if (outcome === 'moot' || !needsChallenge(doubt.kind)) return;
-    doubts.update({ hasRecovered: true });
     this.#tell({ kind: 'confirmed' });
-    if (this.#isSoleVoter) mailbox.forgetLaterSeqs();
-  }
-
-  get #isSoleVoter(): boolean {
     const status = this.#deps.status.current();
-    return soleVoterOf(status) === status.key && status.voters.includes(status.id);
+    if (soleVoterOf(status) === status.key && status.voters.includes(status.id))
+      mailbox.forgetLaterSeqs();
   }
 
   #tell(mail: MailInput): void {
@@ -149,33 +174,50 @@ export class StanceKeeper implements StatusExtension {
   }
 
   afterTurn({ committed, status }: Ready, hasStatusChanged: boolean): void {
-    const { group, mailbox, runner, witnesses } = this.#deps;
-    if (status?.stale === true) witnesses.raise('behind', mailbox.lastContactAt);
-    if (!group.hasTypedIds && (hasStatusChanged || committed.length > 0) && runner.commitIndex > 0)
-      this.#actSoon();
+    const { forkAnnouncements, group, mailbox, recovery, runner } = this.#deps;
+    if (status?.stale === true)
+      recovery.dispatch({ kind: 'doubted', why: 'behind', since: mailbox.lastContactAt });
+    const isSettled = forkAnnouncements.isEmpty && forkAnnouncements.withoutQuorumSince === null;
+    const hasNews = hasStatusChanged || (committed.length > 0 && !isSettled);
+    if (hasNews && !group.hasTypedIds && runner.commitIndex > 0) this.#actSoon();
   }
 
+  /** An action restarts the peer, so a command of several records completes first. A hold acts at once. */
   #actSoon(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    this.#deps.lifecycle.timeouts.after(ACT_DELAY_MS, () => this.#act());
+    const { guard, outbox } = this.#deps;
+    if (this.#acting !== 'no') return;
+    this.#acting = 'soon';
+    guard(async () => {
+      do {
+        await outbox.whenDrained();
+        await new Promise<void>((resolve) => void runtime.setImmediate(resolve));
+      } while (outbox.notYetDurableCount > 0 && !this.#deps.lifecycle.rejectsCommands);
+      this.#act();
+    });
   }
 
   #act(): void {
     const { forkAnnouncements, lifecycle, onCalm, status } = this.#deps;
-    this.#isScheduled = false;
-    if (lifecycle.rejectsCommands || this.#hasAskedForRestart) return;
+    this.#acting = 'no';
+    if (lifecycle.rejectsCommands) return;
     const { action } = this.#decide();
-    this.#hasAskedForRestart = action.kind === 'take-over' || action.kind === 'repair';
-    if (action.kind === 'take-over') lifecycle.emit({ kind: 'takeover-due' });
-    if (action.kind === 'repair') lifecycle.emit({ kind: 'repair-due' });
+    if (action.kind === 'stop') return lifecycle.fail(HAS_LEFT);
+    if (action.kind === 'take-over' || action.kind === 'repair') {
+      this.#acting = 'restarting';
+      lifecycle.emit({ kind: action.kind === 'repair' ? 'repair-due' : 'takeover-due' });
+    }
     if ('by' in action) forkAnnouncements.report(action.by, action.kind);
     if (!this.isAboutToFork && this.isCaughtUp(status.current())) onCalm();
   }
 
+  /** Call before this peer writes its departure. */
+  beginLeaving(): void {
+    this.#departure = 'own';
+  }
+
   /** Gives up the vote for good, from the next turn on. */
   handOver(): void {
-    this.#isHandingOver = true;
+    this.#departure = 'handing-over';
   }
 
   /** Whether to drop a frame, because it could make this peer's vote count. */
@@ -185,17 +227,28 @@ export class StanceKeeper implements StatusExtension {
     return isBallot && this.#applied.abstains;
   }
 
-  /**
-   * Handles a member's claim that this peer has made higher promises, by making them again (M8): under another id it might take the group's
-   * only vote along. That is safe for a peer that abstains, and for a sole voter that has numbered nothing in doubt. Returns false for any other.
-   */
-  restoresPromise(theirs: Epoch | null): boolean {
-    const { doubts, group, mailbox, runner, witnesses } = this.#deps;
-    const { doubt, hasRecovered } = doubts.current;
-    const isHeld = doubt !== null || (this.hold !== null && !group.hasTypedIds);
-    if (!this.#applied.abstains && !(this.#isSoleVoter && (isHeld || hasRecovered))) return false;
-    if (!hasRecovered) witnesses.raise('restored', mailbox.lastContactAt);
-    this.#tell({ kind: 'promise', promised: promiseAfterRefusal(runner.durablePromise, theirs) });
-    return true;
+  /** Handles a member's claim that this peer has made higher promises (M8). Returns false if the peer may have to take a new id (S11). */
+  keepsIdAfter({ key, promised }: ConnectionRefused): boolean {
+    const { group, lifecycle, mailbox, recovery, runner } = this.#deps;
+    if (key === null || runner.commitIndex === 0) return false;
+    const { current } = recovery;
+    const { hasTypedIds } = group;
+    const status = this.#deps.status.current();
+    const reaction = reactionToRefusal({ hasTypedIds, recovery: current, status }, key);
+    if (reaction === 'promise-again')
+      this.#tell({
+        kind: 'promise',
+        promised: promiseAfterRefusal(runner.durablePromise, promised),
+      });
+    // A peer that has no doubt believes only a voter.
+    const isCredible =
+      current.doubt !== null ||
+      this.hold !== null ||
+      mayRefuseFatally(key, group.self, runner.knownPeers);
+    if (reaction === 'restart-as-old-copy' && isCredible) {
+      recovery.dispatch({ kind: 'doubted', why: 'restored', since: mailbox.lastContactAt });
+      lifecycle.failAsRolledBack(OLD_COPY_ERROR, { promised, keepsId: true });
+    }
+    return reaction !== 'take-new-id';
   }
 }

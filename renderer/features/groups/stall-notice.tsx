@@ -39,6 +39,6 @@ function describeStall(state: ChatState, now: number): string | null {
     return selfMemberOf(state.status)?.voter === true ? t.fork.stalled.apart(t.or(names)) : null;
   if (offeredTakeover(state, now) === null) return null;
   if (kind === 'admins-silent') return t.fork.stalled.noAdmin;
-  if (names.length === 0) return t.fork.stalled.unconfirmed;
+  if (names.length === 0) return t.fork.stalled[kind === 'voters-apart' ? 'unconfirmed' : 'nobody'];
   return t.fork.stalled[kind === 'voters-gone' ? 'gone' : 'silent'](t.and(names));
 }

@@ -22,6 +22,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
+import { ConflictNotice } from '../groups/conflict-notice.tsx';
 import { StallNotice } from '../groups/stall-notice.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
@@ -55,9 +56,10 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </Banner>
       )}
       <ForkNotice />
+      <ConflictNotice />
       {isStale && <StaleNotice />}
       {isRepaired && <RepairedNotice />}
-      {warning !== null && !(alarm && warning.code === 'DIVERGED') && (
+      {warning !== null && (
         <NoticeBanner kind="error" role="alert">
           <p>{warning.message}</p>
           <DismissButton onClick={dismissWarning} />

@@ -99,6 +99,8 @@ export const group = {
         `Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Die Gruppe wartet seit einer Woche auf ${names}.`,
       apart: (names: string) =>
         `Plätze und die Reihenfolge der Nachrichten stehen fest, sobald du und ${names} Lockstep gleichzeitig offen habt.`,
+      nobody:
+        'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Seit einer Woche ordnet sie niemand.',
       unconfirmed:
         'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Dieses Gerät war wochenlang aus und wartet auf die anderen.',
       noAdmin: 'Seit einem Monat war kein Admin mehr da.',
@@ -122,6 +124,13 @@ export const group = {
     repair: 'Reihenfolge übernehmen',
     repaired:
       'Dieses Gerät folgt jetzt der Reihenfolge der Gruppe. Nachrichten, die es nur hier gab, bekommen neue Nummern.',
+    conflict: {
+      text: (names) => `Die Reihenfolge der Nachrichten ist hier anders als bei ${names}.`,
+      choose: 'Wähle, welche bleibt. Keine Nachricht geht verloren.',
+      adminChooses: 'Ein Admin wählt, welche bleibt. Keine Nachricht geht verloren.',
+      keep: 'Diese behalten',
+      yield: 'Die andere nehmen',
+    },
     alone: 'Sonst niemand mehr da?',
     oldCopyTitle: 'Mit dieser Kopie weitermachen?',
     oldCopyWords:

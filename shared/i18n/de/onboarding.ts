@@ -163,8 +163,6 @@ export const onboarding = {
     tooOldHere: (who) => `Dein Lockstep ist zu alt, um mit ${who} zu reden. Aktualisiere es.`,
     tooOldThere: (who) =>
       `Das Lockstep von ${who} ist zu alt, um mit deinem zu reden. Bitte dort um ein Update.`,
-    leftOut:
-      'Bei jemandem weicht der Verlauf von dem der Gruppe ab. Diese Person bleibt außen vor, bis sie die Reihenfolge der Gruppe übernimmt.',
     joinFailures: {
       silent: (address: string) => `${address} antwortet nicht. Lockstep versucht es weiter.`,
       'no-peer': (address: string) =>
@@ -314,6 +312,11 @@ export const onboarding = {
       title: 'Ein Teil von Lockstep lässt sich nicht laden',
       body: 'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Linux muss so neu sein wie Debian 12 oder Ubuntu 22.04. Verloren ist nichts.',
       short: 'Ein Teil von Lockstep fehlt',
+    },
+    left: {
+      title: 'Du hast diese Gruppe verlassen',
+      body: 'Das ist eine Kopie aus der Zeit davor. Um zurückzukommen, brauchst du eine neue Einladung.',
+      short: 'Du hast sie verlassen',
     },
     gone: {
       title: 'Die Daten dieser Gruppe sind nicht mehr auf diesem Computer',

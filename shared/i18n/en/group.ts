@@ -106,6 +106,8 @@ export const group = {
         `Seats and the order of messages become final once you and ${names} have Lockstep open at the same time.`,
       unconfirmed:
         'Seats and the order of messages aren’t final: this device was off for weeks, and waits to hear from the others.',
+      nobody:
+        'Seats and the order of messages aren’t final: nobody has put them in order for a week.',
       noAdmin: 'There has been no sign of an admin for a month.',
       goOn: 'Go on…',
     },
@@ -129,6 +131,13 @@ export const group = {
     repair: 'Use the group’s order',
     repaired:
       'This device now follows the group’s order. Messages that the group lacked get new numbers.',
+    conflict: {
+      text: (names: string) => `The order of messages here differs from that of ${names}.`,
+      choose: 'Choose which one stays. No message is lost.',
+      adminChooses: 'An admin chooses which one stays. No message is lost.',
+      keep: 'Keep this order',
+      yield: 'Use theirs',
+    },
     alone: 'Nobody else left?',
     oldCopyTitle: 'Go on with this copy?',
     oldCopyWords:

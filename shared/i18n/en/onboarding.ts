@@ -153,8 +153,6 @@ export const onboarding = {
     tooOldHere: (who: string) => `Your Lockstep is too old to talk with ${who}. Update it.`,
     tooOldThere: (who: string) =>
       `The Lockstep of ${who} is too old to talk with yours. Ask them to update it.`,
-    leftOut:
-      'Somebody’s history differs from the group’s. They are left out until they use the group’s order.',
     /** Reasons why an address does not lead to the group. */
     joinFailures: {
       silent: (address: string) => `${address} does not answer; still trying.`,
@@ -313,6 +311,11 @@ export const onboarding = {
       title: 'A part of Lockstep can’t be loaded',
       body: 'It is missing, or a virus scanner keeps it out. Allow it there, or install Lockstep again, then open the group. Linux has to be as new as Debian 12 or Ubuntu 22.04. Nothing is lost.',
       short: 'A part of Lockstep is missing',
+    },
+    left: {
+      title: 'You have left this group',
+      body: 'This is a copy from before you left. To come back, ask for a new invitation.',
+      short: 'You have left',
     },
     gone: {
       title: 'This group’s data is gone from this computer',

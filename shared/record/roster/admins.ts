@@ -108,11 +108,6 @@ export class Admins {
     return rank !== NO_RANK && rank <= this.#rankInForce(seq);
   }
 
-  /** Whether the member has admin rights that don't stem from the latest fork. */
-  isAdminWithoutFork(who: PersonKey, seq: Seq): boolean {
-    return this.isAdmin(who, seq) && this.#rankOf(who, seq) < Math.max(1, this.#forks.countTo(seq));
-  }
-
   /** Whether admin `by` may remove or dismiss `who`. */
   mayRemoveOrDemote(by: PersonKey, who: PersonKey, seq: Seq): boolean {
     return this.isAdmin(by, seq) && this.#rankOf(by, seq) <= this.#rankOf(who, seq);

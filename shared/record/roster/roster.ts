@@ -59,6 +59,8 @@ export class Roster {
   readonly #forks: ForkHistory;
   /** See {@link Verdicts.adminRecordSeqs}; ascending. */
   readonly #adminRecordSeqs: Seq[] = [];
+  /** The admins before each final appointment; ascending. */
+  readonly #beforeAppointments: { readonly seq: Seq; readonly admins: Admins }[] = [];
   /** The seqs of each person's admission and removal. */
   readonly #membershipSpans = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
   /** The devices that were linked or retired. */
@@ -119,6 +121,8 @@ export class Roster {
     if (!this.#isMembershipRecord(message)) return false;
     const adminCount = (): number => this.#final.adminRights.all(message.seq).size;
     const adminsBefore = recordTypeOf(message.body) === APPOINTMENT ? adminCount() : null;
+    if (adminsBefore !== null)
+      this.#beforeAppointments.push({ seq: message.seq, admins: this.#final.adminRights.copy() });
     this.#applyTo(this.#final, message, message.seq);
     if (adminsBefore !== null && adminCount() > adminsBefore)
       this.#adminRecordSeqs.push(message.seq);
@@ -272,9 +276,10 @@ export class Roster {
     return this.#current.evidence.get(this.personOf(device))?.sentAt ?? 0;
   }
 
-  /** Whether the device's person would be an admin in a rival of the latest fork too. */
-  isAdminWithoutFork(device: PeerKey): boolean {
-    return this.#current.adminRights.isAdminWithoutFork(this.personOf(device), PENDING_SEQ);
+  /** Whether the final log up to `seq` makes the device's person an admin. */
+  wasAdminAt(device: PeerKey, seq: Seq): boolean {
+    const next = this.#beforeAppointments.find((appointment) => appointment.seq > seq);
+    return (next?.admins ?? this.#final.adminRights).isAdmin(this.personOf(device), seq);
   }
 
   mayRetire(by: PeerKey, device: PeerKey): boolean {

@@ -143,11 +143,12 @@ function savingMembershipFirst(
       tracker.setGroup(group);
       return afterSave(() => log.saveGroup(group, first));
     },
-    saveFork(group, keep, ops) {
+    saveFork(group, keep, ops, recovery) {
       tracker.setGroup(group);
       tracker.apply(ops);
-      return afterSave(() => log.saveFork(group, keep, ops));
+      return afterSave(() => log.saveFork(group, keep, ops, recovery));
     },
+    saveRecovery: (recovery) => afterSave(() => log.saveRecovery(recovery)),
     write(write) {
       tracker.apply(write.ops);
       void afterSave(() => log.write(write));

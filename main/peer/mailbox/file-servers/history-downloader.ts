@@ -41,7 +41,7 @@ const JOB = 'history';
 export interface HistoryDownloaderDeps
   extends
     BlobContext,
-    Pick<ServiceParts, 'directories' | 'divergence' | 'group' | 'history' | 'runner'> {
+    Pick<ServiceParts, 'directories' | 'testimony' | 'group' | 'history' | 'runner'> {
   readonly mailedLog: MailedLog;
   readonly spool: PartSpool;
 }
@@ -198,7 +198,7 @@ export class HistoryDownloader {
     received: ReceivedHistoryPointer,
     { chain, checkpoints }: VerifiedHistory,
   ): Promise<void> {
-    const { directories, divergence, history, mailStore } = this.#deps;
+    const { directories, testimony, history, mailStore } = this.#deps;
     const { from, pointer, receivedAt } = received;
     const { welcomedBy } = mailStore.data.blobs;
     const ownHash = await history.finalHashAt(chain.start.seq);
@@ -211,7 +211,7 @@ export class HistoryDownloader {
     const verdict = verdictOf(trust, ownHash, chain, checkpoints);
     if (verdict.kind === 'final') received.trustedTo = verdict.checkpoint.seq;
     if (verdict.kind === 'conflict' && verdict.checkpoint.by === from)
-      divergence.onConflict(from, chain.start.seq, receivedAt);
+      testimony.onConflict(from, chain.start.seq, receivedAt);
     mailStore.scheduleSave();
     await mailStore.save();
   }

@@ -40,7 +40,7 @@ export interface FileServerTransfersDeps
     Pick<FileUploaderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
     Pick<
       HistoryDownloaderDeps,
-      'directories' | 'divergence' | 'group' | 'history' | 'mailedLog' | 'runner'
+      'directories' | 'testimony' | 'group' | 'history' | 'mailedLog' | 'runner'
     >,
     Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {

@@ -14,6 +14,7 @@ import { copiesMigration } from './0007-copies.ts';
 import { notesMigration } from './0008-notes.ts';
 import { reducedPicturesMigration } from './0009-reduced-pictures.ts';
 import { schedulesMigration } from './0010-schedules.ts';
+import { recoveryMigration } from './0011-recovery.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -27,6 +28,7 @@ const migrations: readonly string[] = [
   notesMigration,
   reducedPicturesMigration,
   schedulesMigration,
+  recoveryMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */

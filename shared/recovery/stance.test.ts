@@ -1,13 +1,16 @@
 /** Ada is the only voter and admin, with 10 final entries. Ben, Cleo and Dan were active when her backup was made, 100 days ago. */
-import { stanceOf } from './stance.ts';
-import { DAY_MS } from './util/durations.ts';
+import { HEALTHY } from './recovery.ts';
+import { reactionToRefusal, stanceOf } from './stance.ts';
+import { DAY_MS } from '../util/durations.ts';
 import { expect, test } from 'vitest';
 
 const NOW = 1_000 * DAY_MS;
 const BACKUP = NOW - 100 * DAY_MS;
 const IDS = { ada: 4, ben: 3, cleo: 2, dan: 1 };
 
-function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...changes }) {
+function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }) {
+  const { doubt: raised = null, hasLeft = false, repairedAfter: after, ...changes } = rest;
+  const repair = after === undefined ? null : { askedAt: NOW, cuts: 1, after };
   const members = Object.entries(IDS).map(([key, id]) => ({
     id,
     key,
@@ -19,13 +22,15 @@ function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...change
     now: { wall: NOW, monotonic: 60_000 },
     status: {
       ...{ id: IDS[self], key: self, commit: 10, members, peers: [], progress: null },
-      ...{ established: false, stale: changes.doubt?.kind === 'restored' },
+      ...{ established: false, stale: raised?.kind === 'restored' },
       voterSets: [voters.map((key) => IDS[key]).sort((a, b) => a - b)],
       succession: { isInformed: true, activeAt: {} },
       ...status,
     },
     ...{ hasTypedIds: false, mail: 'read', isCaughtUp: true, activeAt: () => BACKUP },
-    ...{ doubt: null, forks: [], handover: null, repairedAfter: null },
+    recovery: { ...HEALTHY, doubt: raised, repair, hasLeft },
+    ...{ witnesses: raised?.witnesses ?? [], isChallengeFinal: raised?.isChallengeFinal },
+    ...{ forks: [], handover: null, isAuthorised: () => true },
     ...{ withoutQuorumSince: 0, lastMessageSeq: 10, takesOver: 'if-named-or-excluding' },
     ...{ hasForkFailed: false, hasHandedOver: false, isExcludedBySelf: () => false },
     ...changes,
@@ -51,9 +56,14 @@ const restored = (answers = {}, changes = {}) => doubting('restored', answers, c
 
 function forked(changes = {}) {
   const fork = { by: 'cleo', from: 11, sharedTo: 10, since: 0, heardAt: 60_000, partedAt: null };
-  return { forks: [{ ...fork, prevails: true, isEntitled: true, author: 'member', ...changes }] };
+  const standing = { rivalry: null, hasMembers: changes.author !== 'removed' };
+  return { forks: [{ ...fork, ...standing, isEntitled: true, author: 'member', ...changes }] };
 }
 
+const rival = (changes) =>
+  forked({ rivalry: { hasLowerId: false, isByAdmin: true, isOwnByAdmin: true, ...changes } });
+
+const FOLLOWS = 'forking, up to 10, follow';
 const ALL = { ben: 10, cleo: 8, dan: 10 };
 const OVERDUE = { firstAnswerAt: NOW - DAY_MS };
 const THREE = { voters: ['ada', 'ben', 'cleo'] };
@@ -105,7 +115,7 @@ test.each([
     'confirmed',
   ],
   ['a longer log is reported', restored({ ...ALL, ben: 11 }, OVERDUE), `${WAITS}, awaits ben`],
-  ['one of three meets one', { ...THREE, ...restored({ ben: 10 }) }, `${WAITS}, awaits cleo`],
+  ['one of three meets one', { ...THREE, ...restored({ ben: 10 }) }, `${WAITS}, awaits cleo dan`],
   ['one of three meets both', { ...THREE, ...restored({ ben: 10, cleo: 9 }) }, 'confirmed'],
   [
     'one of three has caught up with a leader',
@@ -117,7 +127,14 @@ test.each([
     { voters: ['ada', 'ben'], hasTypedIds: true, ...restored({ dan: 10 }, OVERDUE) },
     'in-doubt, awaits ben',
   ],
-  ['no vote, one witness', { voters: ['ben'], ...restored({ cleo: 10 }) }, 'confirmed'],
+  [
+    'no vote, one witness',
+    { voters: ['ben'], ...restored({ cleo: 10 }) },
+    `${WAITS}, awaits ben dan`,
+  ],
+  ['no vote, the voter answers', { voters: ['ben'], ...restored({ ben: 10 }) }, 'confirmed'],
+  ['a newcomer has a longer log', restored({ ...ALL, eva: 11 }, OVERDUE), `${WAITS}, awaits eva`],
+  ['only a newcomer answers', restored({ eva: 10 }, OVERDUE), WAITS],
   [
     'no vote, a new record is final',
     { voters: ['ben'], ...restored({}, { isChallengeFinal: true }) },
@@ -129,7 +146,20 @@ test.each([
   ['a member’s fork', forked({ isEntitled: false }), 'ask'],
   ['a dismissed admin’s fork', forked({ author: 'dismissed' }), 'ask'],
   ['a removed member’s fork', forked({ author: 'removed', isEntitled: false }), ''],
-  ['the worse rival', forked({ prevails: false }), ''],
+  [
+    'the same, which a member has followed',
+    forked({ author: 'removed', isEntitled: false, hasMembers: true }),
+    'ask',
+  ],
+  ['the worse rival', rival({ hasLowerId: false }), ''],
+  ['a member’s rival of an admin’s fork', rival({ hasLowerId: true, isByAdmin: false }), ''],
+  ['an admin’s rival of a member’s fork', rival({ isOwnByAdmin: false }), FOLLOWS],
+  ['a fork that replaces a message', forked({ sharedTo: 9 }), 'ask'],
+  [
+    'the same, after a tap for the group’s order',
+    { ...forked({ sharedTo: 9 }), repairedAfter: 5 },
+    'forking, up to 9, follow',
+  ],
   ['a fork that the store has refused', { ...forked(), hasForkFailed: true }, 'ask'],
   ['a fork with typed ids', { ...forked(), hasTypedIds: true }, 'ask'],
 
@@ -150,6 +180,8 @@ test.each([
     'take-over',
   ],
 
+  ['the original has left', { hasLeft: true }, 'left, stop'],
+
   ['a log that differs', { status: { diverged: true } }, ''],
   ['it is cut', { repairedAfter: 10 }, 'repairing'],
   [
@@ -160,4 +192,22 @@ test.each([
   ['it grows again', { repairedAfter: 9 }, ''],
 ])('%s', (_, situation, stance) => {
   expect(describeStance(situation)).toBe(stance);
+});
+
+test.each([
+  ['a healthy peer', {}, 'restart-as-old-copy'],
+  ['one that was off for weeks', { doubt: { kind: 'mail-expired' } }, 'restart-as-old-copy'],
+  ['a known old copy', { doubt: { kind: 'restored' } }, 'promise-again'],
+  ['a member that was away during the restore', { unmet: ['ben'] }, 'promise-again'],
+  ['one that was met since', { unmet: ['cleo'] }, 'restart-as-old-copy'],
+  ['typed ids, the higher of two', { hasTypedIds: true, id: 4 }, 'restart-as-old-copy'],
+  ['typed ids, the lower of two', { hasTypedIds: true }, 'take-new-id'],
+])('a refusal by Ben: %s', (_, { hasTypedIds = false, id = 2, ...recovery }, reaction) => {
+  const members = [
+    { id, key: 'ada', voter: true },
+    { id: 3, key: 'ben', voter: true },
+  ];
+  const status = { key: 'ada', members, voterSets: [[id, 3].sort((a, b) => a - b)] };
+  const situation = { hasTypedIds, status, recovery: { ...HEALTHY, ...recovery } };
+  expect(reactionToRefusal(situation, 'ben')).toBe(reaction);
 });

@@ -1,45 +1,38 @@
 /**
  * A peer's stance towards its own log: whether to hold its vote, to follow a fork or ask about it, to take over, or to repair. It follows
- * from observations and the time alone. main/peer/succession/ gathers those before each turn of the replica, and carries the stance out.
+ * from the stored `Recovery`, observations and the time alone. main/peer/succession/ gathers those before each turn of the replica, and
+ * carries the stance out.
  */
 import {
   type ForkAnnouncement,
   type ForkReaction,
   reactionToFork,
   reactionToTakeover,
-} from './fork-policy.ts';
-import { isLive, type PeerKey, type Seq } from './model.ts';
-import { isQuorumOfEach } from './quorum-view.ts';
-import type { PeerStatus } from './status/peer.ts';
-import { soleVoterOf, STALLED_AFTER_MS, stallOf } from './succession.ts';
-import { DAY_MS, type Now } from './util/durations.ts';
+} from '../fork-policy.ts';
+import { isLive, type PeerKey, type Seq } from '../model.ts';
+import { isQuorumOfEach } from '../quorum-view.ts';
+import type { PeerStatus } from '../status/peer.ts';
+import { soleVoterOf, STALLED_AFTER_MS, stallOf } from '../succession.ts';
+import { DAY_MS, type Now } from '../util/durations.ts';
+import {
+  type Doubt,
+  isRepairing,
+  needsChallenge,
+  type Recovery,
+  runningRepairOf,
+} from './recovery.ts';
 
 /** How long after the first answer a restored voter waits for the others. */
 const ANSWERS_AWAITED_MS = DAY_MS;
 
-/**
- * Why this log may lack entries that are final elsewhere, from the weakest reason to the strongest:
- * - `away`: after a week the others may have taken over. A relay or a connected member would tell.
- * - `mail-expired`: the folder may be an old copy whose original's letters are gone. One letter that it has not seen, or a connection, answers.
- * - `behind`: a checkpoint exceeds the log of a sole voter.
- * - `restored`: the folder is known to be an old copy.
- *
- * For the last two only a connection answers, or a receipt for a record written since, like the nonce in Viewstamped Replication's
- * recovery. Letters as such don't: a relay may have been restored together with the folder.
- */
-export const DOUBT_KINDS = ['away', 'mail-expired', 'behind', 'restored'] as const;
-
-export interface Doubt {
-  readonly kind: (typeof DOUBT_KINDS)[number];
-  /** This folder's last contact with the group before the doubt arose; 0 if unknown. */
-  readonly since: number;
-  /** The commit index of each witness that has answered. */
-  readonly answers: Readonly<Record<PeerKey, Seq>>;
-  readonly firstAnswerAt: number | null;
-  /** The other members' devices that have their history from elsewhere than this copy. */
-  readonly witnesses: readonly PeerKey[];
-  /** A record written since is final, so a quorum has vouched for this log. */
-  readonly isChallengeFinal: boolean;
+/** How an announced fork compares with this peer's own, if neither descends from the other. */
+export interface Rivalry {
+  readonly hasLowerId: boolean;
+  /** At the last entry that both share, so that both sides judge alike. */
+  readonly isByAdmin: boolean;
+  readonly isOwnByAdmin: boolean;
+  /** The author of this peer's fork has followed it. This log may be too short to show why. */
+  readonly hasOwnAuthor: boolean;
 }
 
 /** A fork that a member has announced. */
@@ -47,8 +40,10 @@ export interface SeenFork extends ForkAnnouncement {
   readonly sharedTo: Seq;
   /** See `ForkObservations.partedAt`. */
   readonly partedAt: number | null;
-  /** It descends from this peer's fork, or is the better rival. */
-  readonly prevails: boolean;
+  /** Null if it descends from this peer's fork. */
+  readonly rivalry: Rivalry | null;
+  /** A present member is known to be in it. */
+  readonly hasMembers: boolean;
   /** See `TakeoverObservations.isEntitled`. */
   readonly isEntitled: boolean;
   readonly author: 'member' | 'dismissed' | 'removed';
@@ -65,7 +60,13 @@ export interface Situation {
   readonly mail: 'off' | 'awaited' | 'unread' | 'read';
   /** This peer has all that the relays and the connected peers can give it now. */
   readonly isCaughtUp: boolean;
-  readonly doubt: Doubt | null;
+  readonly recovery: Recovery;
+  /** The other members' devices that have their history from elsewhere than this copy. */
+  readonly witnesses: readonly PeerKey[];
+  /** Whether a device may still connect and write. */
+  readonly isAuthorised: (device: PeerKey) => boolean;
+  /** A record written since the doubt arose is final, so a quorum has vouched for this log. */
+  readonly isChallengeFinal: boolean;
   /** The best first. */
   readonly forks: readonly SeenFork[];
   /** See `ForkObservations` and `TakeoverObservations`. */
@@ -78,36 +79,47 @@ export interface Situation {
   readonly handover: { readonly successor: PeerKey; readonly seq: Seq } | null;
   readonly takesOver: 'never' | 'if-named' | 'if-named-or-excluding';
   readonly isExcludedBySelf: (device: PeerKey) => boolean;
-  /** Where the repair that the user has asked for has cut the log; null if none is under way. */
-  readonly repairedAfter: Seq | null;
 }
 
 export interface Stance {
   /** Why this peer must not be a quorum by itself (M7, M10). It orders provisionally meanwhile. */
-  readonly hold: 'handed-over' | 'forking' | 'repairing' | 'in-doubt' | 'unread-mail' | null;
+  readonly hold:
+    | 'left'
+    | 'handed-over'
+    | 'forking'
+    | 'repairing'
+    | 'in-doubt'
+    | 'unread-mail'
+    | null;
   /** It takes no part in elections either: with a voter that has missed the same entries, it would number them again. */
   readonly abstains: boolean;
   /** `confirmed`: witnesses show that the log lacks nothing (M11). `moot`: there is no doubt, or its reason is gone. */
   readonly doubt: 'open' | 'confirmed' | 'moot';
   /** The witnesses that keep the doubt open. */
   readonly awaited: readonly PeerKey[];
+  /** It is time to write the record whose receipts count as answers. */
+  readonly challenges: boolean;
+  /** The witnesses that are not connected. */
+  readonly unmet: readonly PeerKey[];
   /** The highest seq that may become final, because the fork to be followed replaces the later ones. */
   readonly commitLimit: Seq;
   readonly action:
-    | { readonly kind: 'none' | 'take-over' | 'repair' }
+    | { readonly kind: 'none' | 'stop' | 'take-over' | 'repair' }
     | { readonly kind: 'follow' | 'ask'; readonly by: PeerKey };
 }
 
 export function stanceOf(situation: Situation): Stance {
-  const { doubt, forks, hasHandedOver, hasTypedIds, mail, repairedAfter, status } = situation;
+  const { forks, hasHandedOver, hasTypedIds, mail, now, recovery, status, witnesses } = situation;
+  const { doubt, hasLeft } = recovery;
   const awaited = doubt === null ? [] : awaitedIn(situation, doubt);
   const outcome = doubt === null ? 'moot' : outcomeOf(situation, doubt, awaited);
   const isInDoubt = outcome === 'open';
   const followed = forks.find((fork) => reactionTo(situation, fork) === 'follow');
   const holds = [
+    hasLeft && 'left',
     hasHandedOver && 'handed-over',
     followed !== undefined && 'forking',
-    status.commit <= (repairedAfter ?? -1) && 'repairing',
+    isRepairing(recovery, status.commit, now.wall) && 'repairing',
     isInDoubt && 'in-doubt',
     mail === 'awaited' && 'unread-mail',
   ] as const;
@@ -116,22 +128,40 @@ export function stanceOf(situation: Situation): Stance {
     abstains: isInDoubt && doubt?.kind === 'restored' && !hasTypedIds,
     doubt: outcome,
     awaited: isInDoubt ? awaited : [],
+    challenges:
+      isInDoubt && mail === 'read' && doubt?.challenge === null && needsChallenge(doubt.kind),
+    unmet: witnesses.filter((key) => !isConnected(status, key)),
     commitLimit: followed?.sharedTo ?? Infinity,
     action: actionOf(situation, followed, isInDoubt),
   };
 }
 
-export function needsChallenge(kind: Doubt['kind']): boolean {
-  return kind === 'behind' || kind === 'restored';
+/**
+ * What to do when the member `by` remembers a higher promise of this peer than its folder holds (S7). An old copy can't know whether the
+ * quorum has come to need its id, so it keeps the id, and doubts its log (M8). With typed ids only a sole voter does, and any other peer
+ * takes a new id (S11).
+ */
+export function reactionToRefusal(
+  { hasTypedIds, recovery, status }: Pick<Situation, 'hasTypedIds' | 'recovery' | 'status'>,
+  by: PeerKey,
+): 'promise-again' | 'restart-as-old-copy' | 'take-new-id' {
+  const { doubt, unmet } = recovery;
+  if (hasTypedIds && soleVoterOf(status) !== status.key) return 'take-new-id';
+  const isExplained = doubt === null ? unmet.includes(by) : doubt.kind === 'restored';
+  return isExplained ? 'promise-again' : 'restart-as-old-copy';
+}
+
+function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
+  return peers.some((peer) => peer.key === key && isLive(peer));
 }
 
 function outcomeOf(
-  { activeAt, mail, status }: Situation,
-  { answers, isChallengeFinal, kind, witnesses }: Doubt,
+  { activeAt, isChallengeFinal, mail, status, witnesses }: Situation,
+  { answers, kind }: Doubt,
   awaited: readonly PeerKey[],
 ): Stance['doubt'] {
   if (mail === 'awaited') return 'open';
-  const isAnswered = Object.values(answers).some((commit) => commit > 0);
+  const isAnswered = witnesses.some((key) => (answers[key] ?? 0) > 0);
   // A log without a voter set knows neither its witnesses, nor whether this peer has a vote.
   const knowsVoters = status.voterSets.length > 0;
   if (status.stale !== true && (kind === 'behind' || status.established)) return 'moot';
@@ -142,46 +172,59 @@ function outcomeOf(
   return isConfirmed && knowsVoters ? 'confirmed' : 'open';
 }
 
-/** The witnesses that have reported more final entries, and those whose answer is still needed. */
+/** The devices that have reported more final entries, and the witnesses whose answer is still needed. */
 function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
-  const { activeAt, hasTypedIds, mail, now, status } = situation;
-  const { answers, firstAnswerAt, kind, since, witnesses } = doubt;
+  const { activeAt, hasTypedIds, isAuthorised, mail, now, status, witnesses } = situation;
+  const { firstAnswerAt, kind, since } = doubt;
+  const answers = Object.fromEntries(
+    Object.entries(doubt.answers).filter(([key]) => isAuthorised(key)),
+  );
   // A deadline counts only once the answers that came meanwhile can have been read.
   const isInTouch = mail === 'read' || status.peers.some(isLive);
   const waitedMs = isInTouch ? Math.abs(now.wall - (firstAnswerAt ?? now.wall)) : 0;
-  // A witness may get lost before it delivers, or may lie.
+  // A device may get lost before it delivers.
   const ahead = Object.keys(answers).filter(
     (key) =>
       (answers[key] ?? 0) > status.commit &&
-      (waitedMs < STALLED_AFTER_MS || status.progress !== null),
+      (waitedMs < STALLED_AFTER_MS || status.progress !== null || isConnected(status, key)),
   );
   const voterIds = status.voterSets.flat();
   const voters = status.members.filter(({ id }) => voterIds.includes(id));
   const answered = voters.flatMap(({ id, key }) => (key in answers ? id : []));
-  const isVoteNeeded = voterIds.includes(status.id) && !isQuorumOfEach(answered, status.voterSets);
-  if (!needsChallenge(kind) || !isVoteNeeded) return ahead;
+  // Nothing has become final without one of a quorum, not even another voter set.
+  if (!needsChallenge(kind) || isQuorumOfEach(answered, status.voterSets)) return ahead;
   const isOverdue = waitedMs >= ANSWERS_AWAITED_MS;
-  const isSole = soleVoterOf(status) === status.key;
-  // One witness may have missed the same entries. Any device may hold a sole voter's; a quorum's are at another voter.
+  // One witness may have missed the same entries. The votes may have moved since, even to this device, so any other may hold them.
   const isNeeded = (key: PeerKey): boolean => {
     const hasVote = voters.some((voter) => voter.key === key);
     const wasActive = activeAt(key) === 0 || activeAt(key) > since - STALLED_AFTER_MS;
-    return hasVote && hasTypedIds ? true : (hasVote || isSole) && wasActive && !isOverdue;
+    return hasVote && hasTypedIds ? true : wasActive && !isOverdue;
   };
   return [...ahead, ...witnesses.filter((key) => !(key in answers) && isNeeded(key))];
 }
 
+/** A descendant prevails, then an admin's fork, then the lower id. */
+function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerStatus): boolean {
+  if (rivalry === null || rivalry.hasOwnAuthor) return true;
+  const { hasLowerId, isByAdmin, isOwnByAdmin } = rivalry;
+  // A shorter log may lack the appointment of either author.
+  if (commit < sharedTo) return hasLowerId && (isEntitled || !isOwnByAdmin);
+  return isByAdmin === isOwnByAdmin ? hasLowerId : isByAdmin;
+}
+
 function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {
   const { hasForkFailed, hasTypedIds, lastMessageSeq, now, status, withoutQuorumSince } = situation;
-  const { author, isEntitled, partedAt, prevails, reported, sharedTo } = fork;
-  // A fork that an admin has followed outlives its author's membership.
-  if (author === 'removed' && (hasTypedIds || !isEntitled)) return 'forget';
+  const { author, hasMembers, isEntitled, partedAt, reported, sharedTo } = fork;
+  // A fork that a member has followed outlives its author's membership.
+  if (author === 'removed' && (hasTypedIds || !hasMembers)) return 'forget';
   if (hasTypedIds)
     return (
       reported ?? reactionToFork(fork, { now: now.monotonic, withoutQuorumSince, partedAt, status })
     );
-  if (!prevails) return 'forget';
+  if (!prevails(fork, status)) return 'forget';
   if (hasForkFailed || author === 'dismissed') return 'ask';
+  // The user has asked for the group's order, and an admin has since said which one that is.
+  if (isEntitled && runningRepairOf(situation.recovery, now.wall) !== null) return 'follow';
   return reactionToTakeover({ isEntitled, lastMessageSeq, sharedTo, status });
 }
 
@@ -190,10 +233,12 @@ function actionOf(
   followed: SeenFork | undefined,
   isInDoubt: boolean,
 ): Stance['action'] {
-  const { forks, hasForkFailed, mail, repairedAfter, status } = situation;
+  const { forks, hasForkFailed, mail, now, recovery, status } = situation;
+  if (recovery.hasLeft) return { kind: 'stop' };
   if (mail === 'awaited') return { kind: 'none' };
   if (followed !== undefined) return { kind: 'follow', by: followed.by };
-  if (status.diverged && repairedAfter !== null && !hasForkFailed) return { kind: 'repair' };
+  const isConsented = runningRepairOf(recovery, now.wall) !== null;
+  if (status.diverged && isConsented && !hasForkFailed) return { kind: 'repair' };
   if (!isInDoubt && isTakeoverDue(situation)) return { kind: 'take-over' };
   const asked = forks.find((fork) => reactionTo(situation, fork) === 'ask');
   return asked === undefined ? { kind: 'none' } : { kind: 'ask', by: asked.by };
@@ -205,7 +250,9 @@ function isTakeoverDue(situation: Situation): boolean {
   if (takesOver === 'never' || situation.hasTypedIds || situation.hasForkFailed) return false;
   if (status.established || status.diverged || !situation.isCaughtUp) return false;
   // The successor or an admin has taken over already. Any other member's fork holds nobody up.
-  if (forks.some((fork) => fork.prevails && fork.isEntitled && fork.author !== 'dismissed'))
+  if (
+    forks.some((fork) => prevails(fork, status) && fork.isEntitled && fork.author !== 'dismissed')
+  )
     return false;
   if (handover !== null) return handover.successor === status.key && status.commit >= handover.seq;
   const stall = stallOf(status, { activeAt, now: now.wall });

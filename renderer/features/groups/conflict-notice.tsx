@@ -1,0 +1,31 @@
+/** Says who goes on with another order, and lets an admin choose the one that stays. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isAdmin, rivalNames } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
+import { Button } from '../../ui/button.tsx';
+import { DismissButton } from '../../ui/icon-button.tsx';
+
+export function ConflictNotice() {
+  const { forkGroup } = useActions();
+  const names = useChat(({ status }) => rivalNames(status));
+  const mayChoose = useChat(({ status }) => status?.direct !== undefined || isAdmin(status));
+  const [dismissed, setDismissed] = useState('');
+  if (names === '' || names === dismissed) return null;
+  const { conflict } = t.fork;
+  return (
+    <NoticeBanner kind="conflict" role="status">
+      <p>
+        {conflict.text(names)} {mayChoose ? conflict.choose : conflict.adminChooses}
+      </p>
+      {mayChoose && (
+        <>
+          <Button onClick={() => void forkGroup({ how: 'create' })}>{conflict.keep}</Button>
+          <Button onClick={() => void forkGroup({ how: 'repair' })}>{conflict.yield}</Button>
+        </>
+      )}
+      <DismissButton onClick={() => setDismissed(names)} />
+    </NoticeBanner>
+  );
+}

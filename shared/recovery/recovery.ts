@@ -1,0 +1,345 @@
+/**
+ * What a peer has observed against its own log: its doubt, the witnesses' answers, a conflict with another history, and its user's
+ * consent to a repair. The value is stored with the log, and only {@link reduce} changes it. stance.ts says what follows from it.
+ */
+import {
+  isCurrentMember,
+  type MessageId,
+  type PeerKey,
+  type ReplicaStatus,
+  type Seq,
+} from '../model.ts';
+import { isQuorumOfEach } from '../quorum-view.ts';
+import { STALLED_AFTER_MS } from '../succession.ts';
+import { assertNever } from '../util/assert.ts';
+import { DAY_MS } from '../util/durations.ts';
+
+/**
+ * Why this log may lack entries that are final elsewhere, from the weakest reason to the strongest:
+ * - `away`: after a week the others may have taken over. A relay or a connected member would tell.
+ * - `mail-expired`: the folder may be an old copy whose original's letters are gone. One letter that it has not seen, or a connection, answers.
+ * - `behind`: a checkpoint exceeds the log of a sole voter.
+ * - `restored`: the folder is known to be an old copy.
+ *
+ * For the last two only a connection answers, or a receipt for a record written since, like the nonce in Viewstamped Replication's
+ * recovery. Letters as such don't: a relay may have been restored together with the folder.
+ */
+export const DOUBT_KINDS = ['away', 'mail-expired', 'behind', 'restored'] as const;
+
+/** The challenge is not on the disk yet. */
+export const UNWRITTEN = '';
+
+export interface Doubt {
+  readonly kind: (typeof DOUBT_KINDS)[number];
+  /** This folder's last contact with the group before the doubt arose; 0 if unknown. */
+  readonly since: number;
+  /** The record whose receipts count as answers. */
+  readonly challenge: MessageId | null;
+  /** The commit index of each device that has answered. */
+  readonly answers: Readonly<Record<PeerKey, Seq>>;
+  readonly firstAnswerAt: number | null;
+}
+
+export interface Conflict {
+  /** The lowest seq at which one of the devices `by` has another hash. */
+  readonly seq: Seq;
+  readonly by: readonly PeerKey[];
+  /** They speak for the group, so it is this peer's history that differs. */
+  readonly differs: boolean;
+  /** Those of `by` that have since shown that they go on. */
+  readonly rivals?: readonly PeerKey[];
+}
+
+/** The user has asked for the group's order. */
+export interface Repair {
+  readonly askedAt: number;
+  /** How often the log has been cut since, and after which seq it has last ended. */
+  readonly cuts: number;
+  readonly after: Seq;
+  /** Set if other devices have brought back what was cut before. */
+  readonly wanted?: Pick<Conflict, 'by' | 'seq'>;
+}
+
+export interface Recovery {
+  readonly doubt: Doubt | null;
+  /** The witnesses that have not been connected since a restore. They may remember promises of the lost original. */
+  readonly unmet: readonly PeerKey[];
+  readonly conflict: Conflict | null;
+  readonly repair: Repair | null;
+  /** The original of this copy has left the group. */
+  readonly hasLeft: boolean;
+}
+
+export const HEALTHY: Recovery = {
+  doubt: null,
+  unmet: [],
+  conflict: null,
+  repair: null,
+  hasLeft: false,
+};
+
+/** Times are milliseconds since 1970. */
+export type RecoveryEvent =
+  /** `isNewCopy`: the first start of a restored folder. */
+  | { readonly kind: 'started'; readonly isNewCopy: boolean; readonly commit: Seq }
+  | { readonly kind: 'doubted'; readonly why: Doubt['kind']; readonly since: number }
+  | { readonly kind: 'challenged'; readonly challenge: Doubt['challenge'] }
+  /** `isFresh`: over a connection, or with a receipt for the challenge. */
+  | {
+      readonly kind: 'answered';
+      readonly by: PeerKey;
+      readonly commit: Seq;
+      readonly isFresh: boolean;
+      readonly isWitness: boolean;
+      readonly now: number;
+    }
+  /** The stance has found that the doubt is over. */
+  | { readonly kind: 'reassured'; readonly unmet: readonly PeerKey[] }
+  | { readonly kind: 'met'; readonly by: PeerKey }
+  /** A device's HELLO or letter shows whether it has given up its own history. */
+  | { readonly kind: 'heard'; readonly by: PeerKey; readonly hasYielded: boolean }
+  | Contradiction
+  | Agreement
+  /** The log has a departure of this device, which this folder has not written. */
+  | { readonly kind: 'left' }
+  /** The log was rewritten, while no peer ran: for an own fork, for another member's, or for a repair. */
+  | { readonly kind: 'forked' }
+  | Following
+  | { readonly kind: 'cut'; readonly after: Seq; readonly now: number };
+
+/** A device has another hash at a seq that is final for both. */
+interface Contradiction {
+  readonly kind: 'contradicted';
+  readonly by: PeerKey;
+  readonly seq: Seq;
+  /** `signer`: a present or former voter (M3). `decisive`: the quorum is known to be on its side. */
+  readonly weight: 'member' | 'signer' | 'decisive';
+  readonly status: Pick<ReplicaStatus, 'commit' | 'members' | 'voterSets'>;
+  readonly now: number;
+}
+
+/** A device has this log's hash at the end of its own final log. */
+interface Agreement {
+  readonly kind: 'agreed';
+  readonly by: PeerKey;
+  readonly seq: Seq;
+  /** It is a signer's own word, and no checkpoint that the device has forwarded. */
+  readonly isSigned: boolean;
+}
+
+interface Following {
+  readonly kind: 'followed';
+  /** The fork's author. */
+  readonly by: PeerKey;
+  readonly keptTo: Seq;
+  /** The hash at `keptTo` is not the one from which the fork begins. */
+  readonly differs: boolean;
+  /** When the user has chosen to follow; null if nobody was asked. */
+  readonly askedAt: number | null;
+}
+
+const FIRST_CUT_ENTRIES = 32;
+const CUT_GROWTH = 8;
+/**
+ * The user's request covers this many cuts within this time. By mail, each waits for another member's visit. It doesn't end sooner, since
+ * no agreement shows that a repair is over: another device may have brought back the history that was cut.
+ */
+const CONSENT = { cuts: 64, ms: 14 * DAY_MS };
+
+/** Returns `state` itself if the event changes nothing. */
+export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
+  const { doubt, unmet } = state;
+  switch (event.kind) {
+    case 'started': {
+      // A backup may have been made during an earlier doubt, whose answers must not count again.
+      const kept = event.isNewCopy ? null : doubt && withoutUnwritten(doubt);
+      // A browser may have lost the log that differed.
+      const conflict = event.commit === 0 ? null : state.conflict;
+      if (kept === doubt && conflict === state.conflict) return state;
+      return { ...state, doubt: kept, conflict };
+    }
+    case 'doubted': {
+      const { why: kind } = event;
+      const since = Math.min(event.since, doubt?.since ?? Infinity);
+      if (doubt !== null && DOUBT_KINDS.indexOf(doubt.kind) >= DOUBT_KINDS.indexOf(kind))
+        return state;
+      return {
+        ...state,
+        doubt: { kind, since, challenge: null, answers: {}, firstAnswerAt: null },
+      };
+    }
+    case 'challenged':
+      return doubt === null ? state : { ...state, doubt: { ...doubt, challenge: event.challenge } };
+    case 'answered': {
+      const { by, commit, isFresh, isWitness, now } = event;
+      if (doubt === null || doubt.answers[by] === commit) return state;
+      if (!isFresh && !(by in doubt.answers) && needsChallenge(doubt.kind)) return state;
+      const firstAnswerAt = doubt.firstAnswerAt ?? (isWitness && commit > 0 ? now : null);
+      return { ...state, doubt: { ...withAnswer(doubt, by, commit), firstAnswerAt } };
+    }
+    case 'reassured':
+      return { ...state, doubt: null, unmet: doubt?.kind === 'restored' ? event.unmet : unmet };
+    case 'met':
+      return unmet.includes(event.by) ? { ...state, unmet: without(unmet, event.by) } : state;
+    case 'heard':
+      if (state.conflict?.differs !== false) return state;
+      return event.hasYielded ? withoutRival(state, event.by) : withRival(state, event.by);
+    case 'contradicted':
+      return onContradicted(state, event);
+    case 'agreed':
+      return onAgreed(state, event);
+    case 'left':
+      return state.hasLeft ? state : { ...state, hasLeft: true };
+    case 'forked':
+      // The author of a fork has its whole history.
+      return { ...state, doubt: null, conflict: null, repair: null };
+    case 'followed':
+      return onFollowed(state, event);
+    case 'cut': {
+      const { after, now } = event;
+      const last = runningRepairOf(state, now);
+      const repair = { askedAt: last?.askedAt ?? now, cuts: (last?.cuts ?? 0) + 1, after };
+      const isRepeated = last !== null && last.cuts > 0 && after >= last.after;
+      const wanted = (isRepeated || last?.wanted !== undefined) && state.conflict;
+      return { ...state, conflict: null, repair: wanted ? { ...repair, wanted } : repair };
+    }
+    default:
+      return assertNever(event, 'recovery event');
+  }
+}
+
+function withoutUnwritten(doubt: Doubt): Doubt {
+  return doubt.challenge === UNWRITTEN ? { ...doubt, challenge: null } : doubt;
+}
+
+function withAnswer(doubt: Doubt, by: PeerKey, commit: Seq): Doubt {
+  return { ...doubt, answers: { ...doubt.answers, [by]: commit } };
+}
+
+function without(keys: readonly PeerKey[], key: PeerKey): readonly PeerKey[] {
+  return keys.filter((other) => other !== key);
+}
+
+function onContradicted(state: Recovery, event: Contradiction): Recovery {
+  const { now, status, weight } = event;
+  const { conflict } = state;
+  // Its numbers mean other entries.
+  const doubt =
+    state.doubt !== null && (state.doubt.answers[event.by] ?? 0) > 0
+      ? withAnswer(state.doubt, event.by, 0)
+      : state.doubt;
+  if (weight === 'member' && conflict?.differs === true)
+    return doubt === state.doubt ? state : { ...state, doubt };
+  const by = [...new Set([...(conflict?.by ?? []), event.by])];
+  const seq = Math.min(event.seq, conflict?.seq ?? event.seq);
+  const ids = status.members.flatMap(({ id, key }) => (by.includes(key) ? id : []));
+  // A log that was cut, or that ends before its fork begins, doesn't know the present quorum.
+  const isCut = isRepairing(state, status.commit, now) || status.voterSets.length === 0;
+  const isOutvoted =
+    weight === 'decisive' ||
+    (weight === 'signer' && isCut) ||
+    isQuorumOfEach(ids, status.voterSets);
+  const differs = conflict?.differs === true || isOutvoted;
+  const isKnown =
+    conflict?.seq === seq && conflict.differs === differs && conflict.by.includes(event.by);
+  return isKnown && doubt === state.doubt
+    ? state
+    : { ...state, doubt, conflict: { ...conflict, seq, by, differs } };
+}
+
+function onAgreed(state: Recovery, { by, isSigned, seq }: Agreement): Recovery {
+  const { conflict } = state;
+  if (conflict === null || seq < conflict.seq || !conflict.by.includes(by)) return state;
+  if (!conflict.differs) return withoutRival(state, by);
+  // The others may be no quorum without it. If they are, they show that again.
+  return isSigned ? { ...state, conflict: null } : state;
+}
+
+function withRival(state: Recovery, key: PeerKey): Recovery {
+  const { conflict } = state;
+  const rivals = conflict?.rivals ?? [];
+  if (conflict?.by.includes(key) !== true || rivals.includes(key)) return state;
+  return { ...state, conflict: { ...conflict, rivals: [...rivals, key] } };
+}
+
+function withoutRival(state: Recovery, key: PeerKey): Recovery {
+  const { conflict } = state;
+  if (conflict?.by.includes(key) !== true) return state;
+  const [by, rivals] = [without(conflict.by, key), without(conflict.rivals ?? [], key)];
+  return { ...state, conflict: by.length === 0 ? null : { ...conflict, by, rivals } };
+}
+
+function onFollowed(state: Recovery, { askedAt, by, differs, keptTo }: Following): Recovery {
+  const { doubt } = state;
+  return {
+    ...state,
+    // Answers about another fork count for nothing.
+    doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
+    conflict: differs ? { seq: keptTo, by: [by], differs } : null,
+    // Who chooses a fork chooses its order, however far back that differs.
+    repair: askedAt === null ? state.repair : { askedAt, cuts: 0, after: keptTo },
+  };
+}
+
+/** `awayMs`: how long a peer that relies on the mailbox has had no contact with its group. */
+export function doubtsAtStart(facts: {
+  readonly isStale: boolean;
+  readonly awayMs: number;
+  readonly hasMailExpired: boolean;
+}): readonly Doubt['kind'][] {
+  if (facts.isStale) return ['restored'];
+  if (facts.hasMailExpired) return ['mail-expired'];
+  return facts.awayMs >= STALLED_AFTER_MS ? ['away'] : [];
+}
+
+/** The members that go on with another history, while nothing shows that this one has to yield. An admin may then keep it, by a fork. */
+export function rivalsOf(
+  { conflict }: Recovery,
+  { key: self, members }: Pick<ReplicaStatus, 'key' | 'members'>,
+): readonly PeerKey[] {
+  if (conflict === null || conflict.differs) return [];
+  const others = members.filter((member) => member.key !== self && isCurrentMember(member));
+  return others.flatMap(({ key }) => (conflict.rivals?.includes(key) === true ? key : []));
+}
+
+/** Whether this peer has stopped, or has cut its log for a repair. */
+export function hasYielded(state: Recovery, commit: Seq, now: number): boolean {
+  return state.conflict?.differs === true || isRepairing(state, commit, now);
+}
+
+export function needsChallenge(kind: Doubt['kind']): boolean {
+  return kind === 'behind' || kind === 'restored';
+}
+
+/** The repair that may go on without asking again; null if there is none. */
+export function runningRepairOf({ repair }: Recovery, now: number): Repair | null {
+  if (repair === null || repair.cuts >= CONSENT.cuts) return null;
+  return Math.abs(now - repair.askedAt) < CONSENT.ms ? repair : null;
+}
+
+/** Whether the log still ends where a repair has left it. */
+export function isRepairing(state: Recovery, commit: Seq, now: number): boolean {
+  return commit <= (runningRepairOf(state, now)?.after ?? -1);
+}
+
+/** Whether a repair keeps away from a device, until it has the order that it was asked for. */
+export function avoids(state: Recovery, key: PeerKey, commit: Seq, now: number): boolean {
+  const wanted = runningRepairOf(state, now)?.wanted;
+  return wanted !== undefined && commit < wanted.seq && !wanted.by.includes(key);
+}
+
+/**
+ * The seq after which a repair cuts the log; null if nothing shows that it differs. A hash shows that two logs differ, but not from where.
+ * So the cut lies a little below the conflict, and further back each time. `voterSeqs`: where the log has voter sets, ascending.
+ */
+export function cutOf(
+  state: Recovery,
+  { commit, now, voterSeqs }: { commit: Seq; now: number; voterSeqs: readonly Seq[] },
+): Seq | null {
+  if (state.conflict === null) return null;
+  const last = Math.min(state.conflict.seq - 1, commit);
+  const cuts = runningRepairOf(state, now)?.cuts ?? 0;
+  // A voter set goes only once it is known to differ: the sets decide whom this peer believes, and whether it leads.
+  const voterSeq = voterSeqs.findLast((seq) => seq <= last) ?? 0;
+  return Math.max(voterSeq, last - FIRST_CUT_ENTRIES * CUT_GROWTH ** cuts);
+}
