@@ -18,6 +18,8 @@ jobs:
             command: npm run sim -- --minutes=20
           - name: simulator with a liar
             command: npm run sim -- --minutes=20 --liars
+          - name: model of recovery
+            command: npm run sim -- --recovery --runs=100000
           - name: fuzzers
             command: npm run fuzz -- --runs=20000 --keep
           - name: property tests

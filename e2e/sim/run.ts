@@ -25,6 +25,7 @@ import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { HANGS_USAGE, runHangSeeds } from './hangs.ts';
+import { RECOVERY_USAGE, runRecoverySeeds } from './recovery.ts';
 import { regressionSeeds } from './regression-seeds.ts';
 import { writeRecording } from './recording-page.ts';
 import { ROOM_FLAGS, ROOM_USAGE, runRooms } from './room.ts';
@@ -55,6 +56,7 @@ const USAGE = `npm run sim -- [options]
   --variants       hunts cores that were broken on purpose; each must be caught
 
 ${HANGS_USAGE}
+${RECOVERY_USAGE}
 ${ROOM_USAGE}`;
 
 const core: CoreUnderTest = { ...realCore, mayStop: mayRefuseFatally };
@@ -79,6 +81,7 @@ const { values: flags } = readOptions({
     learners: { type: 'boolean', default: false },
     slow: { type: 'boolean', default: false },
     hangs: { type: 'boolean', default: false },
+    recovery: { type: 'boolean', default: false },
     room: { type: 'boolean', default: false },
     ...ROOM_FLAGS,
     log: { type: 'string' },
@@ -111,6 +114,13 @@ function main(): number {
   if (flags.room) return runRooms(flags, firstSeed(), runs, printing());
   if (flags.hangs)
     return runHangSeeds({ first: firstSeed(), runs, peers: peers ?? undefined }, printing());
+  if (flags.recovery)
+    return runRecoverySeeds({
+      first: firstSeed(),
+      runs,
+      isLogged: log !== null,
+      keepsGoing: flags['keep-going'],
+    });
   if (flags.liars && (flags.mail || flags.learners || flags.slow)) {
     console.error('--liars can not be combined with --mail, --learners or --slow.');
     return 2;
