@@ -65,7 +65,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['group/'],
     ['services/'],
     ['commands/', 'group-info/'],
-    ['mailbox/'],
+    ['mailbox/', 'repeats/'],
     ['notes/', 'push/', 'succession/'],
     ['assembly/'],
   ],

@@ -297,3 +297,8 @@ export function recordId(sentAt: number, digest: Uint8Array): MessageId {
   idBytes[8] = 0x80 | ((idBytes[8] as number) & 0x3f);
   return readUuid(idBytes, 0) as MessageId;
 }
+
+/** The `sentAt` of the record with this id. */
+export function timeOfId(id: MessageId): number {
+  return Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
+}

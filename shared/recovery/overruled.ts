@@ -57,6 +57,11 @@ export class Overruled {
       .sort((a, b) => a.sentAt - b.sentAt);
   }
 
+  /** The decision that should hold; null if there is none. */
+  latestOn(subject: string): Decision | null {
+    return this.#subjects.get(subject)?.latest ?? null;
+  }
+
   /** The decision that holds; null if there is none. */
   lastOn(subject: string): Decision | null {
     return this.#subjects.get(subject)?.last ?? null;

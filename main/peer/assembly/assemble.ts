@@ -41,6 +41,7 @@ import type { PeerEvent } from '../peer-event.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
 import { LazyPushSender } from '../push/lazy-push-sender.ts';
 import { OwnSubscription } from '../push/own-subscription.ts';
+import { Repeater } from '../repeats/repeater.ts';
 import { CoreRunner } from '../runtime/core-runner.ts';
 import { Lifecycle } from '../runtime/lifecycle.ts';
 import { Outbox } from '../runtime/outbox.ts';
@@ -225,9 +226,15 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // commands/ and the features
-  const infoIndex = new InfoIndex(services);
   const listIndex = new ListIndex(services);
   const cascadingDeletion = new CascadingDeletion(services);
+  const repeater: Repeater = new Repeater({
+    ...services,
+    cascadingDeletion,
+    listIndex,
+    isInDoubt: () => stance.hold !== null,
+  });
+  const infoIndex = new InfoIndex({ ...services, repeater });
   const greetings = new Greetings(services);
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
@@ -269,6 +276,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailbox,
     membership,
     pushSender,
+    repeater,
     stance,
     succession,
     topics,

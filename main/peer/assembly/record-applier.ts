@@ -39,6 +39,7 @@ export class RecordApplier {
       deps.infoIndex,
       deps.listIndex,
       deps.seatNotices,
+      deps.repeater,
       files,
       deps.deviceDeletions,
       deps.notes,
@@ -79,6 +80,7 @@ export class RecordApplier {
     mailbox.afterTurn(ready, hasStatusChanged);
     this.#deps.stance.afterTurn(ready, hasStatusChanged);
     this.#deps.seatNotices.afterTurn(ready);
+    this.#deps.repeater.afterTurn();
     ownSubscription.afterTurn(ready);
     pushSender.afterTurn(ready);
   }
@@ -145,6 +147,7 @@ export class RecordApplier {
     const detached = await this.#deps.detachedMessages.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
+    this.#deps.repeater.resume(durable);
     this.#deps.infoIndex.refresh();
     await this.#deps.deviceDeletions.repair();
     return first;

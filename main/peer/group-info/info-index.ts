@@ -8,7 +8,9 @@ import type { StatusExtension } from '../group/status-reporter.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-export type InfoIndexDeps = Pick<ServiceParts, 'files' | 'group' | 'status'>;
+export interface InfoIndexDeps extends Pick<ServiceParts, 'files' | 'group' | 'status'> {
+  readonly repeater: Pick<GroupInfo, 'picturesToKeep'>;
+}
 
 export class InfoIndex implements MessageListener, StatusExtension {
   readonly wantsPlainTexts = false;
@@ -37,7 +39,8 @@ export class InfoIndex implements MessageListener, StatusExtension {
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */
   refresh(): void {
     this.#colours = null;
-    const kept = this.info.picturesToKeep();
+    const all = [this.info, this.#deps.repeater].flatMap((source) => source.picturesToKeep());
+    const kept = [...new Map(all.map((one) => [one.picture.message, one])).values()];
     const people = kept.length === 0 ? new Set() : this.#currentPeople();
     const pictures = kept.filter(({ of }) => of === null || people.has(of));
     this.#pictureOwners = new Set(pictures.map(({ of }) => of));

@@ -52,6 +52,9 @@ export function prepareLogStatements(db: SqlDatabase) {
       'control-records': select(IS_ACT, 'log_acts'),
       files: select(IS_FILE, 'log_files'),
       notes: select(IS_NOTE, 'log_notes'),
+      changes: select(
+        "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'4e', x'64')",
+      ),
       'lists-and-changes': select(
         "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25', x'28')",
       ),

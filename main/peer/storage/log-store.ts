@@ -69,6 +69,7 @@ export interface EntryRange {
    * Selects entries; without it, all are read. `control-records` are defined in shared/record/record-types.ts, and `files` are the
    * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options, schedules and reduced pictures.
    * `lists-and-changes` selects all lists, edits, added options, and authors' schedules and moves; it is used rarely, and has no index.
+   * Nor has `changes`, which selects all edits, reactions, moves and schedules.
    */
   readonly only?:
     | 'voters'
@@ -76,6 +77,7 @@ export interface EntryRange {
     | 'files'
     | 'notes'
     | 'lists-and-changes'
+    | 'changes'
     | { readonly additionsBy: PeerKey }
     | { readonly message: MessageId };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */

@@ -164,6 +164,11 @@ export class Roster {
     );
   }
 
+  /** Like {@link isFinalAdmin}, for a person, whose first device may be retired. */
+  isFinalAdminPerson(who: PersonKey, seq: Seq): boolean {
+    return this.#final.adminRights.isAdmin(this.#final.personOf(who), seq);
+  }
+
   #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAllowed = isServerChoice(body)

@@ -1,0 +1,49 @@
+/** The subjects on which the last record in the log wins (recovery/overruled.ts), and the records that decide them. */
+import type { PersonKey } from '../model.ts';
+import type { InfoChange } from './group-info.ts';
+import type { Payload } from './payload.ts';
+
+/** The subject of the option that a person has picked last. It matters only on a single-choice list. */
+export function choiceSubjectOf(list: string, person: PersonKey): string {
+  return `choice ${list} ${person}`;
+}
+
+/** The subjects that a record of this person decides; none for a record that only adds, or that nothing can undo. */
+export function subjectsOf(payload: Payload, author: PersonKey): readonly string[] {
+  const { kind } = payload;
+  switch (kind) {
+    case 'group-name':
+    case 'mailbox':
+    case 'file-servers':
+    case 'browsers':
+      return [kind];
+    case 'member-name':
+    case 'member-picture':
+      return [`${kind} ${author}`];
+    case 'appointment':
+      return [`${kind} ${payload.who}`];
+    case 'hiding':
+    case 'move':
+    case 'schedule':
+      return [`${kind} ${payload.message}`];
+    case 'edit':
+      return [`${kind} ${payload.message} ${author}`];
+    case 'reaction':
+      return [`${kind} ${payload.message} ${payload.emoji} ${author}`];
+    case 'pick': {
+      const option = `${kind} ${payload.message} ${payload.option} ${author}`;
+      return payload.isOn ? [option, choiceSubjectOf(payload.message, author)] : [option];
+    }
+    case 'group-info':
+      return [infoSubjectOf(payload.change)];
+    case 'topic':
+      if (payload.verb === 'open') return [];
+      return [`topic ${payload.topic} ${payload.verb === 'rename' ? 'name' : 'state'}`];
+    default:
+      return [];
+  }
+}
+
+function infoSubjectOf(change: InfoChange): string {
+  return 'message' in change ? `pin ${change.message}` : change.verb;
+}
