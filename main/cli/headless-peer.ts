@@ -260,6 +260,7 @@ export class HeadlessPeer {
       case 'ephemeral':
       case 'file-holders':
       case 'read-by-mail':
+      case 'restored':
         return;
       case 'repair-due':
         this.fork('repair');

@@ -24,6 +24,7 @@ export type ShownEvent = Exclude<
       | 'file-holders'
       | 'final'
       | 'read-by-mail'
+      | 'restored'
       | 'repair-due'
       | 'takeover-due';
   }

@@ -25,6 +25,8 @@ export type PeerEvent =
   | { readonly kind: 'pending'; readonly message: DecodedMessage }
   /** Committed entries, in order and without gaps. */
   | { readonly kind: 'final'; readonly entries: readonly Entry[] }
+  /** Final entries have their content again, because their deletion was void. */
+  | { readonly kind: 'restored' }
   | { readonly kind: 'status'; readonly status: PeerStatus }
   /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }

@@ -17,6 +17,10 @@ export class PendingDeletions {
       this.#byTarget.set(keyOf(deletion.message, deletion.author), deletion);
   }
 
+  clear(): void {
+    this.#byTarget.clear();
+  }
+
   targeting(entries: readonly Entry[], verdicts = NO_VERDICTS): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(

@@ -96,6 +96,8 @@ export class Projector {
   readonly #deletions = new PendingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
+  /** {@link reread} waits for the chunk that is in flight. */
+  #mustReread = false;
   #isIndexingScheduled = false;
   /** Set while background work is paused. */
   readonly #pause = new Alarm(() => this.#runOrRebuild(() => this.#advance()));
@@ -127,12 +129,26 @@ export class Projector {
     });
   }
 
+  /** Empties the view, and reads the log again. The log has erased the targets of all pending deletions that still count. */
+  reread(): void {
+    this.#mustReread = this.#viewAwaitingChunk !== null;
+    if (this.#mustReread || this.#onDisk === null) return;
+    this.#deletions.clear();
+    this.#commitIndexAtStart = this.#commitIndex ?? Infinity;
+    this.#runOrRebuild(() => {
+      this.#onDisk?.commit();
+      this.#releaseViews();
+      this.#begin(this.#emptiedView());
+    });
+  }
+
   /** Applies the chunk of the log that the projector has requested. */
   applyChunk({ arrivals, clocks, verdicts, packed, unreadAfterSeq = 0 }: LogChunk): void {
     this.#unreadAfterSeq = unreadAfterSeq;
     this.#runOrRebuild(() => {
       const view = this.#viewAwaitingChunk;
       this.#viewAwaitingChunk = null;
+      if (this.#mustReread) return this.reread();
       if (view === null) return;
       const before = view.seq;
       const timing = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };

@@ -54,6 +54,7 @@ export class ViewClient {
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
+      reread: () => this.#post({ kind: 'reread', view }),
       query: (query) => this.#ask((token) => ({ kind: 'query', view, token, query })),
       close: () => {
         this.#open.delete(view);
@@ -124,6 +125,8 @@ export interface ViewHandle {
   readonly commitTo: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
+  /** Empties the view, which then reads the log again. */
+  readonly reread: () => void;
   readonly query: <Kind extends ViewQuery['kind']>(
     query: Extract<ViewQuery, { readonly kind: Kind }>,
   ) => Promise<ViewAnswers[Kind]>;

@@ -29,6 +29,9 @@ export function serveViews(
       case 'erase':
         projector?.erase(request.deletions);
         return;
+      case 'reread':
+        projector?.reread();
+        return;
       case 'chunk':
         projector?.applyChunk(request);
         return;

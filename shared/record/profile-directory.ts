@@ -28,6 +28,7 @@ type Persons = Pick<
 interface Naming {
   /** The device that has announced its person's name; null if this is the group's name. */
   readonly device: PeerKey | null;
+  readonly author: PeerKey;
   readonly name: string;
   /** The record that set the name. */
   readonly id: MessageId;
@@ -60,8 +61,11 @@ export class ProfileDirectory {
     if (naming === null) return false;
     const { name, device } = naming;
     if (this.#pending.get(device)?.id === naming.id) this.#pending.delete(device);
-    if (device === null) this.#final.set(null, naming);
-    if (device === null || this.#persons().isRetirementFinal(device)) return true;
+    if (this.#persons().isRetirementFinal(message.author)) return true;
+    if (device === null) {
+      this.#final.set(null, naming);
+      return true;
+    }
     const person = this.#persons().finalPersonOf(device);
     if (this.#final.get(person)?.name !== name) this.#nameSeqs.set(person, message.seq);
     this.#trackJoined(device, message.seq);
@@ -90,7 +94,9 @@ export class ProfileDirectory {
 
   /** Empty until a member names the group. */
   get groupName(): string {
-    return (this.#pending.get(null) ?? this.#final.get(null))?.name ?? '';
+    const pending = this.#pending.get(null);
+    const counts = pending !== undefined && !this.#persons().isRetired(pending.author);
+    return (counts ? pending : this.#final.get(null))?.name ?? '';
   }
 
   /** The newest name that one of a person's devices has announced; null if there is none. */
@@ -151,6 +157,6 @@ export class ProfileDirectory {
     const isNaming = payload.kind === 'group-name' || payload.kind === 'member-name';
     if (!isNaming || !this.#hasValidSignature(message)) return null;
     const device = payload.kind === 'group-name' ? null : message.author;
-    return { device, name: payload.name, id: message.id };
+    return { author: message.author, device, name: payload.name, id: message.id };
   }
 }

@@ -180,6 +180,11 @@ export class Conversation {
     return message;
   }
 
+  /** Builds the rows anew, after the content of final entries has changed. */
+  reread(): void {
+    this.#viewHandle.reread();
+  }
+
   /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
   #applyPendingDeletions(pending: readonly DecodedMessage[]): void {
     const deletions = pending.flatMap(({ author, payload }) =>

@@ -100,6 +100,8 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.onStatus(event.status);
       case 'final':
         return this.#onFinal(event.entries);
+      case 'restored':
+        return this.#context.conversation?.reread();
       case 'durable':
       case 'pending':
         return this.#onPending(event);

@@ -59,6 +59,8 @@ import { RecentMessagesExchange } from '../services/recent-exchange.ts';
 import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
 import { Testimony } from '../services/testimony.ts';
+import { VoidErasures } from '../services/void-erasures.ts';
+import { Witnesses } from '../services/witnesses.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { StanceKeeper } from '../succession/stance-keeper.ts';
 import { Succession } from '../succession/succession.ts';
@@ -118,7 +120,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onDroppedAfterStop: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
-    rejectsCommands: () => lifecycle.rejectsCommands,
+    rejectsCommands: () => lifecycle.rejectsCommands || ownExclusion.isAsking,
     onQueued: () => runner.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
@@ -192,7 +194,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
 
   // services/
   const learnerEnforcer = new LearnerEnforcer(groupParts);
-  const ownExclusion = new OwnExclusion(groupParts);
+  const ownExclusion: OwnExclusion = new OwnExclusion(groupParts);
   const accessEnforcer = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownExclusion });
   const recentSource = new RecentMessagesSource(groupParts);
   const recentExchange = new RecentMessagesExchange({ ...groupParts, recentSource });
@@ -223,6 +225,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
     testimony: new Testimony(groupParts),
+    voidErasures: new VoidErasures({ ...groupParts, files }),
+    witnesses: new Witnesses(groupParts),
   };
 
   // commands/ and the features

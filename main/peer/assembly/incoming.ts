@@ -8,6 +8,7 @@ import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
+import { RESTORE_REQUEST } from '../services/void-erasures.ts';
 import type { TopLayerParts } from './parts.ts';
 import type { Startup } from './startup.ts';
 
@@ -39,6 +40,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       runner.queueAndSchedule({ kind: 'connected', peer });
       clockMonitor.sendTime(peer.id);
       deps.readReceipts.onConnected(peer.id);
+      deps.voidErasures.onConnected(peer.id);
     },
     onDisconnected: (peer, refused) => {
       const key = onlinePeers.onDisconnected(peer);
@@ -93,6 +95,8 @@ function onProtocolFrame(
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
   }
+  if (verified.kind === 'entries' && verified.request === RESTORE_REQUEST)
+    return deps.voidErasures.onEntries(from, verified);
   accessEnforcer.applyExclusions(messagesIn(verified));
   if (
     verified.kind === 'heartbeat' &&

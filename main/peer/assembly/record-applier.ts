@@ -42,6 +42,7 @@ export class RecordApplier {
       deps.repeater,
       files,
       deps.deviceDeletions,
+      deps.voidErasures,
       deps.notes,
       deps.detachedMessages,
       deps.recentSource,
@@ -57,6 +58,7 @@ export class RecordApplier {
       deps.featureAnnouncer,
       deps.succession,
       deps.forkAnnouncements,
+      deps.voidErasures,
     ];
   }
 

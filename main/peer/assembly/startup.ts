@@ -166,6 +166,7 @@ export class Startup {
     } = this.#deps;
     // The peer or its store may have failed during the startup.
     if (lifecycle.isClosingOrFailed) return;
+    this.#deps.ownExclusion.askIfNotFinal();
     const self = network.member;
     this.#deps.runner.start(
       new Replica({

@@ -34,8 +34,9 @@ export class DeviceDeletions implements MessageListener {
   }
 
   /** Applies a device deletion. Also reapplies earlier deletions of `message`, because the replica has just stored it with its text. */
-  apply(message: Message, { isReplay }: MessageArrival): void {
+  apply(message: Message, { isReplay, stage }: MessageArrival): void {
     const authorised = this.#retain(message);
+    if (authorised === null && stage === 'final') this.#forget(message);
     if (isReplay) return;
     if (authorised !== null) this.#erase(authorised);
     if (this.#byTarget.size === 0) return;
@@ -58,6 +59,15 @@ export class DeviceDeletions implements MessageListener {
     const [oldest = target] = this.#byTarget.keys();
     if (this.#byTarget.size > RETAINED_MAX) this.#byTarget.delete(oldest);
     return authorised;
+  }
+
+  /** A deletion that was allowed while it was pending has proved void. */
+  #forget({ author, body, id }: Message): void {
+    const target = this.#byTarget.size === 0 ? null : deletionTargetOf(body);
+    if (target === null || !this.#deps.group.roster.isRetirementFinal(author)) return;
+    const others = this.#byTarget.get(target)?.filter(({ deletion }) => deletion.id !== id) ?? [];
+    if (others.length === 0) this.#byTarget.delete(target);
+    else this.#byTarget.set(target, others);
   }
 
   /** After the replay: repeats the erasures that a crash has lost. */

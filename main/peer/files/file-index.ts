@@ -119,6 +119,11 @@ export class FileIndex {
     return known;
   }
 
+  /** Lets {@link add} take a record again whose deletion was void. */
+  undelete(id: MessageId): void {
+    this.#deleted.delete(id);
+  }
+
   /** Removes a deleted record, and returns its file. Null if the record is not indexed, or `by` is not its author. */
   remove(id: MessageId, by: PeerKey): Pick<IndexedRecord, 'digest' | 'known'> | null {
     const digest = this.#digests.get(id) ?? '';

@@ -288,6 +288,12 @@ export class FileSharing implements QuotaTenant {
     this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(messageId, author)));
   }
 
+  /** Handles a message that is back, because its deletion was void. */
+  onMessageRestored(message: Message): void {
+    this.#afterLoad(() => this.#index.undelete(message.id));
+    this.apply(message);
+  }
+
   /** Returns null unless the message is a file record that is not indexed yet. */
   #applyRecord(message: Message): IndexedRecord | null {
     const deleted = deletedIdIn(message.body);

@@ -91,7 +91,11 @@ export class ControlDecisions {
     const { directories, group } = this.#deps;
     const { roster } = group;
     const { author, body, seq } = entry;
-    if (!roster.isAuthorisedByFinalLog(author) || !group.hasValidSignature(entry)) return false;
+    const mayWrite =
+      payload.kind === 'group-name'
+        ? !roster.isRetirementFinal(author)
+        : roster.isAuthorisedByFinalLog(author);
+    if (!mayWrite || !group.hasValidSignature(entry)) return false;
     const isAdmin = (): boolean => roster.isFinalAdmin(author, seq);
     switch (payload.kind) {
       case 'appointment':

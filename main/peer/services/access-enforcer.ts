@@ -97,19 +97,17 @@ export class AccessEnforcer {
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
-    const { group, lifecycle, onlinePeers, runner } = this.#deps;
+    const { group, onlinePeers, runner } = this.#deps;
     this.#needsEnforcing = false;
     const { excluded } = group.roster;
-    if (excluded.has(group.self)) {
-      lifecycle.stopAsExcluded();
-      return;
-    }
+    if (this.#deps.ownExclusion.stopIfExcluded()) return;
     onlinePeers.disconnectRefused((key) => group.admissionControl?.refusalIfExcluded(key) ?? null);
     this.#deps.learnerEnforcer.enforce();
     // The checkpoints of a voter that has handed over don't lapse (M6).
     const { handovers } = this.#deps.directories;
     const departed = [...group.roster.departed].filter((key) => handovers.by(key) === null);
     const former = new Set([...departed, ...excluded.keys()]);
+    if (excluded.has(group.self)) former.delete(group.self);
     const alreadyReported = this.#formerMembers;
     if (
       former.size === alreadyReported.size &&

@@ -1,4 +1,4 @@
-/** This peer's own exclusion, by a removal or a retirement: verifies the evidence that a member sends, and stores the record. */
+/** This peer's own exclusion, by a removal or a retirement: verifies the evidence that a member sends, stores the record, and asks again at each start. */
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { RETIREMENT } from '../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
@@ -8,13 +8,50 @@ import {
 } from '../admission/exclusion-evidence.ts';
 import type { GroupParts } from '../group/parts.ts';
 
-type OwnExclusionDeps = Pick<GroupParts, 'directories' | 'group' | 'lifecycle' | 'runner'>;
+/** How long a start asks the members. A peer that ends with an error, instead of staying open, must not keep its user waiting. */
+const ASKING_MS = { open: 10 * 60_000, ending: 5_000 };
+
+type OwnExclusionDeps = Pick<
+  GroupParts,
+  'directories' | 'group' | 'lifecycle' | 'options' | 'runner'
+>;
 
 export class OwnExclusion {
   readonly #deps: OwnExclusionDeps;
+  #isAsking = false;
 
   constructor(deps: OwnExclusionDeps) {
     this.#deps = deps;
+  }
+
+  /** The peer counts as excluded and writes nothing, but follows the group's log. */
+  get isAsking(): boolean {
+    return this.#isAsking;
+  }
+
+  /**
+   * Call when the replica starts. A stored exclusion that is not final here may be void: its author may have been retired or dismissed
+   * before. Only the group's log can show that, so the peer keeps running for a while.
+   */
+  askIfNotFinal(): void {
+    const { group, lifecycle, options } = this.#deps;
+    if (!group.roster.excluded.has(group.self) || group.roster.isExclusionFinal(group.self)) return;
+    this.#isAsking = true;
+    const askingMs = ASKING_MS[options.staysOpenIfExcluded === true ? 'open' : 'ending'];
+    lifecycle.timeouts.after(askingMs, () => {
+      this.#isAsking = false;
+      this.stopIfExcluded();
+    });
+  }
+
+  /** Call after the roster has changed. Returns whether the peer has stopped. */
+  stopIfExcluded(): boolean {
+    const { roster, self } = this.#deps.group;
+    const isExcluded = roster.excluded.has(self);
+    if (!isExcluded || roster.isExclusionFinal(self)) this.#isAsking = false;
+    if (!isExcluded || this.#isAsking) return false;
+    this.#deps.lifecycle.stopAsExcluded();
+    return true;
   }
 
   /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was excluded. */
@@ -38,7 +75,9 @@ export class OwnExclusion {
         this.persistIfOwn(evidence, 'front');
     }
     if (!roster.excluded.has(self)) return false;
-    this.#deps.lifecycle.stopAsExcluded();
+    // A member that has not committed the record knows no more than this peer.
+    if (isFinal) this.#isAsking = false;
+    this.stopIfExcluded();
     return true;
   }
 

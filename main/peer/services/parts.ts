@@ -12,6 +12,8 @@ import type { RecentMessagesExchange } from './recent-exchange.ts';
 import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
 import type { Testimony } from './testimony.ts';
+import type { VoidErasures } from './void-erasures.ts';
+import type { Witnesses } from './witnesses.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
@@ -27,4 +29,6 @@ export interface ServiceParts extends GroupParts {
   readonly recentSource: RecentMessagesSource;
   readonly refusalHandler: RefusalHandler;
   readonly testimony: Testimony;
+  readonly voidErasures: VoidErasures;
+  readonly witnesses: Witnesses;
 }

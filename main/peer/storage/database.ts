@@ -47,6 +47,7 @@ import {
   readKnownPeer,
   readMessageSpan,
   readSpans,
+  RESTORE,
   unpackMessage,
 } from './write-codec.ts';
 
@@ -236,6 +237,8 @@ export class LogDatabase {
       }
       case ERASE:
         return this.#applyDeletion(packed, readMessageSpan(r));
+      case RESTORE:
+        return this.#eraser?.restore(unpackMessage(packed, readMessageSpan(r)));
       case OP.promise:
         this.#state.promised_number = r.u53();
         this.#state.promised_leader = r.u32();

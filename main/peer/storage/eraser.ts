@@ -11,6 +11,7 @@ import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { sha256 } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
+import { LOG_COLUMNS } from './log-row.ts';
 import type { PendingTable } from './pending-table.ts';
 import { messageOfRow, type MessageColumns } from './stored-state.ts';
 
@@ -20,6 +21,7 @@ export class Eraser {
   readonly #pending: PendingTable;
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
+  readonly #replaceTombstone: SqlStatement;
 
   constructor(db: SqlDatabase, origin: Uint8Array, pending: PendingTable) {
     this.#verifier = new RecordVerifier(origin);
@@ -28,6 +30,11 @@ export class Eraser {
       .prepare('SELECT id, author, after, sent_at, body FROM log WHERE id = ? AND kind = 0')
       .raw();
     this.#replaceBody = db.prepare('UPDATE log SET body = ? WHERE id = ?');
+    // The log's triggers let an UPDATE only erase. This is the one exception: it replaces a tombstone's row, and copies every other column.
+    this.#replaceTombstone = db.prepare(
+      `REPLACE INTO log (${LOG_COLUMNS}) SELECT ${LOG_COLUMNS.replace('body', '?')} FROM log
+       WHERE id = ? AND kind = 0 AND body >= x'80'`,
+    );
   }
 
   /**
@@ -44,5 +51,12 @@ export class Eraser {
     if (erased !== null) this.#replaceBody.run(erased, key);
     this.#pending.replaceBody(key, (message: Message) => erase(sha256, message, deletion));
     return true;
+  }
+
+  /** See `LogStore.restore`. */
+  restore({ body, id }: Message): void {
+    const key = new Uint8Array(UUID_BYTES);
+    writeUuid(id, key, 0);
+    this.#replaceTombstone.run(body, key);
   }
 }

@@ -131,6 +131,8 @@ export interface LogStore {
    * still missing (detached), or that another device of the target's author has written.
    */
   readonly erase: (deletion: Message) => void;
+  /** Queues the replacement of an entry's tombstone with its record, after the deletion has proved void. The caller has verified the record. */
+  readonly restore: (message: Message) => void;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
   /** Stored entries of the range in order, perhaps fewer than asked for. */

@@ -24,7 +24,7 @@ import type {
 } from './log-store.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
-import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
+import { packErasure, packRestoration, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
 /** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;
@@ -127,6 +127,12 @@ class SqliteLogStore implements LogStore {
   erase(deletion: Message): void {
     if (!this.#isOpen) return;
     packErasure(this.#packer, deletion);
+    this.write({ number: this.#lastWrite, ops: [], urgent: false });
+  }
+
+  restore(message: Message): void {
+    if (!this.#isOpen) return;
+    packRestoration(this.#packer, message);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 

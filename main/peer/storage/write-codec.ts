@@ -28,6 +28,8 @@ export const OP = {
 } as const satisfies Record<WriteOp['kind'], number>;
 /** For `LogStore.erase`, which is no operation of the core. */
 export const ERASE = 8;
+/** For `LogStore.restore`. */
+export const RESTORE = 9;
 
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
@@ -92,6 +94,11 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
 export function packErasure(w: ByteWriter, deletion: Message): void {
   w.u8(ERASE);
   packMessage(w, deletion);
+}
+
+export function packRestoration(w: ByteWriter, message: Message): void {
+  w.u8(RESTORE);
+  packMessage(w, message);
 }
 
 /** Packs operations into a new buffer. */

@@ -154,6 +154,7 @@ function savingMembershipFirst(
       void afterSave(() => log.write(write));
     },
     erase: (deletion) => void afterSave(() => log.erase(deletion)),
+    restore: (message) => void afterSave(() => log.restore(message)),
     findIds: (ids) => afterSave(() => log.findIds(ids)),
     readEntries: (range) => afterSave(() => log.readEntries(range)),
     readPacked: (range) => afterSave(() => log.readPacked(range)),

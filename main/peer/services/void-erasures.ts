@@ -1,0 +1,160 @@
+/**
+ * A device's deletion erases its target at once. If it turns out that the device was retired before, the deletion is void, and this fetches
+ * the record again from a connected member.
+ */
+import type { MessageId, PeerId } from '../../../shared/model.ts';
+import type { Entries } from '../../../shared/protocol/frames.ts';
+import {
+  bytesEqual,
+  type Entry,
+  type Message,
+  type Position,
+} from '../../../shared/protocol/types.ts';
+import { deletionTargetOf, deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
+import { deletionIn } from '../../../shared/record/erasure.ts';
+import { chainedPart, isErased } from '../../../shared/record/record.ts';
+import { isRetiredAt } from '../../../shared/record/roster/verdicts.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
+
+/** The number of these FETCH requests. The core counts its own from 1. */
+export const RESTORE_REQUEST = 2 ** 31 - 1;
+
+export interface VoidErasuresDeps extends Pick<
+  GroupParts,
+  'group' | 'guard' | 'history' | 'lifecycle' | 'network' | 'onlinePeers' | 'runner' | 'store'
+> {
+  readonly files: Pick<FileSharing, 'onMessageRestored'>;
+}
+
+interface Tombstone {
+  readonly entry: Entry;
+  /** The position before it. */
+  readonly after: Position;
+}
+
+export class VoidErasures implements MessageListener {
+  readonly wantsPlainTexts = false;
+  readonly #deps: VoidErasuresDeps;
+  /** The targets of void deletions that have not been looked up yet. */
+  readonly #unchecked = new Set<MessageId>();
+  readonly #wanted = new Map<MessageId, Tombstone>();
+  /** The targets of the deletions that have arrived during a look-up; null between look-ups. */
+  #deletedMeanwhile: Set<MessageId> | null = null;
+  /** What each member was asked for on its current connection. */
+  readonly #asked = new Map<PeerId, Set<MessageId>>();
+
+  constructor(deps: VoidErasuresDeps) {
+    this.#deps = deps;
+  }
+
+  apply(message: Message, { stage }: MessageArrival): void {
+    const target = deletionTargetOf(message.body);
+    if (target === null) return;
+    if (this.#isByRetiredDevice(message)) {
+      if (stage === 'final') this.#unchecked.add(target);
+    } else this.#deletedMeanwhile?.add(target);
+    if (this.#wanted.delete(target)) this.#unchecked.add(target);
+  }
+
+  #isByRetiredDevice({ author, body }: Pick<Message, 'author' | 'body'>): boolean {
+    return deviceDeletionIn(body) !== null && this.#deps.group.roster.isRetirementFinal(author);
+  }
+
+  afterTurn(): void {
+    if (this.#unchecked.size === 0 || this.#deletedMeanwhile !== null) return;
+    if (this.#deps.runner.isCaughtUp) this.#deps.guard(() => this.#lookUp());
+  }
+
+  async #lookUp(): Promise<void> {
+    const deleted = (this.#deletedMeanwhile = new Set<MessageId>());
+    const targets = [...this.#unchecked];
+    this.#unchecked.clear();
+    const found: Tombstone[] = [];
+    for (const target of targets) found.push(...(await this.#tombstoneOf(target)));
+    const stillDeleted = await this.#validlyDeletedAmong(found);
+    this.#deletedMeanwhile = null;
+    for (const tombstone of found) {
+      const { id } = tombstone.entry;
+      if (deleted.has(id)) this.#unchecked.add(id);
+      else if (!stillDeleted.has(id)) this.#wanted.set(id, tombstone);
+    }
+    for (const peer of this.#deps.onlinePeers.connected.keys()) this.#ask(peer);
+    this.afterTurn();
+  }
+
+  /** Empty unless a retired device has erased the record. */
+  async #tombstoneOf(message: MessageId): Promise<readonly Tombstone[]> {
+    const { history, runner } = this.#deps;
+    const [entry] = await history.read({ only: { message }, from: 1, to: runner.commitIndex });
+    const deletion = entry === undefined ? null : deletionIn(entry);
+    if (entry === undefined || deletion === null || !this.#isByRetiredDevice(deletion)) return [];
+    const [before] = await history.entries(entry.seq - 1, 1);
+    return before === undefined ? [] : [{ entry, after: { epoch: before.epoch, seq: before.seq } }];
+  }
+
+  /** A member that is behind must not bring back what its author has deleted too, or the same device before it was retired. */
+  async #validlyDeletedAmong(found: readonly Tombstone[]): Promise<ReadonlySet<MessageId>> {
+    const { group, history, runner } = this.#deps;
+    const deleted = new Set<MessageId>();
+    if (found.length === 0) return deleted;
+    const owners = new Map(found.map(({ entry }) => [entry.id, group.personOf(entry.author)]));
+    for (const { author, payload } of history.pending((body) => deletionTargetOf(body) !== null))
+      if (payload.kind === 'deletion' && owners.get(payload.message) === author)
+        deleted.add(payload.message);
+    const verdicts = group.roster.verdictsFrom(1);
+    for await (const entries of history.all('control-records', runner.commitIndex)) {
+      for (const entry of entries) {
+        const target = deletionTargetOf(entry.body);
+        if (target === null || owners.get(target) !== group.personOf(entry.author)) continue;
+        const isVoid =
+          deviceDeletionIn(entry.body) !== null && isRetiredAt(verdicts, entry.author, entry.seq);
+        if (!isVoid && group.hasValidSignature(entry)) deleted.add(target);
+      }
+    }
+    return deleted;
+  }
+
+  onConnected(peer: PeerId): void {
+    this.#asked.delete(peer);
+    this.#ask(peer);
+  }
+
+  /** Asks for the oldest record that this member has not been asked for. Its answer brings the next request. */
+  #ask(peer: PeerId): void {
+    if (this.#wanted.size === 0) return;
+    const asked = this.#asked.get(peer) ?? new Set();
+    const [next] = [...this.#wanted.values()]
+      .filter(({ entry }) => !asked.has(entry.id))
+      .sort((a, b) => a.entry.seq - b.entry.seq);
+    if (next === undefined) return;
+    this.#asked.set(peer, asked.add(next.entry.id));
+    const { after } = next;
+    const { connections } = this.#deps.network;
+    connections?.send(peer, { kind: 'fetch', request: RESTORE_REQUEST, after, epoch: null });
+  }
+
+  /** Handles the answer to a request. The caller has checked that each id matches its record. */
+  onEntries(from: PeerId, { entries }: Entries): void {
+    const { files, lifecycle, store } = this.#deps;
+    const wantedBefore = this.#wanted.size;
+    for (const { body, id, kind } of entries) {
+      const tombstone = this.#wanted.get(id)?.entry;
+      if (tombstone === undefined || kind !== 'message') continue;
+      this.#asked.get(from)?.add(id);
+      if (isErased(body) || !hasSameChainedPart(body, tombstone.body)) continue;
+      this.#wanted.delete(id);
+      store.restore({ ...tombstone, body });
+      files.onMessageRestored({ ...tombstone, body });
+    }
+    if (this.#wanted.size < wantedBefore) lifecycle.emit({ kind: 'restored' });
+    this.#ask(from);
+  }
+}
+
+/** An id does not cover the signature, but the log's hash does. */
+function hasSameChainedPart(a: Uint8Array, b: Uint8Array): boolean {
+  return bytesEqual(Uint8Array.from(chainedPart(sha256, a)), chainedPart(sha256, b));
+}
