@@ -322,6 +322,8 @@ export class Projector {
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
       case 'unread-in':
         return view.unreadIn(query.topics, query);
+      case 'newest-by-author':
+        return view.newestByAuthor(query.upTo);
       case 'show':
         this.#topicFilter =
           query.topic === null ? null : new TopicFilter(query.topic, EMITTED_ROWS_MAX);
@@ -412,6 +414,7 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   rowIndex: 1,
   unread: { count: 0, first: null, mentions: 0 },
   'unread-in': {},
+  'newest-by-author': {},
   show: null,
   lists: [],
   find: [],

@@ -3,10 +3,11 @@
  * the user read the topic. So moving a message can make it unread again, but never marks it as read.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { Seq } from '../../shared/model.ts';
+import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import { readKey } from '../../shared/protocol/wire/key.ts';
 import { TEXT } from '../../shared/record/record-types.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
-import { hasType, HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
+import { hasType, HIDDEN_ROW, idOf, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
@@ -35,6 +36,7 @@ export class UnreadRows {
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       selfPerson: keyBytes(selfPerson),
       except: ids,
+      readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       from: this.#rowIndexOf(after + 1),
       limit,
     };
@@ -45,6 +47,12 @@ export class UnreadRows {
     const readTo = Math.max(after, readIn[topic] ?? 0);
     const next = this.#rowIndexOf(readTo + 1);
     return this.#sql.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
+  }
+
+  /** Each author's newest message up to this seq. */
+  newestByAuthor(upTo: Seq): Record<PersonKey, MessageId> {
+    const found = this.#sql.newestByAuthor.all(upTo) as [author: Uint8Array, id: Uint8Array][];
+    return Object.fromEntries(found.map(([author, id]) => [readKey(author, 0), idOf(id)]));
   }
 }
 
@@ -59,6 +67,9 @@ function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
+            AND (@readByAuthor = '{}' OR NOT EXISTS (
+              SELECT 1 FROM json_each(@readByAuthor) AS mark
+              WHERE rows.id <= unhex(mark.value) AND ${isBy('unhex(mark.key)')}))
             AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
@@ -68,6 +79,12 @@ function prepare(db: SqlDatabase) {
   const passesMute = `(${MAY_MENTION_OR_REPLY} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
   const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
   return {
+    newestByAuthor: db
+      .prepare(
+        `SELECT (SELECT key FROM authors WHERE number = author_number), max(id) FROM rows
+         WHERE seq <= ? AND kind < ${HIDDEN_ROW} GROUP BY author_number`,
+      )
+      .raw(),
     inAll: first(
       othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`),
     ),

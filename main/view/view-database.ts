@@ -306,6 +306,10 @@ export class ViewDatabase {
     return this.#tables.topics.shiftsIn(topic);
   }
 
+  newestByAuthor(upTo: Seq): Record<PersonKey, MessageId> {
+    return this.#unread.newestByAuthor(upTo);
+  }
+
   /** The newest open lists and coming events, the newest first. */
   openLists(limit: number): Row[] {
     const open: Row[] = [];

@@ -112,6 +112,7 @@ export interface ViewAnswers {
   readonly rowIndex: RowIndex;
   readonly unread: Unread;
   readonly 'unread-in': Readonly<Record<TopicId, number>>;
+  readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
   readonly show: null;
   readonly lists: readonly Row[];
   readonly find: readonly Row[];
@@ -132,6 +133,8 @@ export type ViewQuery =
   | ({ readonly kind: 'unread' } & UnreadQuery)
   /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
+  /** Each author's newest message up to a seq. It scans all rows. */
+  | { readonly kind: 'newest-by-author'; readonly upTo: Seq }
   /** Selects the topic for `ViewUpdate.topicUpdate`, or none. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null }
   /** The newest lists that are not closed. */
@@ -173,6 +176,8 @@ export interface UnreadQuery {
   readonly selfPerson: PersonKey;
   /** Messages that are read despite their seq. */
   readonly except: readonly MessageId[];
+  /** For each author, the newest such message. */
+  readonly readByAuthor?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** Read marks per topic. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** In these topics, only mentions and replies count for the whole conversation. */

@@ -62,10 +62,11 @@ const QUESTION_LENGTH = 100;
 /** The text of a notification about the list with this question. */
 export function describeListNotification(event: SeatEvent, question: string): string {
   const about = sanitizeLine(plainText(truncateToLength(question, QUESTION_LENGTH)));
-  if (event.kind !== 'seated') return t.lists.turns[event.kind](about);
-  return t.lists.turns.seated(
-    event.label === '' ? about : `${about} – ${sanitizeLine(event.label)}`,
-  );
+  if (!('label' in event)) return t.lists.turns[event.kind](about);
+  const seat = event.label === '' ? about : `${about} – ${sanitizeLine(event.label)}`;
+  return event.kind === 'seated'
+    ? t.lists.turns.seated(seat)
+    : t.lists.turns.unseated(seat, event.more);
 }
 
 /**

@@ -107,6 +107,8 @@ export type SeatEvent =
   | { readonly kind: 'full' }
   /** The person has moved from the waiting list to a seat of this option. */
   | { readonly kind: 'seated'; readonly label: string }
+  /** A cut of the log has cost the person this seat, and `more` others. */
+  | { readonly kind: 'unseated'; readonly label: string; readonly more: number }
   /** The person is now first in a queue. */
   | { readonly kind: 'next' };
 

@@ -28,6 +28,8 @@ export interface StoredReadState {
   readonly readTo: Seq | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** Like `readPending`, for messages that a cut of the log has given other numbers. */
+  readonly readBeforeCut?: () => Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The newest final text that the user has written on another device. */
   readonly sentElsewhere?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */
@@ -197,13 +199,15 @@ export class UnreadCounter {
     const { selfPerson } = this.#deps;
     const { readAsGuestUntil = -Infinity } = this.#deps.readState;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
+    const readBeforeCut = this.#deps.readState.readBeforeCut?.();
     return this.#source.pending.folded.rows.filter(
       (row) =>
         row.writtenAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
         !this.#oldDetachedIds.has(row.id) &&
         row.author !== selfPerson &&
-        !this.#readIds.has(row.id),
+        !this.#readIds.has(row.id) &&
+        !wasReadWhilePending(row, readBeforeCut),
     );
   }
 
@@ -251,6 +255,7 @@ export class UnreadCounter {
       after: this.unreadAfterSeq,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.readState.sentElsewhere?.(),
       sentAfter: this.#deps.readState.readAsGuestUntil,
+      readByAuthor: this.#deps.readState.readBeforeCut?.(),
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),
@@ -280,7 +285,7 @@ export class UnreadCounter {
 
 /** `readPending` has each author's newest message that the user has read. Ids are ordered by their authors' times. */
 function wasReadWhilePending(
-  { author, id }: DecodedMessage,
+  { author, id }: Pick<DecodedMessage, 'author' | 'id'>,
   readPending: Readonly<Record<PersonKey, MessageId>> = {},
 ): boolean {
   return id <= (readPending[author] ?? '');

@@ -24,7 +24,10 @@ test('its rename, erasure and removal act at once, and are taken back', async ()
   await ben.join(await linkOf(ada.peer), 'Club', 'Ben');
   const session = () => ben.manager.list()[0];
   const isRemoved = () => selfMemberOf(session().lastStatus).excluded === true;
-  const texts = () => session().snapshot().conversation.rows.flatMap((row) => row.text ?? []);
+  const texts = () =>
+    session()
+      .snapshot()
+      .conversation.rows.flatMap((row) => row.text ?? []);
   const who = ben.status('Club').key;
   const [kept, deleted] = await Promise.all(
     ['kept', 'deleted'].map(async (text) => valueOf(await ada.peer.messages.sendText({ text }))),

@@ -60,6 +60,8 @@ export interface GroupOpenerDeps {
   readonly createOpenGroup: (ready: PeerWithGroup) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
+  /** The peer is about to be reopened on a log that may be cut. */
+  readonly beforeCut: (selfPerson: PersonKey) => Promise<void>;
   readonly readMark: () => OwnReadMark;
   readonly startsReadOnly: () => boolean;
   /** Adds the departure or replacement of a direct chat's partner to each status of the peer. */
@@ -165,11 +167,17 @@ export class GroupOpener implements OpenerState {
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     const fork = forkRequestOf(how, this.#announcedFork);
     if (fork === null || this.#forking !== null) return this.#forking ?? Promise.resolve(ok(null));
-    this.#forking = this.reopenGroup({ fork }).finally(() => {
+    this.#forking = this.#reopenOn(fork).finally(() => {
       this.#forking = null;
       this.#forkIfDue();
     });
     return this.#forking;
+  }
+
+  async #reopenOn(fork: ForkRequest): Promise<Result<null, FormError>> {
+    if (fork.kind !== 'create' && this.#selfPerson !== null)
+      await this.#deps.beforeCut(this.#selfPerson);
+    return this.reopenGroup({ fork });
   }
 
   #forkUnasked(how: ForkRequest['kind']): void {

@@ -14,7 +14,7 @@ import type { GroupSettings } from '../settings/settings-schema.ts';
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
 
 /** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
-function highest<Mark extends Seq | MessageId>(
+export function highest<Mark extends Seq | MessageId>(
   known: Readonly<Record<string, Mark>>,
   others: Readonly<Record<string, Mark>> = {},
 ): Record<string, Mark> {
@@ -60,9 +60,14 @@ export class ReadState {
     const marks = marksFor(this.#context.conversation?.pending ?? [], seq);
     const storedPending = this.#context.groupSettings?.readPending;
     const readPending = Object.keys(marks).length === 0 ? undefined : marks;
+    const hasOutlivedCut =
+      this.#context.groupSettings?.readBeforeCut !== undefined &&
+      this.#context.conversation?.pending.length === 0 &&
+      seq >= (this.#context.lastStatus?.commit ?? Infinity);
     this.#context.updateSettingsLater({
       readTo,
       ...((readPending ?? storedPending) && { readPending }),
+      ...(hasOutlivedCut && { readBeforeCut: undefined }),
     });
     this.#onRead();
     return null;

@@ -42,6 +42,7 @@ export class ReadTracker {
       readPending,
       readTo,
       readAsGuestUntil: context.readAsGuestUntil,
+      readBeforeCut: () => context.groupSettings?.readBeforeCut,
       joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),

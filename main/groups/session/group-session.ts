@@ -27,6 +27,7 @@ import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { createConversationListener } from './conversation-listener.ts';
+import { rememberBeforeCut } from './cut-memory.ts';
 import { DirectChatState } from './direct-chat-state.ts';
 import { groupCardOf } from './group-card.ts';
 import {
@@ -112,6 +113,7 @@ export class GroupSession {
       earlyMessages: this.earlyMessages,
       amendStatus: (status) => this.directChat.amendStatus(status),
       startsReadOnly: () => this.directChat.replacement !== undefined,
+      beforeCut: (selfPerson) => rememberBeforeCut(context, selfPerson),
       readMark: () => this.readTracker.receipts.readMark,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
@@ -259,7 +261,7 @@ export class GroupSession {
 
   #createOpenGroup(ready: PeerWithGroup): OpenGroup {
     const { notifier, site, views } = this.#deps;
-    const listener = createConversationListener(this.#context, this, notifier);
+    const listener = createConversationListener(this.#context, this, notifier, ready);
     return new OpenGroup({
       peerHandle: ready.peerHandle,
       origin: ready.origin,

@@ -93,6 +93,12 @@ export const groupSchema = v.object({
   muted: v.optional(v.array(topic)),
   /** For each author, the newest message that the user has read while it was not final. */
   readPending: v.optional(v.record(v.string(), v.string())),
+  /** For each author, the newest message that the user had read before the log was cut; until they have read to the end again. */
+  readBeforeCut: v.optional(v.record(v.string(), v.string())),
+  /** The user's places on lists before the log was cut; until they are final again. */
+  placesBeforeCut: v.optional(
+    v.array(v.object({ message: v.string(), option: number, isSeated: v.boolean() })),
+  ),
   /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
   answer: v.optional(v.object({ seq: number, sentAt: number })),
   /** The other person has deleted this direct chat, and has said so in a note. */

@@ -93,7 +93,8 @@ test('the later decision of each kind is repeated once, also by an app that was 
 
   await phone.peer.close();
   phone.peer = await reopen(phone);
-  for (const text of ['one', 'two']) await finalAt(phone.peer, phone.peer.messages.sendText({ text }));
+  for (const text of ['one', 'two'])
+    await finalAt(phone.peer, phone.peer.messages.sendText({ text }));
   const payloads = await payloadsAt(phone.peer);
   const countOf = (kind) => payloads.filter((one) => one.kind === kind).length;
   expect(['group-name', 'reaction', 'pick', 'appointment'].map(countOf)).toEqual([3, 3, 3, 3]);

@@ -25,7 +25,12 @@ import type { CascadingDeletion } from '../commands/cascading-deletion.ts';
 import type { ListIndex } from '../commands/list-index.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { ControlDecisions, type DecisionsDeps, readMessageDecisions, scopeOf } from './decisions.ts';
+import {
+  ControlDecisions,
+  type DecisionsDeps,
+  readMessageDecisions,
+  scopeOf,
+} from './decisions.ts';
 
 export interface RepeaterDeps
   extends DecisionsDeps, Pick<ServiceParts, 'guard' | 'lifecycle' | 'outbox' | 'status'> {
@@ -196,7 +201,9 @@ export class Repeater implements MessageListener {
 
   /** The subjects that a pending record is about to decide. Its commit brings the next check. */
   #pendingSubjects(): ReadonlySet<string> {
-    const pending = this.#deps.history.pending((body) => isControlRecord(body) || isAmendment(body));
+    const pending = this.#deps.history.pending(
+      (body) => isControlRecord(body) || isAmendment(body),
+    );
     return new Set(
       pending.flatMap(({ author, isDetached, payload }) =>
         isDetached === true ? [] : subjectsOf(payload, author),
@@ -249,7 +256,9 @@ export class Repeater implements MessageListener {
       case 'topic':
         return (
           group.isAdmin ||
-          directories.topics.all.some(({ by, id }) => id === payload.topic && group.isSelfPerson(by))
+          directories.topics.all.some(
+            ({ by, id }) => id === payload.topic && group.isSelfPerson(by),
+          )
         );
       case 'pick':
         return this.#isPickWanted(payload, decision);

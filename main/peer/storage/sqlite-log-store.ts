@@ -24,7 +24,14 @@ import type {
 } from './log-store.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
-import { packErasure, packRestoration, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
+import {
+  packErasure,
+  packRestoration,
+  packIds,
+  packOp,
+  packOps,
+  unpackEntries,
+} from './write-codec.ts';
 
 /** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;

@@ -47,6 +47,8 @@ export const listsAndTopics = {
     turns: {
       full: (list: string) => `Alles ist vergeben: ${list}`,
       seated: (list: string) => `Du bist nachgerückt und hast einen Platz: ${list}`,
+      unseated: (list: string, more: number) =>
+        `In der Reihenfolge der Gruppe hast du keinen Platz mehr: ${list}${more > 0 ? ` und ${more} mehr` : ''}`,
       next: (list: string) => `Du bist dran: ${list}`,
     },
     form: {

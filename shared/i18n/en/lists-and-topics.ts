@@ -45,6 +45,8 @@ export const listsAndTopics = {
     turns: {
       full: (list: string) => `Everything is taken: ${list}`,
       seated: (list: string) => `You have moved up and have a seat: ${list}`,
+      unseated: (list: string, more: number) =>
+        `In the group’s order you no longer have a seat: ${list}${more > 0 ? ` and ${more} more` : ''}`,
       next: (list: string) => `You are next: ${list}`,
     },
     form: {
