@@ -5,7 +5,7 @@ import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { decodeRecord, needsAdmin, recordTypeOf } from '../../../shared/record/record.ts';
 import { isRetiredAt, personAt } from '../../../shared/record/roster/verdicts.ts';
-import { subjectsOf } from '../../../shared/record/subjects.ts';
+import { subjectsOf } from './subjects.ts';
 import { type Decision, Overruled } from '../../../shared/recovery/overruled.ts';
 import { hexOf } from '../../util/bytes.ts';
 import type { GroupParts } from '../group/parts.ts';

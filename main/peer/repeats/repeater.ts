@@ -14,7 +14,7 @@ import {
   isControlRecord,
   timeOfId,
 } from '../../../shared/record/record.ts';
-import { choiceSubjectOf, subjectsOf } from '../../../shared/record/subjects.ts';
+import { choiceSubjectOf, subjectsOf } from './subjects.ts';
 import {
   type Decision,
   type Overruled,

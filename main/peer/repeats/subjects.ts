@@ -1,7 +1,7 @@
-/** The subjects on which the last record in the log wins (recovery/overruled.ts), and the records that decide them. */
-import type { PersonKey } from '../model.ts';
-import type { InfoChange } from './group-info.ts';
-import type { Payload } from './payload.ts';
+/** The subjects on which the last record in the log wins (shared/recovery/overruled.ts), and the records that decide them. */
+import type { PersonKey } from '../../../shared/model.ts';
+import type { InfoChange } from '../../../shared/record/group-info.ts';
+import type { Payload } from '../../../shared/record/payload.ts';
 
 /** The subject of the option that a person has picked last. It matters only on a single-choice list. */
 export function choiceSubjectOf(list: string, person: PersonKey): string {
