@@ -27,6 +27,14 @@ const RESTORE_WITHOUT_BEN: readonly YearEvent[] = [
   { kind: 'write', on: 'Ada.laptop' },
 ];
 
+/** The letters of Ada's original have expired by then. */
+const LATE_RESTORE: readonly YearEvent[] = [
+  { kind: 'pass', days: 60 },
+  { kind: 'restore-backup', device: 'Ada.laptop' },
+  { kind: 'write', on: 'Ada.laptop' },
+  SETTLE,
+];
+
 const TAKEOVER_BY_BEN: readonly YearEvent[] = [
   { kind: 'make-admin', on: 'Ada.phone', who: 'Ben' },
   SETTLE,
@@ -526,6 +534,29 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'restore-backup', device: 'Ben.laptop' },
     { kind: 'write', on: 'Ben.laptop' },
     SETTLE,
+  ],
+  'backup-before-members': [
+    { kind: 'found', on: 'Ada.laptop' },
+    { kind: 'back-up', device: 'Ada.laptop' },
+    { kind: 'invite', on: 'Ada.laptop' },
+    { kind: 'join', on: 'Ben.phone' },
+    { kind: 'join', on: 'Cleo.phone' },
+    SETTLE,
+    ...LATE_RESTORE,
+  ],
+  'backup-of-former-members': [
+    ...founding('Ada.laptop', 'Ben.phone'),
+    { kind: 'back-up', device: 'Ada.laptop' },
+    { kind: 'invite', on: 'Ben.phone' },
+    { kind: 'join', on: 'Cleo.phone' },
+    { kind: 'visit', on: 'Ben.phone' },
+    SETTLE,
+    { kind: 'link', on: 'Cleo.phone', device: 'Cleo.phone2' },
+    SETTLE,
+    { kind: 'retire', on: 'Cleo.phone2', device: 'Cleo.phone' },
+    { kind: 'leave', on: 'Ben.phone', successor: 'Cleo' },
+    SETTLE,
+    ...LATE_RESTORE,
   ],
   'restored-before-takeover': [
     ...LAPTOP_AND_TWO,

@@ -397,7 +397,10 @@ export class MailMachine {
     const { lastForwardedSeq, lastMailedSeq, reportedReadSeq } = this.#reading;
     const owedTo = Math.max(lastMailedSeq, lastForwardedSeq);
     if (reportedReadSeq < Math.min(owedTo, situation.readTo)) this.requireReceipt('due');
-    if (group.absent.length === 0 && reportedReadSeq >= lastForwardedSeq) state.receipt = 'none';
+    // A device that knows no other may be an old copy. Members that see its refill request introduce themselves.
+    const seeksMembers = state.receipt === 'refill' && group.devices.length === 1;
+    if (group.absent.length === 0 && reportedReadSeq >= lastForwardedSeq && !seeksMembers)
+      state.receipt = 'none';
     const needs = new PostingNeeds(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner(

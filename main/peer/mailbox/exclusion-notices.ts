@@ -4,52 +4,27 @@
  * knows; any of them renews it.
  */
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
-import type { Letter, StorageReceipt } from '../../../shared/mailbox/letter.ts';
+import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { EPOCH_ZERO, messageOf } from '../../../shared/protocol/types.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { OutgoingEvent } from '../network/nostr-relays.ts';
-import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
-import type { MailIdentity } from '../sealing/mail-identity.ts';
-import { fragmentsOf } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
+import { NOTICE_RATE, NOTICE_RECORDS_MAX, type NoticeDeps, sealNotice } from './notice.ts';
 import { postStamped, type StampedPostDeps } from './stamped-post.ts';
-
-/** The `sentAt` of a notice. No app takes such a letter's blank receipt for its sender's newest. */
-export const EXCLUSION_NOTICE_TIME = 0;
 
 /** A notice is renewed before the relays may drop it, for a year. */
 const RENEW_AFTER_MS = 10 * DAY_MS;
 const RENEW_FOR_MS = 365 * DAY_MS;
 
-/** Leaves most of the relays' rate limit to messages. */
-const NOTICE_RATE = { rate: 1 / 60, capacity: 3 };
-
-/** So many records fit into one envelope. */
-const PROOF_RECORDS_MAX = 24;
-
-const BLANK_RECEIPT: StorageReceipt = {
-  commit: 0,
-  promised: EPOCH_ZERO,
-  coveredTo: 0,
-  ackRanges: [],
-  wantsRefill: false,
-  readTo: 0,
-};
-
 export interface ExclusionNoticesDeps
-  extends
-    StampedPostDeps,
-    Pick<GroupParts, 'directories' | 'group' | 'guard' | 'network' | 'runner'> {
+  extends NoticeDeps, StampedPostDeps, Pick<GroupParts, 'directories' | 'guard' | 'runner'> {
   readonly closed: AbortSignal;
-  readonly keys: MailIdentity;
   readonly mailStore: MailStore;
-  readonly sealer: Sealer;
   readonly topology: MailTopology;
 }
 
@@ -107,28 +82,10 @@ export class ExclusionNotices {
 
   /** The notice is sealed for the members too, who would otherwise ask for what they seem to have missed. */
   #seal({ box, member }: MailDevice): OutgoingEvent | null {
-    const { group, keys, network, sealer, topology } = this.#deps;
-    const messages = group.roster.exclusionProofFor(member.key, PROOF_RECORDS_MAX).map(messageOf);
-    if (group.id === null || messages.length === 0) return null;
-    const notice: Letter = {
-      groupId: group.id,
-      sender: { ...network.member, address: '' },
-      sentAt: EXCLUSION_NOTICE_TIME,
-      recipients: [shortKeyOf(member.key)],
-      receipt: BLANK_RECEIPT,
-      segment: null,
-      checkpoints: [],
-      messages,
-      fork: new Uint8Array(0),
-      welcome: null,
-    };
+    const { group, keys, topology } = this.#deps;
+    const proof = group.roster.exclusionProofFor(member.key, NOTICE_RECORDS_MAX);
     const boxes = [box, ...topology.devices.map((device) => device.box)];
-    const [content, ...overflow] = fragmentsOf(
-      notice,
-      keys.identity,
-      envelopeCapacity(boxes.length),
-    );
-    if (content === undefined || overflow.length > 0) return null;
-    return { signer: keys.signer, tag: null, content: sealer.seal(content, boxes) };
+    const content = sealNotice(this.#deps, member.key, proof, boxes);
+    return content && { signer: keys.signer, tag: null, content };
   }
 }

@@ -1,8 +1,15 @@
 /** A real peer, and a member without a vote whose well-signed letters the test writes. The relays are in memory. */
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
-import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/record-types.ts';
+import {
+  ADMISSION,
+  DELETION,
+  GROUP_NAME,
+  MAILBOX_KEY,
+  TEXT,
+} from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
@@ -12,9 +19,9 @@ import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { envelopeCapacity, Sealer } from '../sealing/envelope.ts';
-import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
+import { NOTICE_TIME } from './notice.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
-import { rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
+import { introductionTagOf, rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../sealing/mail-identity.ts';
 import { finalTexts } from './scenarios/testing/world.ts';
 import { randomUUID } from 'node:crypto';
@@ -109,7 +116,7 @@ async function adaAndEve() {
   };
   await letters(({ welcome }) => welcome);
   let sentAt = Date.now();
-  const write = (fields: Partial<Letter>, asked: Partial<Letter['receipt']> = {}) => {
+  const write = (fields: Partial<Letter>, asked: Partial<Letter['receipt']> = {}, tag = null) => {
     const { commit } = peer.status();
     const receipt = {
       commit,
@@ -134,9 +141,10 @@ async function adaAndEve() {
       ...fields,
     };
     for (const fragment of fragmentsOf(letter, eve.identity, envelopeCapacity(1)))
-      deliver(sealer.seal(fragment, [ada.box]));
+      deliver(sealer.seal(fragment, [ada.box]), tag);
   };
   return {
+    ada,
     data,
     eve,
     invite,
@@ -222,6 +230,40 @@ test('a welcome without the history leaves out an admission that the log has voi
   expect(welcome?.messages.map(({ id }) => id)).not.toContain(voided.id);
 });
 
+test('an introduction counts only with a member’s valid admission, and brings nothing else', async () => {
+  const { ada, author, invite, peer, write } = await adaAndEve();
+  const [{ bearerInvite: open, group }, { bearerInvite: revoked }] = [
+    await invite(),
+    await invite(),
+  ];
+  await finalAt(peer, peer.membership.revokeInvite({ inviteKey: revoked.invite.key }));
+  const introduce = (bearerInvite, { admitsItself = false, isSigned = true } = {}) => {
+    const keys = mailIdentityOf(createIdentity());
+    const member = { id: 7, key: keys.identity.publicKey, name: 'Ben', address: '' };
+    const own = new Author(group, keys.identity);
+    const content = encodeAdmission(admissionFromBearerInvite(bearerInvite, member.key));
+    const admission = (admitsItself ? own : author).write(ADMISSION, content);
+    const messages = [
+      isSigned ? admission : { ...admission, body: Uint8Array.from(admission.body).fill(0, 4, 12) },
+      own.write(MAILBOX_KEY, encodeMailKeys(signedMailKeys(keys, member))),
+      own.write(GROUP_NAME, Buffer.from('renamed')),
+    ];
+    write({ messages }, {}, introductionTagOf(group, ada.box));
+    return { ...keys, ids: messages.map(({ id }) => id) };
+  };
+  const strangers = [
+    introduce(open, { admitsItself: true }),
+    introduce(open, { isSigned: false }),
+    introduce(revoked),
+  ];
+  const ben = introduce(open);
+  await until(() => expect(ada.filter?.authors).toContain(ben.nostr));
+  for (const { nostr } of strangers) expect(ada.filter?.authors).not.toContain(nostr);
+  expect(await peer.history.find(ben.ids[1])).not.toBeNull();
+  for (const id of [...strangers.flatMap(({ ids }) => ids), ben.ids[2]])
+    expect(await peer.history.find(id)).toBeNull();
+});
+
 test('a flood of requests with one invite does not displace a request with another', async () => {
   const { invite, peer } = await adaAndEve();
   const [flooded, other] = [await invite(), await invite()];
@@ -238,8 +280,8 @@ test('a removed member opens nothing more but its notice, and its letters are ig
   await until(() => expect(peer.status().members.map(({ key }) => key)).toContain(benKey));
   await peer.mailbox.flush();
   await finalAt(peer, peer.membership.removeMember({ who: author.key }));
-  const opened = posted.filter(({ sentAt }) => sentAt !== EXCLUSION_NOTICE_TIME).length;
-  await until(() => expect(posted.at(-1)?.sentAt).toBe(EXCLUSION_NOTICE_TIME));
+  const opened = posted.filter(({ sentAt }) => sentAt !== NOTICE_TIME).length;
+  await until(() => expect(posted.at(-1)?.sentAt).toBe(NOTICE_TIME));
   const late = say(author, 'still here');
   write({ messages: [late] });
   const message = await finalAt(peer, peer.messages.sendText({ text: 'without Eve' }));

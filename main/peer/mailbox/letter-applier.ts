@@ -21,11 +21,11 @@ import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { Comparison, MailedLog } from './checkpoints/mailed-log.ts';
-import { EXCLUSION_NOTICE_TIME } from './exclusion-notices.ts';
 import { acrossFork, otherForkOf, reachesForkPoint } from './fork-letters.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
+import { NOTICE_TIME } from './notice.ts';
 import { now } from './now.ts';
 
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
@@ -213,7 +213,7 @@ export class LetterApplier {
     comparisons: readonly Comparison[],
   ): void {
     const { mailStore, onExclusionNotice, onLetter, runner } = this.#deps;
-    if (received.sentAt === EXCLUSION_NOTICE_TIME) return onExclusionNotice(received, postedAt);
+    if (received.sentAt === NOTICE_TIME) return onExclusionNotice(received, postedAt);
     const letter = this.#withSharedNumbers(received, comparisons);
     const { checkpoints, segment } = letter;
     const ahead =

@@ -99,7 +99,7 @@ export class MailInbox {
     const sender = topology.otherDevices.find(({ nostr }) => nostr === author);
     const selfDevice = directories.mail.deviceOf(group.self);
     if (sender !== undefined && selfDevice !== null && createdAt > selfDevice.publishedAt)
-      mailStore.trackUnreadableEnvelope(createdAt);
+      mailStore.trackUnreadableEnvelope(sender.member.key, createdAt);
   }
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */

@@ -10,6 +10,7 @@ import { MailedLog, type MailedLogDeps } from './checkpoints/mailed-log.ts';
 import { Sealer } from '../sealing/envelope.ts';
 import { ExclusionNotices } from './exclusion-notices.ts';
 import { FileServerTransfers, type FileServerTransfersDeps } from './file-servers/transfers.ts';
+import { Introductions } from './introductions.ts';
 import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
@@ -88,6 +89,7 @@ export interface MailParts extends AdmissionParts {
   readonly feed: MailFeed;
   readonly groupSync: MailGroupSync;
   readonly inbox: MailInbox;
+  readonly introductions: Introductions;
   readonly mailedLog: MailedLog;
   readonly poster: MailPoster;
   readonly transfers: FileServerTransfers;
@@ -119,12 +121,14 @@ export function assembleMail(
     onSynced: () => joiner()?.resume(),
     onChange: wake,
   });
+  const introductions = new Introductions(common);
   const mailedLog = new MailedLog(common);
   const applier: LetterApplier = new LetterApplier({
     ...common,
     mailedLog,
     onLetter: (letter, isNewest, postedAt) => {
       if (isNewest) readReceipts.onLetter(letter, postedAt);
+      introductions.trackOpened(letter.sender.key, postedAt);
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
@@ -164,6 +168,7 @@ export function assembleMail(
     receiveOther: (event) =>
       admission.admitter.receive(event) ||
       admission.bans.receive(event) ||
+      introductions.receive(event) ||
       joiner()?.receive(event) === true,
     hasWritten: (sentAt) => poster.hasWritten(sentAt),
     onLetter: () => signalling?.trackActivity(),
@@ -176,6 +181,7 @@ export function assembleMail(
     feed,
     groupSync: new MailGroupSync(common),
     inbox,
+    introductions,
     mailedLog,
     poster,
     transfers,

@@ -276,7 +276,9 @@ export class MailPoster {
     const { keys, topology, sealer } = this.#deps;
     const members = new Set(topology.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
-    if (boxes.length === 0 || topology.relays.length === 0) return null;
+    // A refill request is posted even for nobody, so that members unknown here notice this device.
+    if ((boxes.length === 0 && !letter.receipt.wantsRefill) || topology.relays.length === 0)
+      return null;
     const ccRecipients = new Set(
       devices.filter((device) => !isAddressed(letter, device)).map(({ box }) => box),
     );

@@ -72,6 +72,11 @@ const STATE = v.object({
   coveredTo: count,
   /** The time of the newest envelope that was not encrypted for this device. */
   leftOutAt: count,
+  /** The same for each sender, and whether that envelope needs no further introduction. */
+  leftOutBy: v.optional(
+    v.record(key, v.object({ at: count, isAnswered: v.boolean() })),
+    () => ({}),
+  ),
   withoutQuorumSince: v.nullable(count),
   /** Set from the join request until the welcome is stored. */
   joining: v.nullable(
@@ -150,6 +155,7 @@ function fresh(groupId: string): MailData {
     coveredTo: 0,
     withoutQuorumSince: null,
     leftOutAt: 0,
+    leftOutBy: {},
     joining: null,
     teasers: {},
     fork: '',
@@ -337,11 +343,20 @@ export class MailStore {
     this.scheduleSave();
   }
 
-  /** Asks for a refill, once for each envelope that was not sealed for this device. */
-  trackUnreadableEnvelope(createdAt: number): void {
+  /** Makes an introduction and a refill request due, once for each envelope that was not sealed for this device. */
+  trackUnreadableEnvelope(sender: PeerKey, createdAt: number): void {
+    const { leftOutBy } = this.#data;
+    if (createdAt > (leftOutBy[sender]?.at ?? 0))
+      this.#update({ leftOutBy: { ...leftOutBy, [sender]: { at: createdAt, isAnswered: false } } });
     if (createdAt <= this.#data.leftOutAt) return;
     this.#update({ leftOutAt: createdAt });
     this.requireReceipt('refill');
+  }
+
+  trackIntroduced(device: PeerKey): void {
+    const envelope = this.#data.leftOutBy[device];
+    if (envelope !== undefined) envelope.isAnswered = true;
+    this.scheduleSave();
   }
 
   /** Whether any of the group's relays has been read since the start. */

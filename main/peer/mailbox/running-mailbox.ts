@@ -123,7 +123,7 @@ export class RunningMailbox {
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
     const { pushSender } = this.#context;
-    const { exclusionNotices, refusalPoster, poster, previewPoster } = this.#parts;
+    const { exclusionNotices, introductions, refusalPoster, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await runner.whenDurable();
@@ -134,7 +134,8 @@ export class RunningMailbox {
     await Promise.all([pushSender.flush(), poster.flush()]);
     await pushSender.flush();
     if ((await pushSender.claimUrgency()) === 'own') await poster.flush();
-    await Promise.all([exclusionNotices.flush(), refusalPoster.flush(), previewPoster.flush()]);
+    const posters = [exclusionNotices, introductions, refusalPoster, previewPoster];
+    await Promise.all(posters.map((each) => each.flush()));
   }
 
   async close(): Promise<void> {
@@ -151,7 +152,7 @@ export class RunningMailbox {
 
   #subscribe(): void {
     const { topology, mailStore } = this.#context;
-    const { admitter, bans, inbox, feed, signalling } = this.#parts;
+    const { admitter, bans, inbox, introductions, feed, signalling } = this.#parts;
     const { welcomeTag } = inbox;
     const wasSynced = feed.isSynced;
     const { data, machine } = mailStore;
@@ -162,7 +163,9 @@ export class RunningMailbox {
       tags: [
         ...admitter.tags(),
         ...bans.tags(),
-        ...[welcomeTag, this.#joiner?.refusalTag ?? null].filter((tag) => tag !== null),
+        ...[welcomeTag, introductions.ownTag, this.#joiner?.refusalTag ?? null].filter(
+          (tag) => tag !== null,
+        ),
       ],
       invites: admitter.openTags,
       welcome: welcomeTag,
@@ -194,6 +197,7 @@ export class RunningMailbox {
     this.#collectUntil = null;
     await this.#parts.groupSync.recoverOwnRecords(this.#abort.signal);
     await this.#parts.inbox.applyBatch();
+    await this.#parts.introductions.apply();
     await this.#parts.mailedLog.checkStored();
     if (this.#abort.signal.aborted) return;
     this.#afterBatch();
@@ -237,6 +241,7 @@ export class RunningMailbox {
       this.renewSubscription();
       groupSync.update();
       this.#parts.exclusionNotices.post();
+      this.#parts.introductions.post();
     }
     bans.trackBrowserBan();
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);

@@ -482,13 +482,18 @@ export class Roster {
     return links.flatMap(({ joiner }) => this.admittedDevices.get(joiner)?.record ?? []);
   }
 
-  /**
-   * The admissions that a linked device depends on, in the order in which they apply: its own, and recursively those of each invite's maker
-   * and each admitter. Only the newest `limit` are returned. They let a peer that was offline recognise the device.
-   */
+  /** The admissions behind a linked device, which let a peer that was offline recognise it. Empty for a person's first device. */
   vouchersFor(device: PeerKey, limit: number): readonly Message[] {
-    if (firstDeviceOf(this.personOf(device)) === device) return [];
-    const needed = new Set([device]);
+    const isLinked = firstDeviceOf(this.personOf(device)) !== device;
+    return isLinked ? this.admissionsBehind([device], limit) : [];
+  }
+
+  /**
+   * The admissions that these devices depend on, in the order in which they apply: their own, and recursively those of each invite's maker
+   * and each admitter. Only the newest `limit` are returned.
+   */
+  admissionsBehind(devices: readonly PeerKey[], limit: number): readonly Message[] {
+    const needed = new Set(devices);
     const found: Message[] = [];
     for (const [key, { admission, record }] of [...this.admittedDevices].toReversed()) {
       if (!needed.has(key) || admission === null || record === null || found.length === limit)

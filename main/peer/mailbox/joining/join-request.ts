@@ -83,6 +83,11 @@ export function welcomeTagOf(groupId: Uint8Array, box: string): string {
   return hexOf(derive(groupId, 'welcome tag', box));
 }
 
+/** The tag under which members introduce themselves to the device with this X25519 key. It is the same in every fork. */
+export function introductionTagOf(origin: Uint8Array, box: string): string {
+  return hexOf(derive(origin, 'introduction tag', box));
+}
+
 /** The tag of refusal mail, which lists refused requests. */
 export function refusalTagOf(groupId: Uint8Array): string {
   return hexOf(derive(groupId, 'refusal tag', ''));
