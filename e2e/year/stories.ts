@@ -385,6 +385,16 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'write', on: 'Ben.phone' },
     SETTLE,
   ],
+  'restored-server-chat': [
+    ...ON_SERVER,
+    { kind: 'chat', on: 'Ben.phone', who: 'Ada' },
+    SETTLE,
+    { kind: 'chat', on: 'Ben.phone', who: 'Ada' },
+    { kind: 'server', does: 'back-up' },
+    { kind: 'chat', on: 'Ben.phone', who: 'Ada' },
+    { kind: 'server', does: 'restore' },
+    SETTLE,
+  ],
   'restored-server-without-mail': [
     { kind: 'server', does: 'start' },
     { kind: 'found', on: 'Ada.phone' },

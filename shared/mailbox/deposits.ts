@@ -2,19 +2,20 @@
  * The ledger of deposits: which relay stores which records for which devices. An event counts as stored only once a relay has served it.
  */
 import type { MessageId, Seq } from '../model.ts';
-import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
+import { DAY_MS, type Now } from '../util/durations.ts';
+import { RelayChecks } from './relay-checks.ts';
 import { type Deposit, type MailState, RETENTION_MS } from './state.ts';
 
 /** A deposit counts as expired a day before the relay may delete it, so that it is reposted in time. */
 export const LIFETIME_MS = RETENTION_MS - DAY_MS;
-/** After this long, a relay is asked again whether it still has an event. */
-const RECHECK_INTERVAL_MS = HOUR_MS;
+/** A deposit lists this many of its newest events, beside its oldest. */
+const DEPOSIT_EVENTS_MAX = 64;
 /** How many of the newest events are remembered, so that a copy of one on another relay is recognised. */
 const EVENTS_MAX = 5_000;
 /** The maximum number of deposits. The oldest are evicted first, which causes reposts. */
 const DEPOSITS_MAX = 2_000;
 
-export type LetterContents = Omit<Deposit, 'createdAt' | 'event' | 'relay'>;
+export type LetterContents = Omit<Deposit, 'createdAt' | 'event' | 'events' | 'relay'>;
 
 interface Sighting {
   readonly id: string;
@@ -28,11 +29,18 @@ export function isOnRelay({ createdAt, relay }: Deposit, wall: number): boolean 
   return relay !== null && wall < createdAt + LIFETIME_MS;
 }
 
+/** The events of a deposit that lie on `relay`. */
+function eventsOn(relay: string, deposit: Deposit): NonNullable<Deposit['events']> {
+  const { createdAt, event: id, events = [] } = deposit;
+  return [{ id, createdAt, relay: undefined }, ...events].filter(
+    (event) => (event.relay ?? deposit.relay) === relay,
+  );
+}
+
 export class Deposits {
   readonly #state: MailState;
   readonly #events = new Map<string, Sighting>();
-  /** When each event was last served or requested, by relay and event id. Monotonic. */
-  readonly #checkedAt = new Map<string, Map<string, number>>();
+  readonly #checks = new Map<string, RelayChecks>();
 
   constructor(state: MailState) {
     this.#state = state;
@@ -40,7 +48,7 @@ export class Deposits {
 
   trackServed(relay: string, id: string, createdAt: number, { monotonic }: Now): void {
     const sighting = this.#sighting(id);
-    this.#trackChecked(relay, id, monotonic);
+    this.#checksOf(relay).trackServed(id, monotonic);
     if (sighting.relays.has(relay)) return;
     sighting.createdAt = createdAt;
     sighting.relays.add(relay);
@@ -59,7 +67,7 @@ export class Deposits {
    * peer can't open.
    */
   assumePosted(contents: LetterContents): void {
-    this.#add({ ...contents, relay: null, event: '', createdAt: 0 });
+    this.#add({ ...contents, relay: null, event: '', createdAt: 0, events: undefined });
   }
 
   #sighting(id: string): Sighting {
@@ -78,8 +86,14 @@ export class Deposits {
     const [first] = letter?.events ?? [];
     if (letter === null || first === undefined) return;
     const copies = Math.min(...letter.events.map(({ relays }) => relays.size));
-    for (const relay of [...first.relays].slice(0, copies))
-      this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt });
+    for (const [copy, relay] of [...first.relays].slice(0, copies).entries()) {
+      const events = letter.events.map(({ createdAt, id, relays }) => ({
+        id,
+        createdAt,
+        ...(!relays.has(relay) && { relay: [...relays][copy] }),
+      }));
+      this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt, events });
+    }
   }
 
   #mayMerge(existing: Deposit, added: Deposit): boolean {
@@ -92,10 +106,6 @@ export class Deposits {
     if (Math.floor(existing.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS))
       return false;
     if (added.isWelcome && existing.event !== added.event) return false;
-    // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
-    // served the current event since startup; otherwise the current event's loss would go unnoticed.
-    const isServed = this.#events.get(existing.event)?.relays.has(added.relay) === true;
-    if (added.createdAt < existing.createdAt && !isServed) return false;
     // The letters before a device's refill request must stay apart from the letters that answer it.
     const isBetween = (mark: number): boolean => existing.sentAt > mark !== added.sentAt > mark;
     return !Object.values(this.#state.members).some(({ missedUpTo }) => isBetween(missedUpTo));
@@ -107,6 +117,13 @@ export class Deposits {
     if (mergeTarget === undefined) {
       if (deposits.push(added) > DEPOSITS_MAX) deposits.shift();
       return;
+    }
+    if (added.events !== undefined) {
+      const { createdAt, event: id, events = [{ id, createdAt }] } = mergeTarget;
+      const byId = new Map([...events, ...added.events].map((event) => [event.id, event]));
+      mergeTarget.events = [...byId.values()]
+        .sort((a, b) => a.createdAt - b.createdAt)
+        .slice(-DEPOSIT_EVENTS_MAX);
     }
     if (added.createdAt < mergeTarget.createdAt)
       Object.assign(mergeTarget, { event: added.event, createdAt: added.createdAt });
@@ -130,35 +147,33 @@ export class Deposits {
       if (!isOnRelay(deposit, wall) && hasRecords(deposit)) this.assumePosted(deposit);
   }
 
-  /**
-   * The id of the next event to look up on this relay, or null. Timestamps don't show which events a relay still stores, so two deposits
-   * are sampled: the oldest deposit detects early expiry, and the deposit that was recorded first detects a wiped relay.
-   */
-  toCheck(relay: string, now: Now): string | null {
-    const live = this.#state.deposits.filter(
-      (deposit) => deposit.relay === relay && isOnRelay(deposit, now.wall),
-    );
-    const [oldest] = live.toSorted((a, b) => a.createdAt - b.createdAt);
-    const isDue = (event: string): boolean =>
-      now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= RECHECK_INTERVAL_MS;
-    const event = [live[0]?.event, oldest?.event].find(
-      (candidate) => candidate !== undefined && isDue(candidate),
-    );
-    if (event === undefined) return null;
-    this.#trackChecked(relay, event, now.monotonic);
-    return event;
+  /** The ids of the events to look up on this relay now. */
+  toCheck(relay: string, now: Now): readonly string[] {
+    const checks = this.#checksOf(relay);
+    if (!checks.isDue(now)) return [];
+    const awaited = this.#state.deposits
+      .filter((deposit) => isOnRelay(deposit, now.wall))
+      .flatMap((deposit) =>
+        eventsOn(relay, deposit).map((event) => ({ ...event, sender: deposit.from })),
+      );
+    return checks.begin(awaited, now);
   }
 
-  #trackChecked(relay: string, event: string, monotonic: number): void {
-    const times = this.#checkedAt.get(relay) ?? new Map<string, number>();
-    if (times.size >= EVENTS_MAX) times.clear();
-    this.#checkedAt.set(relay, times.set(event, monotonic));
+  #checksOf(relay: string): RelayChecks {
+    const checks = this.#checks.get(relay) ?? new RelayChecks();
+    this.#checks.set(relay, checks);
+    return checks;
+  }
+
+  resetChecks(relay: string): void {
+    this.#checks.delete(relay);
   }
 
   trackLost(relay: string, event: string): void {
     this.#events.get(event)?.relays.delete(relay);
+    this.#checksOf(relay).trackLoss();
     for (const deposit of this.#state.deposits)
-      if (deposit.relay === relay && deposit.event === event) deposit.relay = null;
+      if (eventsOn(relay, deposit).some(({ id }) => id === event)) deposit.relay = null;
   }
 }
 

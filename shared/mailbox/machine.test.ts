@@ -2,7 +2,7 @@
 import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
 import { relayUrlOf } from './club-server.ts';
 import { shortKeyOf } from '../short-key.ts';
-import { DAY_MS } from '../util/durations.ts';
+import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
 import { PostingNeeds } from './needs.ts';
 import { ensureProgress, freshState } from './state.ts';
@@ -146,6 +146,54 @@ test('a text is left for a device that may lack a choice only once both lists ha
   expect(report().deliveries).toMatchObject([{ leftFor: [] }]);
   hear({ receipt: { commit: 7, coveredTo: 7 } });
   expect(machine.relays).toEqual(RELAYS);
+});
+
+/** Ada has posted 40 texts, and has connected to the relay anew. */
+function afterReconnect() {
+  const one = adaWith();
+  const { machine, now } = one;
+  const ids = Array.from({ length: 40 }, () => {
+    now.wall += 1_000;
+    one.write();
+    one.post();
+    return `${now.wall}`;
+  });
+  machine.onSynced('a', now.wall);
+  expect(machine.toCheck('a', now)).toEqual([]);
+  machine.onConnectionChanged('a');
+  return { ...one, ids };
+}
+
+test('a rollback shows in the first check, also if the sender has posted since', () => {
+  const { ids, machine, now, plan, post, write } = afterReconnect();
+  now.wall += 1_000;
+  write();
+  post();
+  expect(machine.toCheck('a', now)).toContain(ids.at(-1));
+  expect(machine.toCheck('a', now)).toEqual([]);
+  machine.onLost('a', ids.at(-1));
+  expect(plan()).toMatchObject({ task: 'copy', relays: ['a'] });
+});
+
+test('hourly checks of a bounded size ask for every letter in turn', () => {
+  const { ids, machine, now } = afterReconnect();
+  const checks = [1, 2, 3].map((hours) =>
+    machine.toCheck('a', { wall: now.wall + hours * HOUR_MS, monotonic: hours * HOUR_MS }),
+  );
+  expect(checks.map(({ length }) => length)).toEqual([18, 18, 18]);
+  expect(new Set(checks.flat())).toEqual(new Set(ids));
+});
+
+test('each fragment of a letter is checked on the relay that has it', () => {
+  const { hear, machine, now, state } = adaWith();
+  for (const [id, relay] of Object.entries({ first: 'a', second: 'b' }))
+    machine.onServed(relay, { id, author: ben.nostr, createdAt: START, tag: null }, now);
+  hear({ messages: [text(1)] }, ['first', 'second']);
+  machine.onConnectionChanged('b');
+  machine.onSynced('b', START);
+  expect(machine.toCheck('b', now)).toEqual(['second']);
+  machine.onLost('b', 'second');
+  expect(state.deposits).toMatchObject([{ relay: null }]);
 });
 
 test('a copy on a replaced relay leaves the receipt due', () => {

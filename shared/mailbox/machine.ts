@@ -373,9 +373,14 @@ export class MailMachine {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
   }
 
-  /** The event that a relay should be asked for now, or null. Report a missing one with {@link onLost}, and then ask again. */
-  toCheck(relay: string, now: Now): string | null {
-    return this.cursors.isSynced(relay) ? this.#deposits.toCheck(relay, now) : null;
+  /** The events that a relay should be asked for now. Report the missing ones with {@link onLost}, and then ask again. */
+  toCheck(relay: string, now: Now): readonly string[] {
+    return this.cursors.isSynced(relay) ? this.#deposits.toCheck(relay, now) : [];
+  }
+
+  /** The relay may come back with less than it has served, or may not have answered a check. */
+  onConnectionChanged(relay: string): void {
+    this.#deposits.resetChecks(relay);
   }
 
   onLost(relay: string, event: string): void {

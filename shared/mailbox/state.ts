@@ -104,6 +104,10 @@ const DEPOSIT = v.object({
   /** The id and the time (`createdAt`) of its oldest event, which expires first. */
   event: v.string(),
   createdAt: count,
+  /** The events that it rests on, oldest first. A fragment names its relay, if that is another. Older versions have only `event`. */
+  events: v.optional(
+    listOf(v.object({ id: v.string(), createdAt: count, relay: v.optional(v.string()) })),
+  ),
   /** The `sentAt` of its oldest letter. */
   sentAt: count,
   /** The sender, by `shortKeyOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */

@@ -25,7 +25,7 @@ export function guardedRelays(pool: Relays, guard: Guard): Relays {
         build: () => valueOr(Promise.resolve(null), request.build).catch(() => null),
         onFirstCopy: () => guard(() => request.onFirstCopy?.()),
       }),
-    holds: (relay, id) => pool.holds(relay, id),
+    lacks: (relay, ids) => pool.lacks(relay, ids),
     tokensOf: (relay) => pool.tokensOf(relay),
     statusOf: (relay) => pool.statusOf(relay),
     probe: (relay) => pool.probe(relay),

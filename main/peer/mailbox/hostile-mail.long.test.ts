@@ -67,7 +67,7 @@ async function adaAndEve() {
       ada.box = received?.box ?? ada.box;
       return { id: randomUUID(), storedAt: RELAYS };
     },
-    holds: () => Promise.resolve(null),
+    lacks: () => Promise.resolve(null),
     tokensOf: () => 10,
     retrySoon: () => undefined,
     statusOf: (url) => ({ url, state: 'ok' }),

@@ -2,7 +2,7 @@
 import type { SubscriptionTargets } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
-import { isRelayUnavailable } from '../../../shared/status/mailbox.ts';
+import { isRelayUnavailable, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 import { now } from './now.ts';
@@ -19,6 +19,7 @@ export interface MailFeedDeps {
 
 export class MailFeed {
   readonly #deps: MailFeedDeps;
+  readonly #states = new Map<string, RelayStatus['state']>();
   #watch: SubscriptionTargets = { relays: [], authors: [], tags: [], invites: [], welcome: null };
   #subscription: RelaySubscription | null = null;
 
@@ -67,8 +68,20 @@ export class MailFeed {
         this.#deps.onSynced();
         onChange();
       },
-      changed: onChange,
+      changed: () => {
+        this.#trackStates();
+        onChange();
+      },
     });
+  }
+
+  #trackStates(): void {
+    const { machine, relays } = this.#deps;
+    for (const url of this.relays) {
+      const { state } = relays.statusOf(url);
+      if (state !== this.#states.get(url)) machine.onConnectionChanged(url);
+      this.#states.set(url, state);
+    }
   }
 
   close(): void {

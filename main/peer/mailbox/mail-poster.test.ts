@@ -27,7 +27,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
         relays: ['a'],
         pacing: { trackFailed: vi.fn(), planAt: () => 1e9 },
         nextEventTime: () => 0,
-        toCheck: () => null,
+        toCheck: () => [],
       },
     },
     availabilityOf: (url) => ({ url, state: 'synced', tokens }),

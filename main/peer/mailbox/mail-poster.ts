@@ -150,13 +150,13 @@ export class MailPoster {
     }
   }
 
-  /** Checks that a relay still stores a sample of its deposits. A missing event is marked as lost, so that its records are reposted. */
+  /** Checks that a relay still stores its deposits. A missing event is marked as lost, so that its records are reposted. */
   async #check(relay: string): Promise<void> {
     const { onChange, relays, mailStore } = this.#deps;
-    const event = mailStore.machine.toCheck(relay, now());
-    if (event === null || (await relays.holds(relay, event)) !== false) return;
-    if (this.#abort.signal.aborted) return;
-    mailStore.machine.onLost(relay, event);
+    const events = mailStore.machine.toCheck(relay, now());
+    const missing = events.length === 0 ? [] : ((await relays.lacks(relay, events)) ?? []);
+    if (missing.length === 0 || this.#abort.signal.aborted) return;
+    for (const event of missing) mailStore.machine.onLost(relay, event);
     mailStore.scheduleSave();
     onChange();
     this.wake();

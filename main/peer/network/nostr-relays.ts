@@ -88,8 +88,8 @@ export interface Relays {
    * replaced by another one that has a token now. Waits while no relay is usable. Null if it was cancelled or withdrawn.
    */
   readonly post: (request: PostRequest) => Promise<PostResult | null>;
-  /** Whether the relay serves the event with this id when asked for it. Null if it gives no complete answer. */
-  readonly holds: (relay: string, id: string) => Promise<boolean | null>;
+  /** Those of the events with these ids that the relay does not serve when asked for them. Null if it gives no complete answer. */
+  readonly lacks: (relay: string, ids: readonly string[]) => Promise<readonly string[] | null>;
   /**
    * How many events the rate limit would let go to the relay now. 0 while the relay is not connected, or during the backoff after
    * a fault.

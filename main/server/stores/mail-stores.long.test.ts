@@ -255,7 +255,7 @@ test('a backup of running stores has their letters, blobs and state', async () =
   await copyGroup(server.data, copy, async () => null);
   expect(readdirSync(join(copy, 'server'))).toEqual(['blobs', 'relay.db', 'server.json']);
   const { blossom, newPool, origin, relays } = await start({}, copy);
-  expect(await newPool().holds(relays[0]!, letter.id)).toBe(true);
+  expect(await newPool().lacks(relays[0]!, [letter.id])).toEqual([]);
   expect(await blossom().readBack(origin, blob.hash, blob.body)).toBe('keeps');
 });
 

@@ -24,8 +24,8 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'relays-are-never-checked': {
     file: '../mailbox/deposits.ts',
-    find: 'if (event === undefined) return null;',
-    replace: 'return null;',
+    find: 'if (!checks.isDue(now)) return [];',
+    replace: 'return [];',
   },
   'every-sender-is-known': {
     file: '../mailbox/needs.ts',

@@ -153,8 +153,8 @@ export class Visit {
 
   #check({ events, url }: SimRelay): void {
     const { machine, now } = this;
-    for (let id = machine.toCheck(url, now); id !== null; id = machine.toCheck(url, now))
-      if (!events.some((one) => one.id === id)) machine.onLost(url, id);
+    for (let ids = machine.toCheck(url, now); ids.length > 0; ids = machine.toCheck(url, now))
+      for (const id of ids) if (!events.some((one) => one.id === id)) machine.onLost(url, id);
   }
 
   #subscribe(): void {

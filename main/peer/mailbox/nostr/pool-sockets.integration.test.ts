@@ -28,7 +28,7 @@ test('a reader gets stored and live events once, and a closed pool leaves no soc
   const heard = listen(reader, { relays: urls });
   await expect.poll(() => heard.synced.length).toBe(2);
   await post(writer, urls, 'live');
-  expect(await Promise.all(urls.map((url) => reader.holds(url, id)))).toEqual([true, true]);
+  expect(await Promise.all(urls.map((url) => reader.lacks(url, [id])))).toEqual([[], []]);
   expect(heard.texts).toEqual([largest, 'live']);
   expect(await reader.probe(urls[1])).toEqual({ url: urls[1], result: 'keeps' });
   reader.close();

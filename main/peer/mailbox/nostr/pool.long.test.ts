@@ -315,7 +315,7 @@ describe('posting', () => {
     expect((await within(5 * MINUTE, result)).storedAt).toEqual(urls);
   });
 
-  test('holds is false for a lost or forged event, and null without a complete answer', async () => {
+  test('lacks names a lost or forged event, and is null without a complete answer', async () => {
     const { pool, relays, urls } = setUp(
       {},
       {},
@@ -330,16 +330,24 @@ describe('posting', () => {
     relays[1].lose();
     relays[2].events[0] = { ...event, content: '' };
     relays[3].disappear();
-    const answers = Promise.all(urls.map((url) => pool.holds(url, event.id)));
+    const answers = Promise.all(urls.map((url) => pool.lacks(url, [event.id])));
     expect(await within(15 * SECOND, answers)).toEqual([
-      true,
-      false,
-      false,
+      [],
+      [event.id],
+      [event.id],
       null,
       null,
       null,
       null,
     ]);
+  });
+
+  test('lacks asks again for what a short page has left out', async () => {
+    const { pool, relays, urls } = setUp({ pageMax: 2 });
+    const events = [...'abcdef'].map((text) => stored(text));
+    const ids = events.map(({ id }) => id);
+    relays[0].events.push(...events.slice(1));
+    expect(await within(15 * SECOND, pool.lacks(urls[0], ids))).toEqual([ids[0]]);
   });
 });
 
@@ -350,7 +358,7 @@ describe('reading', () => {
     const groups = Array.from({ length: 30 }, (_, group) =>
       listen(pool, { relays: urls, authors: keysOf(group), tags: keysOf(group) }),
     );
-    for (const id of keysOf(0)) void pool.holds(urls[0], id);
+    for (const id of keysOf(0)) void pool.lacks(urls[0], [id]);
     await pass(2 * MINUTE);
     expect(groups.map(({ synced }) => synced)).toEqual(groups.map(() => urls));
     expect(relays[0].counters.connections).toBe(1);
@@ -516,7 +524,7 @@ describe('reading', () => {
     const { pool, relays, urls } = setUp({ framesPerMinute: 240 });
     const heard = listen(pool, { relays: urls });
     const lookups = Promise.all(
-      Array.from({ length: 200 }, (_, n) => pool.holds(urls[0], hexKey(n))),
+      Array.from({ length: 200 }, (_, n) => pool.lacks(urls[0], [hexKey(n)])),
     );
     for (let n = 0; n < 10; n++) {
       expect((await within(100, post(pool, urls, `${n}`))).storedAt).toEqual(urls);
@@ -704,7 +712,7 @@ test('closing settles everything, and leaves no timer', async () => {
     post(pool, [urls[1]], 'waits'),
     post(pool, [urls[0]], 'sent'),
     pool.probe(urls[0]),
-    pool.holds(urls[0], TAG),
+    pool.lacks(urls[0], [TAG]),
   ];
   await pass(SECOND);
   pool.close();

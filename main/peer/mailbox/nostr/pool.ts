@@ -112,8 +112,8 @@ class RelayPool implements Relays {
     return this.#posts.post(request, distinctBy(canonicalRelayUrl, connections));
   }
 
-  holds(relay: string, id: string): Promise<boolean | null> {
-    return this.#relay(relay).connection.holds(id);
+  lacks(relay: string, ids: readonly string[]): Promise<readonly string[] | null> {
+    return this.#relay(relay).connection.lacks(ids);
   }
 
   tokensOf(relay: string): number {

@@ -96,12 +96,12 @@ export class RelayConnection {
     };
   }
 
-  async holds(id: string): Promise<boolean | null> {
+  async lacks(ids: readonly string[]): Promise<readonly string[] | null> {
     const release = this.retain();
     const session = this.#session;
-    const isHeld = session !== null && (await session.opening) ? await session.holds(id) : null;
+    const missing = session !== null && (await session.opening) ? await session.lacks(ids) : null;
     release();
-    return isHeld;
+    return missing;
   }
 
   /** Call it when the network may have changed. Tests an open socket, and resets the backoff unless the relay was flooding or forging. */

@@ -134,19 +134,31 @@ export class RelaySession {
     return false;
   }
 
-  /** Whether the relay serves the authentic event with this id. Null if it gives no complete answer. */
-  async holds(id: string, purpose: RequestPurpose = 'lookup'): Promise<boolean | null> {
-    let isHeld = false;
+  /** The ids for which the relay serves no authentic event. Null if it gives no complete answer. */
+  async lacks(
+    ids: readonly string[],
+    purpose: RequestPurpose = 'lookup',
+  ): Promise<readonly string[] | null> {
+    const missing = new Set(ids);
     const receive: Receive = (event) => {
-      isHeld ||= event.id === id && this.verify(event);
+      if (missing.has(event.id) && this.verify(event)) missing.delete(event.id);
     };
     const answered = await this.#request({
-      filters: [{ ids: [id] }],
+      filters: [{ ids: [...ids] }],
       receive,
       purpose,
       timeoutMs: REPLY_TIMEOUT_MS,
     });
-    return isHeld || (answered === null ? null : false);
+    if (missing.size === 0) return [];
+    if (answered === null) return null;
+    // The relay may have cut its answer short.
+    return missing.size < ids.length ? this.lacks([...missing], purpose) : ids;
+  }
+
+  /** Whether the relay serves the event with this id. Null if it gives no complete answer. */
+  async holds(id: string, purpose: RequestPurpose = 'lookup'): Promise<boolean | null> {
+    const missing = await this.lacks([id], purpose);
+    return missing && missing.length === 0;
   }
 
   /** As {@link holds}, for an event that the relay has only just acknowledged. */
