@@ -72,6 +72,12 @@ export type YearEvent =
   | RelayEvent
   /** The server is lost for good, and the admin on `device` moves the club to a fresh one. */
   | { readonly kind: 'move-club'; readonly device: DeviceName }
+  /** As `move-club`, but the fresh server dies once it has accepted. The admin waits for over a week, or chooses the public relays. */
+  | {
+      readonly kind: 'move-fails';
+      readonly device: DeviceName;
+      readonly admin: 'waits' | 'chooses-relays';
+    }
   | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }

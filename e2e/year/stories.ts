@@ -536,6 +536,16 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'ring', on: 'Cleo.phone' },
     SETTLE,
   ],
+  'move-given-up': [
+    ...ON_SERVER,
+    { kind: 'move-fails', device: 'Ada.phone', admin: 'waits' },
+    { kind: 'move-club', device: 'Ada.phone' },
+    SETTLE,
+  ],
+  'move-overruled': [
+    ...ON_SERVER,
+    { kind: 'move-fails', device: 'Ada.phone', admin: 'chooses-relays' },
+  ],
   'restored-without-vote': [
     ...founding('Ada.phone', 'Ben.laptop'),
     { kind: 'back-up', device: 'Ben.laptop' },

@@ -14,7 +14,7 @@ import { installPlatform } from './host/platform.ts';
 import { RESTORE_WAIT_MS } from './restores.ts';
 import { isVoter } from './screen.ts';
 import { closeAll, MEETING_SECONDS, open, stay, VISIT_SECONDS } from './visits.ts';
-import { moveClub } from './move.ts';
+import { failMove, moveClub } from './move.ts';
 
 const ROUNDS_MAX = 7;
 /** From this round on people stay longer, so that a slow step doesn't hide the faults behind it. */
@@ -77,6 +77,7 @@ async function apply(club: Club, event: YearEvent, random: Random): Promise<void
   if (event.kind === 'relay') return applyToRelay(club, event);
   const device = club.device(event.device);
   if (event.kind === 'move-club') return moveClub(club, device);
+  if (event.kind === 'move-fails') return failMove(club, device, event.admin);
   if (event.kind === 'lose') return giveUp(club, device, 'lost');
   if (event.kind === 'find') {
     // Its mail may have expired.

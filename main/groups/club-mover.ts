@@ -1,12 +1,11 @@
 /**
  * Moves a club whose server is lost to a new one, for an admin. Each step follows from the log and `GroupSettings.clubMove`, so an
- * interrupted move goes on at the next start.
+ * interrupted move goes on at the next start. It ends early if an admin chooses other relays, or after a week.
  */
 import { httpRequest } from '#platform/http';
-import { runtime } from '#platform/runtime';
+import { runtime, type Timer } from '#platform/runtime';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Args, ResponseTo } from '../../shared/ipc/requests.ts';
-import { relayUrlsOf } from '../../shared/mailbox/availability.ts';
 import {
   type ClubServer,
   clubServersIn,
@@ -18,15 +17,21 @@ import { isServerMember } from '../../shared/mailbox/server-member.ts';
 import { isCurrentMember, isLive } from '../../shared/model.ts';
 import { personKeyOf, selfMemberOf } from '../../shared/persons.ts';
 import { encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import { ok } from '../../shared/util/result.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
+import { monotonicNow, wallNow } from '../util/clock.ts';
 import { notReady } from './error-text.ts';
 import type { GroupManager, GroupManagerDeps } from './group-manager.ts';
 import type { GroupSettings } from './settings/settings-schema.ts';
 import { type ActiveMembership, activeMembershipOf } from './user/active-membership.ts';
 import { Reconciler } from './user/reconciler.ts';
 
-const STEP_INTERVAL_MS = 1_000;
+/** The pause between two steps is a tenth of the time without progress, within these bounds. */
+const STEP_INTERVAL_MS = { min: 1_000, max: 60_000 };
+const MOVE_TIMEOUT_MS = 7 * DAY_MS;
+/** An overdue move gets this long after each start and each step, since the app may have been closed meanwhile. */
+const LAST_CHANCE_MS = 120_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 /** Room for a proxy's error page. */
 const RESPONSE_BYTES_MAX = 65_536;
@@ -43,7 +48,8 @@ export interface ClubMoverDeps extends Pick<
 export class ClubMover {
   readonly #deps: ClubMoverDeps;
   readonly #reconciler: Reconciler;
-  #isScheduled = false;
+  #timer: Timer | null = null;
+  #progressedAt = monotonicNow();
 
   constructor(deps: ClubMoverDeps) {
     this.#deps = deps;
@@ -63,7 +69,8 @@ export class ClubMover {
       if (earlier?.stage === 'running' && earlier.adminLink === adminLink) return ok(null);
       const answer = await this.#ask(server, { adminLink });
       if (answer !== 'accepted') return notReady(t.club.move[answer]);
-      this.#store(club, { stage: 'running', adminLink, server, groupId: club.status.groupId });
+      const { groupId } = club.status;
+      this.#store(club, { stage: 'running', adminLink, server, groupId, begunAt: wallNow() });
       // A page then dials its server for this group too.
       await club.session.opener.reopenGroup();
       return ok(null);
@@ -81,13 +88,10 @@ export class ClubMover {
   }
 
   #schedule(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    const step = (): void => {
-      this.#isScheduled = false;
-      this.#reconciler.reconcile();
-    };
-    runtime.unref(setTimeout(step, STEP_INTERVAL_MS));
+    const { max, min } = STEP_INTERVAL_MS;
+    const pauseMs = Math.min(max, Math.max(min, (monotonicNow() - this.#progressedAt) / 10));
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = runtime.unref(setTimeout(() => this.#reconciler.reconcile(), pauseMs));
   }
 
   /** Takes one step. One that fails is repeated. */
@@ -95,11 +99,12 @@ export class ClubMover {
     const { peer, session, status } = club;
     const self = selfMemberOf(status);
     if (self?.admin !== true) return this.#store(club, { ...move, stage: 'done' });
-    const relay = relayUrlOf(move.server);
-    if (!relayUrlsOf(status).includes(relay)) {
-      await peer.mailbox.servers.chooseFileServers({ servers: [move.server.origin] });
-      return peer.mailbox.servers.chooseRelays({ relays: [relay] });
-    }
+    if (move.begunAt === undefined) return this.#store(club, withNewerFields(move, club));
+    if (move.hasChosenServers !== true) return this.#chooseServers(club, move);
+    if (!usesServerOf(move, club)) return this.#giveUp(club, move, 'done');
+    const isOverdue = Math.abs(wallNow() - move.begunAt) > MOVE_TIMEOUT_MS;
+    if (isOverdue && monotonicNow() - this.#progressedAt > LAST_CHANCE_MS)
+      return this.#giveUp(club, move, 'refused');
     if (move.inviteKey === undefined) {
       if (status.established) return this.#replaceServer(club, move);
       if (status.groupId === move.groupId) return session.opener.forkGroup({ how: 'create' });
@@ -109,12 +114,33 @@ export class ClubMover {
     const server = status.members.find(({ invitedWith }) => invitedWith === move.inviteKey);
     if (server === undefined) return this.#handOverInvite(club, move);
     if (isCurrentMember(server)) {
-      if (server.admin !== true)
-        return peer.membership.setAdmin({ who: personKeyOf(server), isAdmin: true });
+      if (move.hasAppointedServer !== true) {
+        const who = personKeyOf(server);
+        const isAdmin =
+          server.admin === true || (await peer.membership.setAdmin({ who, isAdmin: true })).ok;
+        return isAdmin && this.#store(club, { ...move, hasAppointedServer: true });
+      }
       // A page has to stay open until the server has its vote. An app may never get a connection to it.
-      if (self.learner === true && status.voterSets.flat().includes(status.id)) return null;
+      const hasVote = status.voterSets.flat().includes(status.id);
+      if (self.learner === true && hasVote && server.admin === true) return null;
     }
     return this.#store(club, { ...move, stage: 'done' });
+  }
+
+  async #chooseServers(club: ActiveMembership, move: ClubMove): Promise<void> {
+    const { servers } = club.peer.mailbox;
+    await servers.chooseFileServers({ servers: [move.server.origin] });
+    const chosen = await servers.chooseRelays({ relays: [relayUrlOf(move.server)] });
+    if (chosen.ok) this.#store(club, { ...move, hasChosenServers: true });
+  }
+
+  /** Revokes the server's invite, so that it can't join later. */
+  async #giveUp(club: ActiveMembership, move: ClubMove, stage: ClubMove['stage']): Promise<void> {
+    const { inviteKey } = move;
+    const hasJoined = club.status.members.some(({ invitedWith }) => invitedWith === inviteKey);
+    if (inviteKey !== undefined && !hasJoined)
+      await club.peer.membership.revokeInvite({ inviteKey });
+    this.#store(club, { ...move, stage });
   }
 
   async #replaceServer(club: ActiveMembership, move: ClubMove): Promise<void> {
@@ -135,8 +161,7 @@ export class ClubMover {
     if (!invite?.link) return this.#store(club, { ...move, inviteKey: undefined });
     const request = { adminLink: move.adminLink, inviteLink: invite.link };
     if (!invite.isRevoked && (await this.#ask(move.server, request)) !== 'refused') return;
-    await membership.revokeInvite({ inviteKey: invite.key });
-    this.#store(club, { ...move, stage: 'refused' });
+    await this.#giveUp(club, move, 'refused');
   }
 
   async #ask(
@@ -163,6 +188,22 @@ export class ClubMover {
 
   #store({ session }: ActiveMembership, clubMove: ClubMove): void {
     this.#deps.settingsStore.updateGroupNow(session.ref, { clubMove });
+    this.#progressedAt = monotonicNow();
+    this.#schedule();
     this.#deps.manager.notifyChanged();
   }
+}
+
+/** By the log: the status lists no relay until the mailbox runs. */
+function usesServerOf({ server }: ClubMove, { peer }: ActiveMembership): boolean {
+  return peer.mailbox.topology.relays.includes(relayUrlOf(server));
+}
+
+/** Completes a move that an older version has stored. That one chose the servers before it forked or invited. */
+function withNewerFields(move: ClubMove, club: ActiveMembership): ClubMove {
+  const hasChosenServers =
+    usesServerOf(move, club) ||
+    move.inviteKey !== undefined ||
+    club.status.groupId !== move.groupId;
+  return { ...move, begunAt: wallNow(), hasChosenServers };
 }

@@ -20,6 +20,8 @@ import { groupTitleOf } from '../group-title.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { DirectCardFields } from './direct-chat-state.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import { relayUrlOf } from '../../../shared/mailbox/club-server.ts';
 import { isServerMember, mayMoveClub } from '../../../shared/mailbox/server-member.ts';
 
 export interface CardSource {
@@ -89,11 +91,15 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 
 function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove'> {
   if (status !== null && mayMoveClub(status)) return { clubMove: 'possible' };
-  const stage = settings?.clubMove?.stage ?? 'done';
-  const hasServer =
-    stage === 'refused' &&
-    status?.members.some((each) => isCurrentMember(each) && isServerMember(status, each.key));
-  return stage === 'done' || hasServer === true ? {} : { clubMove: stage };
+  const move = settings?.clubMove;
+  if (move === undefined || move.stage === 'done') return {};
+  // A refusal is outdated once the group has a server, or an admin has chosen other relays.
+  const isOutdated =
+    move.stage === 'refused' &&
+    status !== null &&
+    (status.members.some((each) => isCurrentMember(each) && isServerMember(status, each.key)) ||
+      !relayUrlsOf(status).includes(relayUrlOf(move.server)));
+  return isOutdated ? {} : { clubMove: move.stage };
 }
 
 /** A chat of two shows the other person's picture. */

@@ -168,6 +168,11 @@ export const groupSchema = v.object({
       groupId: v.optional(v.string()),
       /** The key of the new server's invite. */
       inviteKey: v.optional(v.string()),
+      /** Milliseconds since 1970. */
+      begunAt: v.optional(number),
+      /** These steps are taken once, so that an admin's later choice stands. */
+      hasChosenServers: v.optional(v.boolean()),
+      hasAppointedServer: v.optional(v.boolean()),
     }),
   ),
   /** When this app last tried to replace failing relays, milliseconds since 1970. */

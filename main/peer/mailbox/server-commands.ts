@@ -30,6 +30,11 @@ export class ServerCommands {
     this.#topology = topology;
   }
 
+  /** The choice that is in effect, also while the mailbox does not run. */
+  get relays(): readonly string[] {
+    return this.#topology.relays;
+  }
+
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
   async chooseRelays({ relays }: RelayChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;

@@ -344,7 +344,7 @@ describe('posting', () => {
 
   test('lacks asks again for what a short page has left out', async () => {
     const { pool, relays, urls } = setUp({ pageMax: 2 });
-    const events = [...'abcdef'].map((text) => stored(text));
+    const events = Array.from({ length: 6 }, (_, n) => stored(`${n}`));
     const ids = events.map(({ id }) => id);
     relays[0].events.push(...events.slice(1));
     expect(await within(15 * SECOND, pool.lacks(urls[0], ids))).toEqual([ids[0]]);
