@@ -91,9 +91,13 @@ export async function followClub(
       relayUrlsOf(carrier.status).join() === relays.join() && !isClubServerLost(carrier.status),
   );
   if (relays.length === 0 || isStillUsed) return;
-  const moved = partners.find(({ carrier: { session, status } }) => {
-    const former = settingsStore.group(session.ref)?.formerClubRelays ?? [];
-    return areClubRelays(relayUrlsOf(status)) && relays.every((url) => former.includes(url));
+  const hasLeft = ({ session }: ActiveMembership, urls: readonly string[]): boolean =>
+    urls.every((url) => settingsStore.group(session.ref)?.formerClubRelays?.includes(url) === true);
+  const moved = partners.find(({ carrier }) => {
+    const next = relayUrlsOf(carrier.status);
+    // A chat that has been on the new server was taken back by its people. It stays until only the new one answers.
+    const isStranded = isClubServerLost(chat.peer.status()) && !isClubServerLost(carrier.status);
+    return areClubRelays(next) && hasLeft(carrier, relays) && (!hasLeft(chat, next) || isStranded);
   });
   if (moved !== undefined) await copyServers(chat.peer, moved.carrier.status);
 }
