@@ -4,7 +4,7 @@ import type { Random } from '../../shared/util/random.ts';
 import type { Club, Device } from './club.ts';
 import { type Action, type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
 import { elapsedMs } from './host/clock.ts';
-import { isVoter, textsOf } from './screen.ts';
+import { isVoter, namesOf, textsOf } from './screen.ts';
 
 const NAMES = [
   'Ada',
@@ -117,7 +117,10 @@ function* lostMail({ club, device }: Draw): Events {
 
 function everydayAction(club: Club, random: Random, { name: on, owner, screen }: Device): Action {
   const hasEvent = textsOf(screen).some(({ id }) => id === club.list);
-  if (owner.isAdmin && hasEvent && random.chance(0.3)) return { kind: 'move-event', on };
+  // A new admin's device may not have heard of the appointment yet.
+  const isAdmin =
+    owner.isAdmin && screen !== null && namesOf(screen, 'admins').includes(owner.name);
+  if (isAdmin && hasEvent && random.chance(0.3)) return { kind: 'move-event', on };
   const kind = random.pick([
     'write',
     'write',
