@@ -638,7 +638,7 @@ describe('the details panel', () => {
   test('shows the protocol status, and can be hidden', async () => {
     const fake = show({ snapshot: conversation() });
     const hood = await lookUnderTheHood();
-    expect(screen.getByText('Leader').nextSibling?.textContent).toBe('Chiara (id 3)');
+    expect(screen.getByText('Chiara leads')).toBeDefined();
     const quorum = within(hood.getByRole('region', { name: 'Quorum' }));
     expect(quorum.getByText('3 of 3 connected, 2 needed')).toBeDefined();
     expect(quorum.getAllByRole('listitem').map((dot) => dot.textContent)).toEqual([

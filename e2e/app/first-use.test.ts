@@ -7,7 +7,7 @@ import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
 const panelOf = (app) => app.page.getByRole('region', { name: t.status.title });
-const factsOf = (app) => panelOf(app).getByRole('definition').allInnerTexts();
+const factsOf = (app) => panelOf(app).locator('.own-lead, dd').allInnerTexts();
 const changeIn = (app, to, from) =>
   panelOf(app)
     .getByText(like(t.status.tookOver(`${to}${ANY}`, `${ANY}${from}${ANY}`, ANY)))
@@ -25,8 +25,10 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   const [two, three] = await Promise.all([2, 3].map((id) => launcher.open({ args: joining(id) })));
   await settled([one, two, three], { leader: 3 });
   const follows = (id) => [
+    expect.stringMatching(
+      like(`${t.status.leads(`${id}${ANY}`)}${ANY}${t.status.why.highest(id)}`),
+    ),
     t.protocolPanel.roles.follower,
-    expect.stringContaining(t.status.id(id)),
     expect.stringContaining(t.status.quorum(true)),
     `127.0.0.1:${ports[1]}`,
   ];

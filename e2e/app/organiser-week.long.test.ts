@@ -35,7 +35,7 @@ async function foundChoir(ada) {
   await page.getByRole('dialog').getByText(t.groupInfo.editDescription).waitFor();
   await page.keyboard.press('Escape');
   await ada.look('1-founded');
-  expect((await ada.textsOf('body'))[0]).not.toMatch(/\bid \d/);
+  expect((await ada.textsOf('main'))[0]).not.toMatch(/\bid \d/);
 
   await button(ada, t.header.invite).first().click();
   await page.getByText(t.invite.thisComputer).waitFor();

@@ -67,3 +67,14 @@ test('each new transient period restarts the delay', () => {
   pass(100);
   expect(result.current).toBe(-1);
 });
+
+test('values with different delays do not restart it', () => {
+  const { result, rerender } = renderHook(({ value }) => useDelayedValue(value, (next) => next), {
+    initialProps: { value: 0 },
+  });
+  for (const value of [300, 400, 300]) {
+    rerender({ value });
+    pass(100);
+  }
+  expect(result.current).toBe(300);
+});

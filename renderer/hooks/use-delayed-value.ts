@@ -15,19 +15,20 @@ export function useDelayedValue<T>(
   initial = value,
 ): T {
   const [shown, setShown] = useState(initial);
-  const latest = useRef(value);
   const isSame = Object.is(value, shown);
   const waitMs = isSame ? 0 : delayOf(value, shown);
   if (!isSame && waitMs === 0) setShown(value);
 
+  const latest = useRef({ value, waitMs });
   useEffect(() => {
-    latest.current = value;
+    latest.current = { value, waitMs };
   });
+  const isWaiting = waitMs > 0;
   useEffect(() => {
-    if (waitMs === 0) return undefined;
-    const timer = setTimeout(() => setShown(latest.current), waitMs);
+    if (!isWaiting) return undefined;
+    const timer = setTimeout(() => setShown(latest.current.value), latest.current.waitMs);
     return () => clearTimeout(timer);
-  }, [waitMs]);
+  }, [isWaiting, shown]);
 
   return waitMs === 0 ? value : shown;
 }

@@ -1,7 +1,8 @@
 /** Tests of the exact text for each state of the group. */
 import { describe, expect, test } from 'vitest';
 import { keyOf, member, peer, status } from '../testing/samples.ts';
-import { describeGroupHealth, healthDisplayDelay } from './group-health.ts';
+import { describeGroupHealth } from './group-health.ts';
+import { healthDisplayDelay, panelStateOf } from './panel-state.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const gone = { connected: false } as const;
@@ -123,8 +124,9 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
     '',
   ],
   [{ role: 'candidate', ...unled }, 'electing', choosing],
-  [{ established: false }, 'electing', choosing],
-  [{ established: false, leader: 1, role: 'leader' }, 'electing', choosing],
+  // A provisional leader among enough voters: some vote does not count.
+  [{ established: false }, 'few', 'You can go on writing.'],
+  [{ established: false, leader: 1, role: 'leader' }, 'few', 'You can go on writing.'],
   [{ synchronising: true, established: false }, 'electing', choosing],
   [{ synchronising: true, established: false, leader: 1 }, 'electing', choosing],
   [{ synchronising: true, ...unled }, 'electing', choosing],
@@ -189,7 +191,7 @@ describe('labels and hints', () => {
 
 describe('the delay before a state is shown', () => {
   const calm = status();
-  const passing = 300;
+  const [two, slow] = [{ peers: [peer(2, gone), peer(3)] }, { isNetworkSlow: true }] as const;
   const electing = status({ role: 'candidate', ...unled });
   const cases: readonly (readonly [
     what: string,
@@ -197,17 +199,18 @@ describe('the delay before a state is shown', () => {
     shown: PeerStatus | null,
     ms: number,
   ])[] = [
-    ['an election', electing, calm, passing],
-    ['an election that goes on', electing, electing, 0],
-    ['its winner taking over', status({ established: false }), electing, 0],
-    ['a new leader', status({ leader: 2 }), electing, 0],
-    ['no quorum', status({ ...unled, voters: [1, 2, 3, 4, 5] }), calm, passing],
+    ['an election', electing, calm, 0],
+    ['its result', status({ leader: 2, peers: [peer(2), peer(3, gone)] }), electing, 0],
+    ['a result beside a higher id', status({ leader: 2 }), electing, 1000],
+    ['the same state', status({ commit: 42 }), calm, 0],
+    ['one voter less', status(two), calm, 1000],
+    ['one voter less on a slow network', status({ ...two, ...slow }), status(slow), 5000],
+    ['no quorum', status({ ...unled, peers: [] }), calm, 1000],
     ['a diverged history', status({ diverged: true }), calm, 0],
-    ['an initial state that may be transient', electing, null, passing],
     ['no peer connected yet', status({ ...unled, peers: [] }), null, 1000],
   ];
   test.each(cases)('%s', (_, next, shown, ms) => {
-    const before = shown === null ? null : describeGroupHealth(shown);
-    expect(healthDisplayDelay(describeGroupHealth(next), before)).toBe(ms);
+    const before = shown === null ? null : panelStateOf(shown);
+    expect(healthDisplayDelay(panelStateOf(next), before)).toBe(ms);
   });
 });

@@ -10,7 +10,7 @@ import {
   type PeerKey,
 } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
-import { personKeyOf, selfMemberOf } from '../../shared/persons.ts';
+import { memberWithId, personKeyOf, selfMemberOf } from '../../shared/persons.ts';
 import { isQuorumOfEach, type QuorumView, statusQuorumOf } from '../../shared/quorum-view.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
@@ -99,6 +99,7 @@ function stopOf(status: PeerStatus): 'removed' | 'diverged' | 'closed' | null {
 /** The current members' devices that are online, this one included, by ascending id. */
 export function onlineDevicesOf(status: PeerStatus): readonly MemberDevice[] {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
+  const leader = leaderKeyOf(status);
   const isBrowser = selfMemberOf(status)?.learner === true;
   return status.members.filter((device) => {
     if (isFormerMember(device)) return false;
@@ -106,12 +107,20 @@ export function onlineDevicesOf(status: PeerStatus): readonly MemberDevice[] {
     // Other peers refuse a diverged peer, but are online nonetheless.
     const isHeard = peer?.key === device.key && (status.diverged ? peer.connected : isLive(peer));
     // The leader may be reachable only through another peer.
-    const isLeader =
-      device.id === status.leader && (peer?.connected !== true || peer.key === device.key);
+    const isLeader = device.key === leader;
     // A browser connects to few members, so presence between it and the rest is known only indirectly.
     const isHeardOf = device.isHeardOnlyByOthers === true && (isBrowser || device.learner === true);
     return device.key === status.key || isHeard || isLeader || isHeardOf;
   });
+}
+
+/** Two devices may claim one id. */
+function leaderKeyOf(status: PeerStatus): PeerKey | undefined {
+  const { id, leader, peers } = status;
+  if (leader === null || leader === id) return undefined;
+  return (
+    peers.find((peer) => peer.id === leader && peer.connected) ?? memberWithId(status, leader)
+  )?.key;
 }
 
 function reasonOf(status: PeerStatus, leader: PeerId, online: readonly MemberDevice[]): LeadReason {

@@ -1,9 +1,11 @@
 /** The status panel's texts claim only what the status and the log show. */
 import { expect, test } from 'vitest';
 import { DAY_MS } from '../../shared/util/durations.ts';
-import { keyOf, status } from '../testing/samples.ts';
+import { keyOf, member, peer, status } from '../testing/samples.ts';
 import { formatTime } from '../text/dates.ts';
-import { describeLeaderChange, describeQuorum } from './role.ts';
+import { describeGroupHealth } from './group-health.ts';
+import { panelStateOf } from './panel-state.ts';
+import { describeLead, describeLeaderChange, describeQuorum, describeWhy } from './role.ts';
 
 const at = new Date(2026, 11, 1, 14, 2).getTime();
 const change = { from: keyOf(2), to: keyOf(3), at };
@@ -33,5 +35,47 @@ test.each([
   [{ voterSets: [[1, 2, 3, 4, 5, 6, 7]] }, 'Yes'],
   [{ diverged: true }, 'No'],
 ])('the quorum has no count that would contradict it: %o', (part, words) => {
-  expect(describeQuorum(status(part))).toBe(words);
+  expect(describeQuorum(panelStateOf(status(part)))).toBe(words);
+});
+
+const gone = { connected: false };
+const withFourth = (part) => ({
+  members: [...status().members, { ...member(4), voter: false, ...part }],
+  peers: [peer(2), peer(3), peer(4)],
+});
+
+test.each([
+  [{}, 'Chiara leads', 'highest id online: 3'],
+  [{ leader: 2, peers: [peer(2), peer(3, gone)] }, 'Ben Okafor leads', 'highest id online: 2'],
+  [withFourth({ learner: true }), 'Chiara leads', 'highest id of the computers online: 3'],
+  [withFourth({}), 'Chiara leads', 'Dmitri has a higher id (4), but has no vote.'],
+  [
+    { leader: 2, commit: 5_000 },
+    'Ben Okafor leads',
+    'Chiara has a higher id (3), but is still catching up.',
+  ],
+  [
+    { leader: 1, takeover: { id: 3, at: null } },
+    'You lead',
+    'Chiara has a higher id (3), but doesn’t lead yet.',
+  ],
+  [
+    // Its connections have closed, and it is about to step down.
+    { leader: 1, peers: [peer(2, gone), peer(3, gone)] },
+    'You lead for now',
+    'Numbers wait for Ben Okafor or Chiara.',
+  ],
+  [
+    { established: false, leader: null, voters: [1, 2, 3, 4, 5], peers: [] },
+    'Nobody leads',
+    'Numbers wait for some of Ben Okafor and Chiara.',
+  ],
+  [
+    { established: false, isNetworkSlow: true, peers: [peer(2), peer(3, { suspected: true })] },
+    'Chiara leads for now',
+    'Numbers wait for Chiara.',
+  ],
+])('headline and reason %#', (part, ...words) => {
+  const health = describeGroupHealth(status(part));
+  expect([describeLead(health), describeWhy(health)]).toEqual(words);
 });

@@ -1,58 +1,86 @@
-/** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
+/** Words a {@link PanelState} for the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 import type { PeerId } from '../../shared/model.ts';
-import { hasTypedIds } from '../../shared/names.ts';
-import { personOf } from '../../shared/persons.ts';
-import { statusQuorumOf } from '../../shared/quorum-view.ts';
+import { memberWithId, personOf } from '../../shared/persons.ts';
 import { formatSince, formatTime } from '../text/dates.ts';
 import { addressesToType } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
-import { describeGroupHealth } from './group-health.ts';
-import { authorName, isLearner, nameOf, titleUnreadCount, nameWithId } from './selectors.ts';
+import type { GroupHealth } from './group-health.ts';
+import { type LeadReason, type PanelState, panelStateOf, type Wait } from './panel-state.ts';
+import {
+  authorName,
+  deviceOwnersText,
+  isLearner,
+  isSelfPerson,
+  nameOf,
+  titleUnreadCount,
+} from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 
-export function roleTextOf(status: PeerStatus): string {
-  const { diverged, established, role } = status;
-  if (diverged) return t.protocolPanel.stopped;
-  if (role !== 'leader' && isLearner(status, status.key)) return t.browser.role;
-  return role === 'leader' && !established
-    ? t.protocolPanel.provisionalLeader
-    : t.protocolPanel.roles[role];
+type Shown = Pick<GroupHealth, 'state' | 'status'>;
+
+export function roleTextOf({ state, status }: Shown): string {
+  const { provisionalLeader, roles, stopped } = t.protocolPanel;
+  if (state.kind === 'stopped') return stopped;
+  if (state.leader === status.id)
+    return state.kind === 'waiting' ? provisionalLeader : roles.leader;
+  if (isLearner(status, status.key)) return t.browser.role;
+  if (state.leader !== null) return roles.follower;
+  return state.kind === 'opening' ? roles.joining : roles.candidate;
 }
 
-/** “Ben (id 3)”, or “Ben” if all peer ids were assigned automatically. */
-export function describePeer(status: PeerStatus, id: PeerId): string {
-  return hasTypedIds(status) ? nameWithId(status, id) : nameOf(status, id);
+/** A device's name in a sentence; null for this device. */
+function subjectOf(status: PeerStatus, id: PeerId): string | null {
+  if (id === status.id) return null;
+  const isOwn = isSelfPerson(status, memberWithId(status, id)?.key);
+  return isOwn ? t.status.ownDevice : nameOf(status, id);
 }
 
-/** Like {@link describePeer}, or “you”, “nobody” or “being chosen…”. */
-export function describeLeader(status: PeerStatus): string {
-  const { id, leader } = status;
-  if (leader === null)
-    return describeGroupHealth(status).kind === 'electing'
-      ? t.status.electing
-      : t.protocolPanel.nobody;
-  if (leader !== id) return describePeer(status, leader);
-  return hasTypedIds(status) ? t.protocolPanel.youAre(id) : t.common.you;
+/** “Ben leads”, or what there is instead of a leader. */
+export function describeLead({ label, state, status }: GroupHealth): string {
+  if (state.kind === 'stopped') return label;
+  if (state.leader === null) return t.status.withoutLeader[state.kind];
+  return t.status.leads(subjectOf(status, state.leader), state.kind === 'waiting');
+}
+
+/** The line below {@link describeLead}: why that device leads, or for whom the numbers wait. */
+export function describeWhy({ state, status }: Shown): string {
+  if (state.kind === 'led') return describeReason(status, state.reason, state.leader);
+  if (state.kind === 'waiting') return describeWait(status, state);
+  return state.kind === 'electing' ? t.status.why.electing : '';
+}
+
+function describeReason(status: PeerStatus, reason: LeadReason, leader: PeerId): string {
+  const { why } = t.status;
+  if (!('id' in reason)) return why[reason.kind](leader);
+  const who = subjectOf(status, reason.id);
+  const cause =
+    reason.kind === 'new' ? why.new(who, formatTime(reason.until)) : why[reason.kind](who);
+  return why.higher(who, reason.id, cause);
+}
+
+function describeWait(status: PeerStatus, { needs, waitsFor }: Wait): string {
+  const isChoice = needs === 'some' && waitsFor.length > 1;
+  const names = deviceOwnersText(status, waitsFor, needs === 'one' ? t.or : t.and);
+  return t.status.why.waits(names, isChoice);
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
-export function describeRoleAndLeader(status: PeerStatus): string {
-  const { id, leader } = status;
-  const role = roleTextOf(status);
-  if (leader === null || leader === id) return role;
-  return `${role} · ${t.status.leads(nameOf(status, leader))}`;
+export function describeRoleAndLeader(health: GroupHealth): string {
+  const { leader } = health.state;
+  const role = roleTextOf(health);
+  return leader === null || leader === health.status.id
+    ? role
+    : `${role} · ${describeLead(health)}`;
 }
 
-/** “Yes, 2 of 3”. Without the count where this peer's own connections don't explain the answer. */
-export function describeQuorum(status: PeerStatus): string {
-  if (describeGroupHealth(status).tone === 'alarm') return t.status.quorum(false);
-  const { connected, isQuorum, voters } = statusQuorumOf(status);
-  // A follower need not be connected to the other voters of its leader's quorum.
-  if (voters.length === 0 || (status.established && !isQuorum))
-    return t.status.quorum(status.established);
-  return `${t.status.quorum(isQuorum)}, ${t.status.voters(connected.length, voters.length)}`;
+/** “Yes, 2 of 3”. A peer that still loads the history can't tell. */
+export function describeQuorum(state: PanelState): string {
+  if (state.kind === 'opening') return '…';
+  const answer = t.status.quorum(state.kind === 'led' || state.kind === 'electing');
+  if (state.kind === 'stopped' || state.votes === null) return answer;
+  return `${answer}, ${t.status.voters(state.votes.connected, state.votes.all)}`;
 }
 
 /** “Ben took over from Ada, 14:02”. Empty if no change is known, or if the view lags behind a later one. */
@@ -71,14 +99,6 @@ export function describeLeaderChange(
     : t.status.tookOver(authorName(status, to), authorName(status, from), when);
 }
 
-/** Names the new member that will become leader when its waiting period ends; empty if there is none. */
-export function describeTakeover(status: PeerStatus): string {
-  if (status.takeover === undefined) return '';
-  const { at, id } = status.takeover;
-  const who = id === status.id ? null : nameOf(status, id);
-  return t.status.takeover(who, at === null ? null : formatTime(at));
-}
-
 /** Each `host:port` at which others may reach this peer now, the most likely first. */
 export function ownAddresses({ key, members }: PeerStatus): readonly string[] {
   return addressesToType(members.find((member) => member.key === key)?.address ?? '');
@@ -94,7 +114,10 @@ export function titleOf(state: ChatState): string {
   const { app, status } = state;
   const isNamed = app.isTile === true && status !== null;
   const name = isNamed
-    ? t.status.windowTitle(authorName(status, status.key), roleTextOf(status))
+    ? t.status.windowTitle(
+        authorName(status, status.key),
+        roleTextOf({ state: panelStateOf(status), status }),
+      )
     : undefined;
   return t.groups.windowTitle(totalUnreadOf(state), name);
 }

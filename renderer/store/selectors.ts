@@ -29,6 +29,7 @@ import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
+import { onlineDevicesOf } from './panel-state.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { isServerMember } from '../../shared/mailbox/server-member.ts';
 
@@ -88,7 +89,6 @@ export interface Person {
   readonly id: PeerId;
   readonly name: string;
   readonly isSelf: boolean;
-  readonly isLeader: boolean;
   readonly isOnline: boolean;
   readonly isAdmin: boolean;
   /** The member joined without an invite from any member. */
@@ -240,33 +240,17 @@ export function listedMembersOf(status: PeerStatus): {
   readonly online: readonly Person[];
   readonly offline: readonly Person[];
 } {
-  const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
-  const leader = leaderOf(status);
+  const online = new Set(onlineDevicesOf(status));
   const members = status.members.filter((member) => !isFormerMember(member));
-  const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
-  const devices = members.map((member): Person => {
-    const { id, key } = member;
-    const isSelfDevice = key === status.key;
-    const peerWithId = peers.get(id);
-    const peer = peerWithId?.key === key ? peerWithId : undefined;
-    // Other peers refuse a diverged peer, but are online nonetheless.
-    const isResponsive = peer?.connected === true && (!peer.suspected || status.diverged);
-    const isLeader = key === leader;
-    // A browser connects to few members, so presence between it and the rest is known only indirectly.
-    const isOnlineIndirectly =
-      member.isHeardOnlyByOthers === true && (isBrowser || member.learner === true);
-    return {
-      key: personKeyOf(member),
-      id,
-      name: authorName(status, key),
-      isSelf: personKeyOf(member) === personKeyOf(status),
-      isLeader,
-      // The leader may be reachable only through another peer.
-      isOnline: isSelfDevice || isResponsive || isLeader || isOnlineIndirectly,
-      isAdmin: member.admin === true,
-      isUninvited: member.uninvited === true,
-    };
-  });
+  const devices = members.map((member): Person => ({
+    key: personKeyOf(member),
+    id: member.id,
+    name: authorName(status, member.key),
+    isSelf: personKeyOf(member) === personKeyOf(status),
+    isOnline: online.has(member),
+    isAdmin: member.admin === true,
+    isUninvited: member.uninvited === true,
+  }));
   const people = onePerPerson(status, devices);
   const rank = ({ isSelf }: Person): number => (isSelf ? 0 : 1);
   const inOrder = people.toSorted((a, b) => rank(a) - rank(b) || t.compare(a.name, b.name));
@@ -281,7 +265,8 @@ export function listedMembersOf(status: PeerStatus): {
  * current device gets an offline entry.
  */
 function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
-  const weight = ({ isOnline, isLeader }: Person): number => Number(isOnline) + Number(isLeader);
+  const weight = ({ id, isOnline }: Person): number =>
+    isOnline ? 1 + Number(id === status.leader) : 0;
   const best = new Map(
     devices.toSorted((a, b) => weight(a) - weight(b)).map((device) => [device.key, device]),
   );
@@ -294,7 +279,6 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
           id,
           name: authorName(status, key),
           isSelf: isSelfPerson(status, key),
-          isLeader: false,
           isOnline: false,
           isAdmin: false,
           isUninvited: false,
@@ -337,8 +321,20 @@ export function rivalNames(status: PeerStatus | null): string {
 function someNames(status: PeerStatus | null, devices: readonly PeerKey[] = []): string {
   if (status === null) return '';
   const names = [...new Set(devices.map((key) => deviceOwnerLabel(status, key)))];
+/** The owners of these devices: “Ben, Cleo and 3 more”. */
+export function deviceOwnersText(
+  status: PeerStatus,
+  keys: readonly PeerKey[],
+  join = t.and,
+): string {
+  const names = [...new Set(keys.map((key) => deviceOwnerLabel(status, key)))];
   const more = names.sort(t.compare).splice(AWAITED_NAMES_MAX).length;
-  return t.and(more === 0 ? names : [...names, t.fork.more(more)]);
+  return join(more === 0 ? names : [...names, t.fork.more(more)]);
+}
+
+/** Whom a restored copy waits for. Empty if any member will do. */
+export function awaitedWitnesses(status: PeerStatus | null): string {
+  return status === null ? '' : deviceOwnersText(status, status.awaited ?? []);
 }
 
 /** The device whose fork the user is asked to follow; null if there is none, or if its owner has been removed since. */
@@ -398,15 +394,6 @@ export function isLastActiveAdmin(state: ChatState, now: number): boolean {
   return ![...online, ...offline].some(
     (person) => person.isAdmin && !person.isSelf && isAround(person),
   );
-}
-
-/** The leader, possibly reachable only through another peer; null if there is none. */
-function leaderOf(status: PeerStatus): PeerKey | null {
-  const { id, key, leader, peers } = status;
-  if (leader === null) return null;
-  if (leader === id) return key;
-  const connectedLeader = peers.find((peer) => peer.id === leader && peer.connected);
-  return connectedLeader?.key ?? memberWithId(status, leader)?.key ?? null;
 }
 
 /** Whether this is a browser without a connection to any member. */

@@ -27,9 +27,14 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'search':
     case 'gallery':
     case 'pins':
-    case 'group-info':
     case 'export':
       return phase.kind === 'open';
+    case 'group-info':
+      // A direct chat has nothing to show there, except a description.
+      return (
+        phase.kind === 'open' &&
+        (state.status?.direct === undefined || state.status.description !== undefined)
+      );
     case 'larger-text':
     case 'smaller-text':
     case 'normal-text':

@@ -68,11 +68,13 @@ export function GroupMenuItems(props: {
     <>
       {isSelected && group.phase === 'open' && (
         <Menu.Group className="menu-group">
-          <MenuItem
-            Icon={Info}
-            label={t.groupInfo.title}
-            onClick={() => openDialog({ kind: 'group-info' })}
-          />
+          {group.isDirect !== true && (
+            <MenuItem
+              Icon={Info}
+              label={t.groupInfo.title}
+              onClick={() => openDialog({ kind: 'group-info' })}
+            />
+          )}
           <MenuItem
             Icon={Images}
             label={t.gallery.title}

@@ -9,21 +9,21 @@ export function hasHeadline({ headline, label, progress }: GroupHealth): boolean
 }
 
 export function HealthBox(props: {
-  readonly health: GroupHealth | null;
+  readonly health: GroupHealth;
   /** Shown after the health. */
   readonly note?: string;
   /** Shown above the health. */
   readonly children?: ReactNode;
 }) {
   const { children, health, note } = props;
-  const progress = health?.progress ?? null;
+  const { progress } = health;
   return (
-    <div className="situation" data-tone={health?.tone}>
+    <div className="situation" data-tone={health.tone}>
       {children}
       <p role="status">
-        {health !== null && hasHeadline(health) && <strong>{health.headline}</strong>}{' '}
+        {hasHeadline(health) && <strong>{health.headline}</strong>}{' '}
         {/* An alarm's detail and remedy are shown above the conversation instead. */}
-        {health?.tone !== 'alarm' && health?.detail} {note}
+        {health.tone !== 'alarm' && health.detail} {note}
       </p>
       {progress !== null && (
         <progress

@@ -41,7 +41,7 @@ function names(): readonly (string | null)[] {
 
 test('member search ignores accents, works by keyboard, and reports no match', async () => {
   await openClub();
-  expect(names().slice(0, 4)).toEqual(['Ann', 'Ben (id 2)', 'Bo', 'Çağla']);
+  expect(names().slice(0, 4)).toEqual(['Ann', 'Zoë', 'Ben (id 2)', 'Bo']);
   const search = within(people()).getByRole('searchbox', { name: 'Search people' });
   await userEvent.type(search, 'cag');
   expect(names()).toEqual(['Çağla']);
@@ -49,7 +49,7 @@ test('member search ignores accents, works by keyboard, and reports no match', a
   expect(within(people()).getByText('Nobody here is called that.')).toBeTruthy();
   await userEvent.keyboard('{Escape}');
   expect(names()).toHaveLength(40);
-  await userEvent.keyboard('{ArrowDown}{ArrowDown}');
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowDown}');
   expect(document.activeElement?.textContent).toBe('Ben (id 2)');
   await userEvent.type(search, 'zoe{Enter}');
   expect(screen.getByRole('dialog', { name: 'Zoë' })).toBeTruthy();

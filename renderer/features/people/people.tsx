@@ -3,10 +3,10 @@ import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
-import { hasTypedIds } from '../../../shared/names.ts';
-import { devicesOf } from '../../../shared/persons.ts';
+import { devicesOf, memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
+import { onlineDevicesOf } from '../../store/panel-state.ts';
 import {
   describeLastSeen,
   describeNamesake,
@@ -35,7 +35,6 @@ const SEARCH_MEMBERS_MIN = 10;
 
 export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   const status = useChat((state) => state.status);
-  const group = useChat((state) => state.app.selected);
   const isTouch = useIsTouch();
   if (status === null || health === null) {
     return <p className="details-note">{t.cards.opening}</p>;
@@ -45,19 +44,13 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
       {/* Touch mode has no status panel beside this tab. */}
       {isTouch && hasHeadline(health) && <HealthBox health={health} />}
       {/* A removed member receives no presence from the others. */}
-      {health.kind !== 'removed' && (
-        <Members
-          key={group}
-          status={status}
-          areOthersOffline={OTHERS_OFFLINE_KINDS.has(health.kind)}
-        />
-      )}
+      {health.kind !== 'removed' && <Members status={status} health={health} />}
     </>
   );
 }
 
-function Members(props: { readonly status: PeerStatus; readonly areOthersOffline: boolean }) {
-  const { areOthersOffline, status } = props;
+function Members(props: { readonly status: PeerStatus; readonly health: GroupHealth }) {
+  const { health, status } = props;
   const { openDialog } = useActions();
   const [query, setQuery] = useState('');
   const title = useId();
@@ -66,7 +59,15 @@ function Members(props: { readonly status: PeerStatus; readonly areOthersOffline
   const count = online.length + offline.length;
   const isMany = count >= SEARCH_MEMBERS_MIN;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
-  const found = { online: online.filter(isFound), offline: offline.filter(isFound) };
+  const leaderId = useIsTouch() ? null : health.state.leader;
+  const device = leaderId === null ? undefined : memberWithId(status, leaderId);
+  const leader = device && personKeyOf(device);
+  // The leader comes right after the user, so that its badge is in sight in a group of any size.
+  const rank = ({ isSelf, key }: Person): number => (isSelf ? 0 : key === leader ? 1 : 2);
+  const found = {
+    online: online.filter(isFound).sort((a, b) => rank(a) - rank(b)),
+    offline: offline.filter(isFound),
+  };
   return (
     <div
       className="people-search"
@@ -81,14 +82,14 @@ function Members(props: { readonly status: PeerStatus; readonly areOthersOffline
             {found.online.length + found.offline.length === 0 && t.people.nobody}
           </p>
         )}
-        <PeopleList people={found.online} aria-label={t.people.here} />
+        <PeopleList people={found.online} leader={leader} aria-label={t.people.here} />
         {found.offline.length > 0 && (
           <section>
             <h2 className="section-title" id={title}>
               {t.people.others}
             </h2>
             <PeopleList people={found.offline} aria-labelledby={title} />
-            {hasLostVoters && areOthersOffline && (
+            {hasLostVoters && OTHERS_OFFLINE_KINDS.has(health.kind) && (
               <Button
                 look="link"
                 className="people-go-on"
@@ -173,25 +174,29 @@ function PeopleSearch(props: { readonly query: string; readonly onType: (query: 
 }
 
 function PeopleList(
-  props: { readonly people: readonly Person[] } & Pick<
+  props: { readonly people: readonly Person[]; readonly leader?: PersonKey | undefined } & Pick<
     AriaAttributes,
     'aria-label' | 'aria-labelledby'
   >,
 ) {
-  const { people, ...label } = props;
+  const { leader, people, ...label } = props;
   if (people.length === 0) return null;
   return (
     <ul className="people" {...label}>
       {people.map((person) => (
-        <PersonRow key={person.key} person={person} />
+        <PersonRow key={person.key} person={person} isLeader={person.key === leader} />
       ))}
     </ul>
   );
 }
 
-function PersonRow({ note, person }: { readonly person: Person; readonly note?: string }) {
+function PersonRow(props: {
+  readonly person: Person;
+  readonly isLeader?: boolean;
+  readonly note?: string;
+}) {
+  const { isLeader = false, note, person } = props;
   const { id, isOnline, isSelf, isUninvited, key, name } = person;
-  const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
   const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
   const isInBrowser = useChat(
@@ -242,19 +247,32 @@ function hasPersonWithApp(status: PeerStatus): boolean {
   );
 }
 
+/** The ids of a person's devices that can lead. Of a person who is online, only those that are. */
+function describeIds(status: PeerStatus, { isOnline, key }: Person): string {
+  const all = devicesOf(key, status.members).filter((device) => !isFormerMember(device));
+  const shown =
+    isOnline && all.length > 1
+      ? onlineDevicesOf(status).filter((device) => all.includes(device))
+      : all;
+  return shown
+    .filter(({ learner, voter }) => voter || learner !== true)
+    .map(({ id }) => t.status.id(id))
+    .join(', ');
+}
+
 /** The line below a person's name. */
 function PersonHints({ person }: { readonly person: Person }) {
-  const { id, isAdmin, isOnline, isUninvited, key } = person;
+  const { isAdmin, isOnline, isUninvited, key } = person;
   const now = useMinute();
   const lastSeen = useChat((state) => describeLastSeen(state, key, now));
-  const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
+  const ids = useChat(({ status }) => (status === null ? '' : describeIds(status, person)));
   const isServer = useChat(({ status }) => status !== null && isServerMember(status, key));
   const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
   const membership = isUninvited ? t.people.uninvited : role;
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isOnline ? t.status.online : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
-  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, membership, namesake];
+  const lines = [useIsTouch() ? '' : ids, state, membership, namesake];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

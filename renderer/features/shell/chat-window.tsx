@@ -4,11 +4,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
-import {
-  describeGroupHealth,
-  type GroupHealth,
-  healthDisplayDelay,
-} from '../../store/group-health.ts';
+import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
+import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
@@ -68,7 +65,9 @@ export function ChatWindow(props: {
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
     [language, partnerSeen, status],
   );
-  const health = useDelayedValue(currentHealth, healthDisplayDelay);
+  const health = useDelayedValue(currentHealth, (next, shown) =>
+    healthDisplayDelay(next?.state ?? null, shown?.state ?? null),
+  );
   useBackGesture(isSearching, endSearch);
   const hint = useComposerHint(health);
   return (

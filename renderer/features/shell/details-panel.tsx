@@ -1,6 +1,7 @@
 /**
  * The right sidebar, with the tabs “People”, “Lists” and “Under the hood” (protocol status). The first and the last
- * stay mounted, so that switching tabs preserves their state. In touch mode the last appears only if `showsProtocol` is on.
+ * stay mounted, so that switching tabs preserves their state. In touch mode and in a direct chat the last appears only if
+ * `showsProtocol` is on, and holds the status panel.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,6 +12,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { DetailsTab } from '../../ui/use-sidebars.ts';
 import { OpenLists } from '../lists/open-lists.tsx';
+import { PartnerTab } from '../people/partner-tab.tsx';
 import { PeopleTab } from '../people/people.tsx';
 import { OwnStatus } from '../status/own-status.tsx';
 import { ProtocolPanel } from '../status/protocol-panel.tsx';
@@ -26,7 +28,10 @@ export function DetailsPanel(props: {
   const isTouch = useIsTouch();
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
-  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
+  const isDirect = useChat(({ status }) => status?.direct !== undefined);
+  const isPlain = isTouch || isDirect;
+  const hasProtocolTab = useChat(({ app }) => !isPlain || app.settings.showsProtocol);
+  const ownStatus = props.health !== null && <OwnStatus health={props.health} />;
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -47,7 +52,7 @@ export function DetailsPanel(props: {
       <Tabs.Root className="details-root" defaultValue={props.firstTab}>
         <Tabs.List className="tabs" aria-label={t.common.details} activateOnFocus>
           <Tabs.Tab className="tab" value="people">
-            {t.people.title}
+            {isDirect ? t.direct.partner : t.people.title}
           </Tabs.Tab>
           <Tabs.Tab className="tab" value="lists">
             {t.lists.title}
@@ -59,19 +64,19 @@ export function DetailsPanel(props: {
           )}
         </Tabs.List>
         <Tabs.Panel className="details-body" value="people" keepMounted>
-          <PeopleTab health={props.health} />
+          {isDirect ? <PartnerTab health={props.health} /> : <PeopleTab health={props.health} />}
         </Tabs.Panel>
         <Tabs.Panel className="details-body" value="lists">
           <OpenLists />
         </Tabs.Panel>
         {hasProtocolTab && (
           <Tabs.Panel className="details-body" value="hood" keepMounted>
-            {isTouch && <OwnStatus health={props.health} />}
+            {isPlain && ownStatus}
             <ProtocolPanel />
           </Tabs.Panel>
         )}
       </Tabs.Root>
-      {!isTouch && <OwnStatus health={props.health} />}
+      {!isPlain && ownStatus}
     </aside>
   );
 }

@@ -31,7 +31,6 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const tooltipWithShortcut = useTooltipWithShortcut();
   const title = useChat(groupTitle);
-  const role = useChat(({ status }) => (status === null ? '' : describeRoleAndLeader(status)));
   const group = useChat(({ app }) => selectedGroup(app));
 
   function toggleDetails(): void {
@@ -58,7 +57,9 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         >
           <Avatars />
         </HeaderSubtitle>
-        {details.isOverlay && <p className="header-role">{role}</p>}
+        {details.isOverlay && health !== null && health.status.direct === undefined && (
+          <p className="header-role">{describeRoleAndLeader(health)}</p>
+        )}
       </div>
       <TraceSubscribersButton />
       <IconButton

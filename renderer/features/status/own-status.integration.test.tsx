@@ -27,8 +27,8 @@ const factsIn = (region) =>
 test('every tab shows the own name, id, role, leader and address; members show id and state', async () => {
   const now = status({ peers: [peer(2, { connected: false }), peer(3)] });
   renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
-  const facts = ['Follower', 'Chiara (id 3)', 'Yes, 2 of 3', '192.168.1.11:6001'];
-  within(await panel()).getByText('Ann (id 1)');
+  const facts = ['Follower', 'Yes, 2 of 3', '192.168.1.11:6001'];
+  expect((await panel()).textContent).toContain('Ann (id 1)Chiara leads highest id online: 3');
   expect(factsIn(await panel())).toEqual(facts);
   const roster = within(screen.getByRole('tabpanel', { name: 'People' })).getAllByRole('listitem');
   expect(roster.map((line) => line.textContent)).toEqual([
@@ -40,19 +40,13 @@ test('every tab shows the own name, id, role, leader and address; members show i
   expect(factsIn(await panel())).toEqual(facts);
 });
 
-test('where nobody typed an id, neither the panel nor the roster shows one', async () => {
-  const members = status().members.map((one) => (one.id === 2 ? { ...one, id: 1_000_000 } : one));
-  const takeover = { id: 1_000_000, at: null };
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ members, takeover }) }) }));
-  expect(factsIn(await panel())).toEqual([
-    'Follower',
-    'Chiara',
-    'Yes, 3 of 3',
-    '192.168.1.11:6001',
-  ]);
-  const roster = screen.getByRole('tabpanel', { name: 'People' });
-  expect(roster.textContent).toMatch(/Chiara.*leads/);
-  expect(`${roster.textContent} ${(await panel()).textContent}`).not.toMatch(/id \d/);
+test('the roster shows drawn ids too, and the leader right after the user', async () => {
+  const members = status().members.map((one) => (one.id === 3 ? { ...one, id: 1_000_000 } : one));
+  const peers = [peer(2), peer(3, { id: 1_000_000 })];
+  const now = status({ members, peers, leader: 1_000_000, voters: [1, 2, 1_000_000] });
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
+  const roster = await screen.findByRole('list', { name: 'Online' });
+  expect(roster.textContent).toMatch(/Ann.*id 1 .*Chiara.*leads.*id 1000000 .*Ben.*id 2 /);
 });
 
 test('one banner shows at a time, and the next one when it is dismissed', async () => {
@@ -65,17 +59,6 @@ test('one banner shows at a time, and the next one when it is dismissed', async 
   await userEvent.click(within(screen.getByRole('alert')).getByRole('button'));
   expect(banners()).toEqual(['A file was damaged.']);
 });
-
-test.each([
-  [{ id: 3, at: 60_000 }, /Chiara takes the lead at \d\d?:\d\d/],
-  [{ id: 1, at: null }, /You take the lead after an hour in the group/],
-])(
-  'while a new member waits to lead, the panel says who takes over and when',
-  async (takeover, words) => {
-    renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ takeover }) }) }));
-    expect((await panel()).textContent).toMatch(words);
-  },
-);
 
 test('a narrow window shows role and leader in the header', async () => {
   renderApp(createFakeBridge(), 400);
@@ -149,12 +132,12 @@ test('the panel follows an election, a slow network and a lost quorum, and copie
   const region = await panel();
   const become = (part) => act(() => fake.emit('status-changed', status(part)));
   become({ established: false, leader: null, role: 'candidate' });
-  await within(region).findByText('being chosen…');
-  become({ isNetworkSlow: true });
-  await within(region).findByText('The network is slow.');
+  await within(region).findByText('Choosing a leader…');
   become({ established: false, leader: null, peers: [] });
   await within(region).findByText('No, 1 of 3');
-  expect(region.textContent).not.toMatch(/slow|chosen/);
+  expect(region.textContent).not.toMatch(/choosing/i);
+  become({ isNetworkSlow: true });
+  await within(region).findByText('The network is slow.');
   await userEvent.click(within(region).getByRole('button', { name: 'Copy address' }));
   expect(asked(fake, 'copyText')).toMatchObject([{ text: '192.168.1.11:6001' }]);
 });

@@ -1,6 +1,7 @@
 /** Texts about writing to one person. */
 export const direct = {
   direct: {
+    partner: 'Person',
     write: (name: string) => `An ${name} schreiben`,
     unblock: (name: string) => `${name} nicht mehr blockieren`,
     isBlocked: (name: string) =>

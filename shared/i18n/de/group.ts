@@ -102,7 +102,7 @@ export const group = {
       nobody:
         'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Seit einer Woche ordnet sie niemand.',
       unconfirmed:
-        'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Dieses Gerät war wochenlang aus und wartet auf die anderen.',
+        'Plätze und die Reihenfolge der Nachrichten stehen nicht fest: Dieses Gerät wartet auf die anderen, die vielleicht neuere Nachrichten haben.',
       noAdmin: 'Seit einem Monat war kein Admin mehr da.',
       goOn: 'Weitermachen …',
     },
@@ -117,9 +117,9 @@ export const group = {
       `${by === null ? 'Ein Teil der Gruppe hat' : `${by} hat mit einem Teil der Gruppe`} neben euch weitergemacht. Sprecht darüber: Wer mitkommt, lässt die anderen hier zurück.`,
     comeAlong: 'Mitkommen',
     oldCopy:
-      'Das ist eine ältere Kopie der Gruppe, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie, und deine bekommen ihre Nummern.',
+      'Das ist eine ältere Kopie, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie.',
     awaits: (names: string) =>
-      `Das ist eine ältere Kopie der Gruppe. Du kannst schreiben. Für die Nummern wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
+      `Das ist eine ältere Kopie. Du kannst schreiben. Für die endgültige Reihenfolge wartet sie noch auf ${names}: Dort gibt es vielleicht neuere Nachrichten.`,
     more: (number: number) => `${number} weitere`,
     repair: 'Reihenfolge übernehmen',
     repaired:
@@ -134,7 +134,7 @@ export const group = {
     alone: 'Sonst niemand mehr da?',
     oldCopyTitle: 'Mit dieser Kopie weitermachen?',
     oldCopyWords:
-      'Mach das nur, wenn sonst niemand mehr die Gruppe hat. Nachrichten bekommen dann wieder Nummern, ab dem Ende dieser Kopie. Wer später doch noch auftaucht, kann dann mitkommen.',
+      'Mach das nur, wenn sonst niemand mehr die Gruppe hat. Es geht dann ab dem Ende dieser Kopie weiter. Wer später doch noch auftaucht, kann dann mitkommen.',
   },
 
   person: {

@@ -27,7 +27,6 @@ export const status = {
     otherAddresses: 'Weitere Adressen',
     copyAddress: 'Adresse kopieren',
     addressCopied: 'Adresse kopiert',
-    electing: 'wird gewählt …',
     quorum: (isThere: boolean) => (isThere ? 'Ja' : 'Nein'),
     voters: (there: number, all: number) => `${there} von ${all}`,
     tookOver: (who: string, from: string, when: string) => `${who} hat ${from} abgelöst, ${when}`,
@@ -38,9 +37,28 @@ export const status = {
     id: (id: number) => `ID ${id}`,
     online: 'online',
     windowTitle: (name: string, role: string) => `${name} · ${role}`,
-    leads: (name: string) => `${name} leitet`,
-    takeover: (who: string | null, time: string | null) =>
-      `${who === null ? 'Du übernimmst' : `${who} übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
+    leads: (who: string | null, isProvisional = false) =>
+      `${who === null ? 'Du leitest' : `${who} leitet`}${isProvisional ? ' vorläufig' : ''}`,
+    ownDevice: 'Dein anderes Gerät',
+    withoutLeader: {
+      opening: 'Verbinden …',
+      electing: 'Leitung wird gewählt …',
+      waiting: 'Niemand leitet',
+    },
+    why: {
+      highest: (id: number) => `höchste ID online: ${id}`,
+      'highest-voter': (id: number) => `höchste ID der Computer online: ${id}`,
+      electing: 'die höchste ID online gewinnt',
+      higher: (who: string | null, id: number, cause: string) =>
+        `${who === null ? 'Du hast' : `${who} hat`} eine höhere ID (${id}), ${cause}.`,
+      new: (who: string | null, time: string) =>
+        `${who === null ? 'bist aber neu und übernimmst' : 'ist aber neu und übernimmt'} um ${time}`,
+      'catching-up': (who: string | null) => `${who === null ? 'holst' : 'holt'} aber noch auf`,
+      'no-vote': () => 'aber keine Stimme',
+      unexplained: (who: string | null) => `${who === null ? 'leitest' : 'leitet'} aber noch nicht`,
+      waits: (names: string, isChoice: boolean) =>
+        `Die Nummern warten${names && ` auf ${isChoice ? 'einige von ' : ''}${names}`}.`,
+    },
   },
 
   gap: {

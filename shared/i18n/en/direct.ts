@@ -1,6 +1,8 @@
 /** Texts about writing to one person. */
 export const direct = {
   direct: {
+    /** The sidebar's tab with the other person. */
+    partner: 'Person',
     write: (name: string) => `Write to ${name}`,
     unblock: (name: string) => `Unblock ${name}`,
     isBlocked: (name: string) =>

@@ -108,6 +108,7 @@ export const group = {
         'Seats and the order of messages aren’t final: this device was off for weeks, and waits to hear from the others.',
       nobody:
         'Seats and the order of messages aren’t final: nobody has put them in order for a week.',
+        'Seats and the order of messages aren’t final: this device waits to hear from the others, who may have newer messages.',
       noAdmin: 'There has been no sign of an admin for a month.',
       goOn: 'Go on…',
     },
@@ -124,9 +125,9 @@ export const group = {
     comeAlong: 'Come along',
     /** The data are a restored backup, or a copy that lacks a file. */
     oldCopy:
-      'This is an older copy of the group, so the newest messages may be missing. You get them, and yours get their numbers, when the others are online.',
+      'This is an older copy, so the newest messages may be missing. You get them when the others are online.',
     awaits: (names: string) =>
-      `This is an older copy of the group. You can write. Numbers go on once it has heard from ${names}, who may have newer messages.`,
+      `This is an older copy. You can write. The order of messages becomes final once it has heard from ${names}, who may have newer messages.`,
     more: (number: number) => `${number} more`,
     repair: 'Use the group’s order',
     repaired:
@@ -141,7 +142,7 @@ export const group = {
     alone: 'Nobody else left?',
     oldCopyTitle: 'Go on with this copy?',
     oldCopyWords:
-      'Do this only if nobody else has the group any more. Messages get their numbers again, from where this copy ends. Somebody who turns up later is asked to come along.',
+      'Do this only if nobody else has the group any more. The conversation goes on from where this copy ends. Somebody who turns up later is asked to come along.',
   },
 
   /** A single member. */

@@ -26,8 +26,6 @@ export const status = {
     otherAddresses: 'Other addresses',
     copyAddress: 'Copy address',
     addressCopied: 'Address copied',
-    /** In place of the leader's name. */
-    electing: 'being chosen…',
     quorum: (isThere: boolean): string => (isThere ? 'Yes' : 'No'),
     voters: (there: number, all: number) => `${there} of ${all}`,
     tookOver: (who: string, from: string, when: string) => `${who} took over from ${from}, ${when}`,
@@ -39,11 +37,31 @@ export const status = {
     online: 'online',
     /** The window title when several peers run side by side: “Peer 3 · leader”. */
     windowTitle: (name: string, role: string) => `${name} · ${role.toLowerCase()}`,
-    /** Shown in a narrow window's header, after the user's own role. */
-    leads: (name: string) => `${name} leads`,
-    /** `who` is null for this user; `time` is null if it is not known here. */
-    takeover: (who: string | null, time: string | null) =>
-      `${who === null ? 'You take' : `${who} takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
+    /** The panel's headline. Here and in `why`, `who` is null for this device. */
+    leads: (who: string | null, isProvisional = false) =>
+      `${who === null ? 'You lead' : `${who} leads`}${isProvisional ? ' for now' : ''}`,
+    ownDevice: 'Your other device',
+    withoutLeader: {
+      opening: 'Connecting…',
+      electing: 'Choosing a leader…',
+      waiting: 'Nobody leads',
+    },
+    why: {
+      highest: (id: number) => `highest id online: ${id}`,
+      'highest-voter': (id: number) => `highest id of the computers online: ${id}`,
+      electing: 'the highest id online wins',
+      /** `cause` is one of the next four. */
+      higher: (who: string | null, id: number, cause: string) =>
+        `${who === null ? 'You have' : `${who} has`} a higher id (${id}), but ${cause}.`,
+      new: (who: string | null, time: string) =>
+        `${who === null ? 'are new, and take' : 'is new, and takes'} the lead at ${time}`,
+      'catching-up': (who: string | null) => `${who === null ? 'are' : 'is'} still catching up`,
+      'no-vote': (who: string | null) => `${who === null ? 'have' : 'has'} no vote`,
+      unexplained: (who: string | null) => `${who === null ? 'don’t' : 'doesn’t'} lead yet`,
+      /** `names` is empty if they are unknown. */
+      waits: (names: string, isChoice: boolean) =>
+        `Numbers wait${names && ` for ${isChoice ? 'some of ' : ''}${names}`}.`,
+    },
   },
 
   gap: {

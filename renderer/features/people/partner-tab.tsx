@@ -1,0 +1,28 @@
+/** What a direct chat shows instead of the members: the other person. */
+import { partnerOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupHealth } from '../../store/group-health.ts';
+import { groupTitle, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
+import { GroupAvatar } from '../group-info/avatars.tsx';
+import '../group-info/dialogs.css';
+
+export function PartnerTab({ health }: { readonly health: GroupHealth | null }) {
+  const { openDialog } = useActions();
+  const group = useChat(({ app }) => selectedGroup(app));
+  const name = useChat(groupTitle);
+  if (group === undefined || health === null) return null;
+  const partner = health.state.kind === 'stopped' ? null : partnerOf(health.status);
+  return (
+    <div className="portrait">
+      <GroupAvatar group={group} size="huge" />
+      <bdi className="portrait-name">{name}</bdi>
+      <p className="details-note">{partner?.departed === true ? health.detail : health.label}</p>
+      <Button onClick={() => openDialog({ kind: 'gallery' })}>{t.gallery.title}</Button>
+      {partner !== null && partner.departed !== true && (
+        <Button onClick={() => openDialog({ kind: 'safety-number' })}>{t.people.compare}</Button>
+      )}
+    </div>
+  );
+}
