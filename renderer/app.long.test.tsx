@@ -542,7 +542,7 @@ describe('the conversation', () => {
     expect(await screen.findByText(words)).toBeDefined();
     expect(screen.queryByText(/Nothing has been said yet/)).toBeNull();
     act(() => fake.emit('status-changed', status(nothing)));
-    expect(screen.getByText('Loading earlier messages…')).toBeDefined();
+    expect(within(screen.getByRole('main')).getByText('Loading earlier messages…')).toBeDefined();
   });
 
   test('hundreds of elections show as one line, which can be switched off', async () => {

@@ -41,7 +41,8 @@ function subjectOf(status: PeerStatus, id: PeerId): string | null {
 export function describeLead({ label, state, status }: GroupHealth): string {
   if (state.kind === 'stopped') return label;
   if (state.leader === null) return t.status.withoutLeader[state.kind];
-  return t.status.leads(subjectOf(status, state.leader), state.kind === 'waiting');
+  const leads = t.status.leads(subjectOf(status, state.leader));
+  return state.kind === 'waiting' ? t.status.forNow(leads) : leads;
 }
 
 /** The line below {@link describeLead}: why that device leads, or for whom the numbers wait. */

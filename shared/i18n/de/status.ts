@@ -37,8 +37,8 @@ export const status = {
     id: (id: number) => `ID ${id}`,
     online: 'online',
     windowTitle: (name: string, role: string) => `${name} · ${role}`,
-    leads: (who: string | null, isProvisional = false) =>
-      `${who === null ? 'Du leitest' : `${who} leitet`}${isProvisional ? ' vorläufig' : ''}`,
+    leads: (who: string | null) => (who === null ? 'Du leitest' : `${who} leitet`),
+    forNow: (leads: string) => `${leads} vorläufig`,
     ownDevice: 'Dein anderes Gerät',
     withoutLeader: {
       opening: 'Verbinden …',

@@ -38,8 +38,8 @@ export const status = {
     /** The window title when several peers run side by side: “Peer 3 · leader”. */
     windowTitle: (name: string, role: string) => `${name} · ${role.toLowerCase()}`,
     /** The panel's headline. Here and in `why`, `who` is null for this device. */
-    leads: (who: string | null, isProvisional = false) =>
-      `${who === null ? 'You lead' : `${who} leads`}${isProvisional ? ' for now' : ''}`,
+    leads: (who: string | null) => (who === null ? 'You lead' : `${who} leads`),
+    forNow: (leads: string) => `${leads} for now`,
     ownDevice: 'Your other device',
     withoutLeader: {
       opening: 'Connecting…',
