@@ -151,12 +151,12 @@ function trackRetirementByOther(club: Club, device: Device): void {
   }
 }
 
-function accepted<Value>(answer: Result<Value, { readonly message: string }>): Value {
+export function accepted<Value>(answer: Result<Value, { readonly message: string }>): Value {
   if (answer.ok) return answer.value;
   throw new Error(`refused: ${answer.error.message}`);
 }
 
-function groupOf({ name, screen }: Device): GroupRef {
+export function groupOf({ name, screen }: Device): GroupRef {
   return must(screen?.app.selected, `${name} has the club`);
 }
 

@@ -2,14 +2,17 @@
 import { randomInt } from 'node:crypto';
 import { enableCompileCache, registerHooks } from 'node:module';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
+import { GROUPS, MUTANT_NAMES } from './claims/plans.ts';
 import { STORIES } from './stories.ts';
-import type { Year } from './year.ts';
+import type { Outcome } from './year.ts';
 
 const USAGE = `npm run year -- [options]
   --seed N       first seed; random without it, and 1 for a story
   --years N      number of years, seeds N, N+1, … (default 1)
   --minutes N    goes on for N minutes instead
   --story A,B    runs stories of e2e/year/stories.ts, or "all", in place of drawn events
+  --claims A,B   runs faults on groups of e2e/year/claims/plans.ts, or "all", and checks their ticks and status panels
+  --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
   --log          prints the peers' logs, and each device's status after each visit`;
 
 /** The modules whose exports can't be replaced once they are loaded. */
@@ -23,7 +26,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
 const { values } = readOptions({
-  options: { seed: text, years: text, minutes: text, story: text, log: flag, help: flag },
+  options: { seed: text, years: text, minutes: text, story: text, claims: text, mutant: text, log: flag, help: flag },
 });
 if (values.help) {
   console.log(USAGE);
@@ -32,6 +35,10 @@ if (values.help) {
 const stories =
   values.story?.split(',').map((name) => oneOf('story', name, ['all', ...Object.keys(STORIES)])) ??
   null;
+const groups =
+  values.claims?.split(',').map((name) => oneOf('claims', name, ['all', ...Object.keys(GROUPS)])) ??
+  null;
+const mutant = values.mutant === undefined ? null : oneOf('mutant', values.mutant, MUTANT_NAMES);
 const firstSeed = wholeNumber(
   'seed',
   values.seed ?? String(stories === null ? randomInt(1e9) : 1),
@@ -55,11 +62,12 @@ registerHooks({
 });
 const { runYear } = await import('./year.ts');
 const { drawYear } = await import('./draw.ts');
+const { runFaults } = await import('./claims/faults.ts');
 
+const isLogged = values.log;
 const counts = { passed: 0, failed: 0 };
 
-async function run(options: string, seed: number, events: Year['events']): Promise<void> {
-  const outcome = await runYear({ seed, events, isLogged: values.log });
+function print(options: string, outcome: Outcome): void {
   const verdict = outcome.violations.length === 0 ? 'passed' : 'failed';
   counts[verdict]++;
   console.log(`${verdict}: ${options}, ${outcome.events.length} events`);
@@ -72,10 +80,14 @@ const isDue = (seed: number): boolean =>
   seconds === null ? seed < firstSeed + years : seed === firstSeed || process.uptime() < seconds;
 
 for (let seed = firstSeed; isDue(seed); seed++) {
-  if (stories === null) await run(`--seed ${seed}`, seed, drawYear);
+  if (stories === null && groups === null)
+    print(`--seed ${seed}`, await runYear({ seed, isLogged, events: drawYear }));
   for (const [name, events] of Object.entries(STORIES))
     if (stories?.some((story) => story === 'all' || story === name) === true)
-      await run(`--story ${name} --seed ${seed}`, seed, () => events);
+      print(`--story ${name} --seed ${seed}`, await runYear({ seed, isLogged, events: () => events }));
+  for (const [name, plan] of Object.entries(GROUPS))
+    if (groups?.some((group) => group === 'all' || group === name) === true)
+      print(`--claims ${name} --seed ${seed}`, await runFaults({ seed, isLogged, plan, mutant }));
 }
 console.log(
   `${counts.passed} passed, ${counts.failed} failed, in ${Math.round(process.uptime())} s`,

@@ -36,7 +36,20 @@ export interface Outcome {
   readonly violations: readonly string[];
 }
 
-export async function runYear({ events, isLogged, seed }: Year): Promise<Outcome> {
+export function runYear({ events, isLogged, seed }: Year): Promise<Outcome> {
+  return runClub({ isLogged, seed }, async (club, random, track) => {
+    for (const event of events(club, random)) {
+      track(event);
+      await apply(club, event, random);
+    }
+  });
+}
+
+/** Runs `play` on a fresh platform, and cleans up. `track` adds an event to the outcome. */
+export async function runClub(
+  { isLogged, seed }: Omit<Year, 'events'>,
+  play: (club: Club, random: Random, track: (event: object) => void) => Promise<void>,
+): Promise<Outcome> {
   installPlatform(~seed);
   const folder = mkdtempSync(
     join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'lockstep-year-'),
@@ -49,12 +62,11 @@ export async function runYear({ events, isLogged, seed }: Year): Promise<Outcome
   };
   process.on('uncaughtException', onError);
   try {
-    for (const event of events(club, random)) {
+    await play(club, random, (event) => {
       const line = inspect(event, { breakLength: Infinity });
       lines.push(`${line}, // ${today()}`);
       club.log(line);
-      await apply(club, event, random);
-    }
+    });
   } catch (error) {
     onError(error);
     for (const { app } of club.devices.values()) await app?.close().catch(onError);

@@ -21,10 +21,11 @@ import {
   type Capabilities,
   DESKTOP_CAPABILITIES,
 } from '../../../shared/ipc/capabilities.ts';
-import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { type GroupRef, NOBODY_NEARBY, type RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { Args, RequestName, ResponseTo } from '../../../shared/ipc/requests.ts';
-import type { PeerError } from '../../../shared/model.ts';
+import type { Features, PeerError } from '../../../shared/model.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { err } from '../../../shared/util/result.ts';
 import { isServedGroup, ownClubRelays, ownServersOf } from '../../../web/peer/worker/own-server.ts';
 import { PushSubscriptions } from '../../../web/peer/worker/push-subscriptions.ts';
@@ -54,9 +55,13 @@ export interface Machine {
   readonly pushTarget: PushTarget | null;
   /** Gets the endpoint of each push that this machine sends. */
   readonly pushed: string[];
+  /** Those of this build if absent. */
+  readonly features?: Features;
 }
 
 export class App {
+  /** Gets what is sent to the renderer. */
+  onEvent: (event: RendererEvent) => void = nothing;
   readonly #machine: Machine;
   readonly #settingsStore: SettingsStore;
   readonly #mailbox: MailServerProvider;
@@ -124,8 +129,18 @@ export class App {
 
   /** Sends a request as the window does, and lets time pass until it is answered. */
   ask<Name extends RequestName>(name: Name, args: Args<Name>): Promise<ResponseTo<Name>> {
+    return drive(this.request(name, args));
+  }
+
+  /** Like {@link ask}, for callers within a task: it lets no time pass. */
+  request<Name extends RequestName>(name: Name, args: Args<Name>): Promise<ResponseTo<Name>> {
     const answer = answerRequest({ name, args }, this.#handlers, this.#machine.logger);
-    return drive(answer as Promise<ResponseTo<Name>>);
+    return answer as Promise<ResponseTo<Name>>;
+  }
+
+  /** The first group's status as its peer has it now, whatever the window shows. */
+  get peerStatus(): PeerStatus | undefined {
+    return [...this.#peers.values()][0]?.status();
   }
 
   /** Selects a group, and returns the renderer's state with all rows loaded. */
@@ -167,7 +182,7 @@ export class App {
 
   readonly #openPeer: typeof openPeer = async (given, onEvent) => {
     if (this.#isKilled) return err({ code: 'DISK', message: 'killed', fatal: true });
-    const { host, isServed, kind, pushed } = this.#machine;
+    const { features, host, isServed, kind, pushed } = this.#machine;
     const self = { host, isKilled: () => this.#isKilled };
     let ownOrigin: string | null = null;
     const isGateway = (other: string, origin: string): boolean =>
@@ -176,6 +191,7 @@ export class App {
     const options: PeerOptions = {
       ...given,
       ...fakeServices(pushed, self.isKilled),
+      ...(features !== undefined && { features }),
       mailbox: this.#mailbox,
       ...(kind === 'phone'
         ? { createTransport: () => pageTransport(self, isGateway), learner: true }
@@ -211,6 +227,7 @@ export class App {
       prefill: {},
       send: (event) => {
         if (event.kind === 'error-reported') this.#warnings.set(event.group, event.payload);
+        this.onEvent(event);
       },
     });
   }

@@ -17,6 +17,7 @@ import { network as browserNetwork } from '../../../web/peer/platform/network.ts
 import { asTask, installClock } from './clock.ts';
 import { blobs } from './file-servers.ts';
 import { memoised } from './memoised.ts';
+import { resetOutages, whenDiskRuns } from './outages.ts';
 import { createRelays } from './relays.ts';
 
 const realFiles = { ...files };
@@ -26,6 +27,7 @@ const cachedCrypto = { signingKey: memoised(crypto.signingKey), verify: memoised
 export function installPlatform(seed: number): void {
   const random = new Random(seed);
   installClock();
+  resetOutages();
   blobs.clear();
   Math.random = () => random.unit();
   Object.assign(crypto, cachedCrypto, seededCrypto(random));
@@ -94,7 +96,7 @@ const startStorage: Workers['startStorage'] = (folder, tail) => {
     serveStorage({ post: replies.post, listen: requests.listen, close }, folder, tail);
   });
   return Promise.resolve({
-    post: requests.post,
+    post: (request) => whenDiskRuns(folder, () => requests.post(request)),
     listen: replies.listen,
     closed,
     terminate: () => undefined,

@@ -10,6 +10,7 @@ import { crypto } from '../../../main/platform/crypto.ts';
 import { sleep } from '../../../main/util/clock.ts';
 import { err, ok } from '../../../shared/util/result.ts';
 import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
+import { reaches, whenReachable } from './outages.ts';
 
 const LATENCY_MS = 5;
 
@@ -30,9 +31,11 @@ interface Listener extends Endpoint {
 /** By `host:port`. */
 const listeners = new Map<string, Listener>();
 
-function streamTo(other: () => Duplex, from: Endpoint): Duplex {
+function streamTo(other: () => Duplex, from: Endpoint, to: Endpoint): Duplex {
+  const onArrival = (action: () => void): void =>
+    void setTimeout(() => whenReachable(from.host, to.host, action), LATENCY_MS);
   const send = (bytes: Uint8Array | null, done: () => void): void => {
-    if (bytes === null || !from.isKilled()) setTimeout(() => other().push(bytes), LATENCY_MS);
+    if (bytes === null || !from.isKilled()) onArrival(() => other().push(bytes));
     done();
   };
   return new Duplex({
@@ -41,7 +44,7 @@ function streamTo(other: () => Duplex, from: Endpoint): Duplex {
     write: (bytes: Uint8Array, _encoding, done) => send(Buffer.from(bytes), done),
     final: (done) => send(null, done),
     destroy: (error, done) => {
-      setTimeout(() => other().destroy(), LATENCY_MS);
+      onArrival(() => other().destroy());
       done(error);
     },
   }).on('error', () => undefined);
@@ -54,8 +57,9 @@ function connect(
 ): Awaited<ReturnType<Transport['dial']>> {
   const to = listeners.get(address);
   if (to === undefined || ownAddress === '') return err({ kind: 'silent', why: 'it is closed' });
-  const near: Duplex = streamTo(() => far, from);
-  const far: Duplex = streamTo(() => near, to);
+  if (!reaches(from.host, to.host)) return err({ kind: 'silent', why: 'it is cut off' });
+  const near: Duplex = streamTo(() => far, from, to);
+  const far: Duplex = streamTo(() => near, to, from);
   const slot = to.owner.enter(from.host, () => far.destroy());
   if (slot === null) return err({ kind: 'cut', why: 'no slot' });
   far.once('close', () => slot.release());

@@ -1,0 +1,56 @@
+/** The groups whose claims are checked, each with the faults that it meets before the drawn ones. */
+
+/** `leader` and `followers` are the devices that have these roles when the fault begins. */
+export type Target = 'leader' | 'followers' | readonly number[];
+
+/** Each fault lasts until a `return`. A number is a device's position in the group, from 1. */
+export type Fault =
+  /** `unplug` cuts each device off by itself, `split` all of them together. `pause` also stalls their disks. */
+  | { readonly kind: 'unplug' | 'split' | 'pause' | 'quit' | 'crash'; readonly who: Target }
+  /** Their disks stall while everybody writes, and then they lose power. */
+  | { readonly kind: 'lose-writes'; readonly who: Target }
+  /** They start again from the backups that were made once the group had formed. */
+  | { readonly kind: 'restore'; readonly who: Target }
+  | { readonly kind: 'return' };
+
+export interface Plan {
+  readonly size: number;
+  /** The ids are typed: 1, 2, 3, … */
+  readonly hasTypedIds?: true;
+  readonly hasMailbox?: true;
+  /** The devices whose apps send no storage receipts, like the released ones. */
+  readonly older?: readonly number[];
+  readonly faults: readonly Fault[];
+}
+
+const RETURN: Fault = { kind: 'return' };
+
+const LEADER_ALONE: readonly Fault[] = [
+  { kind: 'unplug', who: 'leader' },
+  RETURN,
+  { kind: 'pause', who: 'followers' },
+  RETURN,
+];
+
+const LOST_WRITES: readonly Fault[] = [{ kind: 'lose-writes', who: 'followers' }, RETURN];
+
+export const GROUPS: Readonly<Record<string, Plan>> = {
+  three: {
+    size: 3,
+    hasTypedIds: true,
+    faults: [...LEADER_ALONE, { kind: 'crash', who: 'leader' }, RETURN],
+  },
+  restored: {
+    size: 3,
+    faults: [{ kind: 'crash', who: [3] }, { kind: 'restore', who: [1] }, RETURN],
+  },
+  five: { size: 5, hasTypedIds: true, faults: [{ kind: 'split', who: [1, 2] }, RETURN] },
+  pair: { size: 2, hasTypedIds: true, faults: [...LOST_WRITES, ...LEADER_ALONE] },
+  mailbox: { size: 2, hasMailbox: true, faults: [...LOST_WRITES, ...LEADER_ALONE] },
+  older: { size: 2, hasTypedIds: true, older: [1], faults: [...LOST_WRITES, ...LEADER_ALONE] },
+};
+
+/** See mutants.ts. */
+export const MUTANT_NAMES = ['guessed-tick', 'early-receipt', 'counted-quorum'] as const;
+
+export type MutantName = (typeof MUTANT_NAMES)[number];
