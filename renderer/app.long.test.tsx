@@ -478,6 +478,9 @@ describe('the conversation', () => {
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
     const ordered = waitingMessage('still', { id: row?.dataset['message'], provisionalSeq: 1 });
     act(() => fake.emit('message-pending', [ordered]));
+    expect(label()).toMatch(/, Sending…$/);
+    const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, holds: [ordered.id] } };
+    act(() => fake.emit('presence-changed', { ...snapshot().presence, lastSeen }));
     expect(label()).toMatch(/, Delivered$/);
     // Once delivered, a message stays delivered when the others go offline.
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [] })));

@@ -5,6 +5,7 @@
 import { type Features, isCurrentMember, type MemberDevice, type MemberPerson } from './model.ts';
 
 /** Bit numbers, 0 to 26, by feature name. Bit 15 is free: no version has used it. */
+/** Bit numbers, 0 to 27, by feature name. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
@@ -45,6 +46,8 @@ export const FEATURE = {
   mailPush: 17,
   /** Takes over when a handover names it (record/handover.ts). */
   succession: 18,
+  /** Tells an author which messages are on its disk (main/peer/services/storage-receipts.ts). */
+  storageReceipts: 15,
 } as const;
 
 /** The features of this build. */
@@ -79,6 +82,8 @@ const CONNECTION_FEATURES =
   (1 << FEATURE.compactAccepts) |
   (1 << IS_LEARNER) |
   (1 << HAS_STOPPED);
+  (1 << FEATURE.storageReceipts) |
+  (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function recordFeaturesIn(features: Features): Features {

@@ -89,6 +89,9 @@ export const NAME_BYTES_MAX = 64;
 /** Largest voter set; its longest encoding stays below 64 KiB, and so within {@link BODY_BYTES_MAX}. */
 export const VOTERS_MAX = 128;
 
+/** How many of a person's pending messages, the newest, one device confirms by id. */
+export const CONFIRMED_PENDING_MAX = 1_000;
+
 /** A peer that was admitted to the group: one device of a person. Votes and ACKs count by (id, key) together. */
 export interface PeerInfo {
   readonly id: PeerId;

@@ -261,6 +261,7 @@ export class HeadlessPeer {
       case 'file-holders':
       case 'read-by-mail':
       case 'restored':
+      case 'stored-by':
         return;
       case 'repair-due':
         this.fork('repair');

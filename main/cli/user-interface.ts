@@ -26,6 +26,7 @@ export type ShownEvent = Exclude<
       | 'read-by-mail'
       | 'restored'
       | 'repair-due'
+      | 'stored-by'
       | 'takeover-due';
   }
 >;

@@ -4,7 +4,7 @@ import { TestApp } from './devices/testing/apps.ts';
 import { meet } from './direct/testing/chats.ts';
 import { expect, test } from 'vitest';
 
-test('a pending message is remembered as held by the leader that has ordered it, and by no other', async () => {
+test('a pending message is remembered as held by the device that has confirmed it, and by no other', async () => {
   const apps = await Promise.all(['A', 'B', 'C', 'D', 'E'].map((name) => TestApp.open(name)));
   await meet('Choir', apps[0], ...apps.slice(1));
   for (const app of apps) await app.untilSettled('Choir');

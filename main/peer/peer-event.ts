@@ -1,5 +1,5 @@
 /** The events that a peer emits to its host (app or CLI), in order. */
-import type { PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { DecodedMessage } from '../../shared/record/payload.ts';
@@ -32,6 +32,8 @@ export type PeerEvent =
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
   /** A member's frame that is never stored: a read receipt, a typing indicator or trace events. */
   | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly frame: EphemeralFrame }
+  /** A member's device has confirmed that its disk has the final log up to `seq`, and these pending messages of the user. */
+  | { readonly kind: 'stored-by'; readonly from: PeerKey; readonly seq: Seq; readonly ids: readonly MessageId[] }
   /** A member's letter had a read receipt. `postedAt` is by that member's clock. */
   | { readonly kind: 'read-by-mail'; readonly from: PeerKey; readonly postedAt: number }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }

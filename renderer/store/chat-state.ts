@@ -159,8 +159,6 @@ export interface ChatState {
   readonly verifiedKeys: readonly PersonKey[];
   readonly bookmarks: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
-  /** The user's messages that were written while no other member was online. Cleared as soon as a member connects. */
-  readonly writtenWhileAlone: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */

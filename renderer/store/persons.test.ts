@@ -79,7 +79,7 @@ test('typing and reading count once for a person, and not for the user’s other
 
 test('copies and votes are those of devices', () => {
   expect(
-    holdersOf({ deliveries: [], presence, status: now }, { author: ann, seq: 7 }).storedBy,
+    holdersOf({ deliveries: [], ...snapshot({ status: now }) }, { author: ann, seq: 7 }).storedBy,
   ).toEqual([bensPhone, annsPhone]);
   expect(ownerNamesOf(now, [ben, annsPhone, bensPhone])).toEqual([
     t.people.withDevices('Ben', 2),

@@ -451,19 +451,6 @@ describe('phases', () => {
     expect(after(opened(3), lookAt, next).attention).toMatchObject({ isViewingEnd: false });
   });
 
-  test('own pending messages are unsent while no other member is online', () => {
-    const mine = waitingMessage('a', { id: 'mine' });
-    const pending = [mine, waitingMessage('b', { author: keyOf(2) })];
-    const alone = status({ established: false, leader: 1, peers: [] });
-    const here = { kind: 'snapshot-loaded', app: appView() } as const;
-    const unsent = after({
-      ...here,
-      snapshot: snapshot({ pending, status: alone }),
-    }).writtenWhileAlone;
-    expect([...unsent]).toEqual(['mine']);
-    expect(after({ ...here, snapshot: snapshot({ pending }) }).writtenWhileAlone.size).toBe(0);
-  });
-
   test('a repeated open phase or the ended phase keeps the conversation', () => {
     const again = after(opened(3), { kind: 'phase-changed', payload: openPhase() });
     expect(again.conversation.rowCount).toBe(3);

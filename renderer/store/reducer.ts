@@ -41,7 +41,6 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
-import { isAlone, isSelfPerson } from './selectors.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 import type { PendingMessage } from '../../shared/view/pending-message.ts';
 
@@ -91,8 +90,6 @@ type PlainField =
   | 'searchRequest'
   | 'listNotice';
 
-const NO_MESSAGE_IDS: ReadonlySet<MessageId> = new Set();
-
 /** The values of the selected group's fields while no group is selected. */
 const NO_GROUP = {
   isCached: false,
@@ -101,9 +98,8 @@ const NO_GROUP = {
   presence: { typing: [], readReceipts: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
   verifiedKeys: [],
-  bookmarks: NO_MESSAGE_IDS,
+  bookmarks: new Set<MessageId>(),
   attention: INITIAL_ATTENTION,
-  writtenWhileAlone: NO_MESSAGE_IDS,
   lastSent: null,
   draft: '',
   textToAppend: '',
@@ -309,7 +305,6 @@ function applySnapshot(
       ...(isSameGroup && keptAttention(state, snapshot)),
     },
     bookmarks: new Set(snapshot.bookmarks),
-    writtenWhileAlone: writtenWhileAloneIn(snapshot),
     searchRequest,
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
@@ -321,27 +316,15 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
     ...state,
     status,
     conversation: withOrder(state.conversation, pendingOrderOf(status)),
-    writtenWhileAlone: isAlone(status) ? state.writtenWhileAlone : NO_MESSAGE_IDS,
   };
-}
-
-/** While no other member is online, the user's pending messages count as written while alone. */
-function writtenWhileAloneIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
-  if (status === null || !isAlone(status)) return NO_MESSAGE_IDS;
-  const own = pending.filter(({ author }) => isSelfPerson(status, author));
-  return new Set(own.map(({ id }) => id));
 }
 
 function applyDurable(state: ChatState, message: PendingMessage): ChatState {
   const { id } = message;
   const conversation = withPendingMessages(state.conversation, [message]);
-  const isUnsent = state.status !== null && isAlone(state.status);
   return clearDivider({
     ...state,
     attention: withDividerPlaced(state.attention, conversation),
-    writtenWhileAlone: isUnsent
-      ? new Set([...state.writtenWhileAlone, id])
-      : state.writtenWhileAlone,
     // Sending a reaction to an older message must not scroll to the end.
     lastSent: conversation.foldedPending.rows.some((row) => row.id === id) ? id : state.lastSent,
     conversation,

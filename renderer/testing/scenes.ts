@@ -450,8 +450,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
         traceSubscribers: [],
         readReceipts: { [keyOf(2)]: 1234, [keyOf(3)]: 1190 },
         lastSeen: {
-          [keyOf(2)]: { at: Date.now() - 60_000, storedTo: 1234 },
-          [keyOf(3)]: { at: Date.now() - 86_400_000, storedTo: 1200 },
+          [keyOf(2)]: { at: Date.now() - 60_000, storedTo: 1234, confirmedTo: 1234 },
+          [keyOf(3)]: { at: Date.now() - 86_400_000, storedTo: 1200, confirmedTo: 1200 },
         },
       },
       pending: [

@@ -439,9 +439,11 @@ export interface PresenceView {
 export interface LastSeen {
   /** Milliseconds since 1970. */
   readonly at: number;
-  /** The last sequence number that they had persisted. */
+  /** The last sequence number that they had as final, though perhaps not yet on disk. */
   readonly storedTo: Seq;
-  /** The user's newest messages that this member has stored, because it ordered them as a provisional leader. */
+  /** The last sequence number that they have confirmed to be on their disk. Kept up to date only for the user's own messages. */
+  readonly confirmedTo?: Seq | undefined;
+  /** The user's messages that they have confirmed or read while those were pending. */
   readonly holds?: readonly MessageId[] | undefined;
   /**
    * When this app last had a sign of life from the member: directly, through another member, or by receiving a message

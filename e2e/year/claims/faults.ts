@@ -1,5 +1,5 @@
 /** Runs a plan's faults and a few drawn ones on laptops whose windows stay open. Everybody writes at once, and again after a while. */
-import { OWN_FEATURES } from '../../../shared/features.ts';
+import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { assertNever, must } from '../../../shared/util/assert.ts';
@@ -25,7 +25,7 @@ const DETECTION_MS = 6_000;
 const ANSWER_MS = 1_000;
 const DRAWN_FAULTS = 6;
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'];
-const OLDER_FEATURES = OWN_FEATURES & ~(1 << 15);
+const OLDER_FEATURES = OWN_FEATURES & ~(1 << FEATURE.storageReceipts);
 
 interface FaultRun {
   readonly seed: number;

@@ -80,12 +80,34 @@ test('a member that others no longer hear has gone, and is not active by mail', 
   expect(presence.view.lastSeen['cleo']).toMatchObject({ at: Date.now(), activeAt: undefined });
 });
 
-test('what a leader has committed stays known if it goes before its next heartbeat', () => {
+test('what a leader has committed stays known if it goes before its next heartbeat, but is no receipt', () => {
   const stored = {};
-  const presence = trackerOf({ stored });
-  presence.trackStoredBy('ben', { seq: 7 });
+  const members = [{ id: 2, key: 'ben' }];
+  const status = () => ({ id: 1, key: 'ann', established: true, leader: 2, members });
+  const session = fakeSession({ stored, peer: { status } });
+  session.setStatus(status());
+  const presence = new PresenceTracker(session, { clockOffsetOf: () => 0, onViewChanged() {} });
+  presence.trackFinal([{ kind: 'message', author: 'ann', seq: 7 }]);
   presence.trackStopping([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
-  expect(stored).toMatchObject({ people: { ben: { storedTo: 7 } } });
+  expect(stored).toMatchObject({ people: { ben: { storedTo: 7, confirmedTo: 0 } } });
+});
+
+test('messages keep the ticks that an older app has stored, up to a fork', () => {
+  const presence = trackerOf({ stored: { people: { ben: { at: 1, storedTo: 7, readTo: 0 } } } });
+  expect(presence.view.lastSeen['ben'].confirmedTo).toBe(7);
+  presence.rewindTo(5);
+  expect(presence.view.lastSeen['ben'].confirmedTo).toBe(5);
+});
+
+test('a confirmed id is kept until its message has a row that the confirmed seq covers', () => {
+  const session = fakeSession({ peer: {} });
+  session.openGroup.conversation = { allTopics: { seq: 8 }, pending: [{ id: 'b' }] };
+  const presence = new PresenceTracker(session, { clockOffsetOf: () => 0, onViewChanged() {} });
+  presence.trackConfirmed('ben', { ids: ['a', 'b'] });
+  presence.trackConfirmed('ben', { seq: 7 });
+  expect(presence.view.lastSeen['ben'].holds).toEqual(['a', 'b']);
+  presence.trackConfirmed('ben', { seq: 8 });
+  expect(presence.view.lastSeen['ben'].holds).toEqual(['b']);
 });
 
 test.each([

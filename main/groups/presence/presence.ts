@@ -5,6 +5,7 @@
 import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView } from '../../../shared/ipc/contract.ts';
 import {
+  CONFIRMED_PENDING_MAX,
   isLive,
   type MessageId,
   type PeerKey,
@@ -12,7 +13,7 @@ import {
   type Seq,
   signerOf,
 } from '../../../shared/model.ts';
-import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
+import { memberWithId } from '../../../shared/persons.ts';
 import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -29,15 +30,12 @@ const TYPING_EXPIRY_MS = 6_000;
 /** Granularity of last-seen times: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
 
-/** Maximum number of pending message ids that are remembered as stored by one member. */
-const HOLDS_MAX = 200;
-
 /** trace-sharing.ts handles the frames about traces. */
 type PresenceFrame = Exclude<EphemeralFrame, TraceFrame>;
 
 type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
 
-const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
+const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, confirmedTo: 0, readTo: 0 };
 
 export interface PresenceTrackerDeps {
   readonly clockOffsetOf: (device: PeerKey) => number;
@@ -63,8 +61,9 @@ export class PresenceTracker {
     this.#lastKnownByDevice = new Map(Object.entries(context.groupSettings?.people ?? {}));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
-    for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#lastKnownByDevice) {
-      this.#update(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
+    for (const [key, known] of this.#lastKnownByDevice) {
+      const { activeAt = 0, aliveAt = 0, at, confirmedTo = known.storedTo } = known;
+      this.#update(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now), confirmedTo });
       if (activeAt > now) this.#update(key, { activeAt: now });
     }
   }
@@ -76,10 +75,11 @@ export class PresenceTracker {
       typing: typingIndicators ? [...this.#typing.keys()] : [],
       readReceipts: readReceipts ? this.#mapLastKnown(({ readTo }) => readTo) : {},
       readOwnTo: readReceipts ? this.#mapLastKnown(({ readOwnTo = '' }) => readOwnTo) : {},
-      lastSeen: this.#mapLastKnown(({ activeAt, aliveAt, at, holds, storedTo }) => ({
+      lastSeen: this.#mapLastKnown(({ activeAt, aliveAt, at, confirmedTo, holds, storedTo }) => ({
         activeAt,
         aliveAt,
         at,
+        confirmedTo,
         holds,
         storedTo,
       })),
@@ -145,27 +145,23 @@ export class PresenceTracker {
     this.#trackAuthors(entries);
     this.#trackActivity(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#context.lastStatus?.key);
-    if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
+    if (own !== undefined) this.#trackFinalAtLeader(own.seq);
   }
 
   trackPending(message: DecodedMessage): void {
-    const isOrdered = message.provisionalSeq !== null;
-    if (isOrdered) this.#trackAuthors([message]);
+    if (message.provisionalSeq !== null) this.#trackAuthors([message]);
     this.#trackActivity([message]);
-    const status = this.#context.lastStatus;
-    if (isOrdered && status !== null && message.author === personKeyOf(status))
-      this.#trackStoredByLeader({ ids: [message.id] });
   }
 
-  /** Records that the leader has these messages, as it stores all that it orders. They then show as delivered after it goes offline. */
-  #trackStoredByLeader(messages: StoredMessages): void {
+  /** An established leader has every final entry. That stays known if it goes offline before its next heartbeat. */
+  #trackFinalAtLeader(seq: Seq): void {
     // The last reported status may still name the previous leader.
     const status = this.#context.openGroup?.peerHandle.status();
-    if (status === undefined || status.leader === null || status.leader === status.id) return;
-    // Credit final entries only to an established leader, because a provisional leader may lack them.
-    if (messages.seq !== undefined && !status.established) return;
+    if (status?.established !== true || status.leader === null || status.leader === status.id) return;
     const leader = memberWithId(status, status.leader);
-    if (leader) this.trackStoredBy(leader.key, messages);
+    if (!leader || seq <= (this.#lastKnownByDevice.get(leader.key)?.storedTo ?? 0)) return;
+    this.#update(leader.key, { storedTo: seq });
+    this.#persist();
   }
 
   /** Marks the messages' authors as heard now, even though a message may have been relayed and its timestamp may be wrong. */
@@ -214,19 +210,24 @@ export class PresenceTracker {
 
   /** A fork gives the seqs after `seq` to other messages, which nobody has stored or read yet. */
   rewindTo(seq: Seq): void {
-    for (const [device, { readTo, storedTo }] of this.#lastKnownByDevice)
-      this.#update(device, { readTo: Math.min(readTo, seq), storedTo: Math.min(storedTo, seq) });
+    for (const [device, { confirmedTo = 0, readTo, storedTo }] of this.#lastKnownByDevice)
+      this.#update(device, { confirmedTo: Math.min(confirmedTo, seq), readTo: Math.min(readTo, seq), storedTo: Math.min(storedTo, seq) });
     this.#persist();
   }
 
-  /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  trackStoredBy(device: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
-    const { holds = [], storedTo } = this.#lastKnownByDevice.get(device) ?? NEVER_SEEN;
-    const newIds = ids.filter((id) => !holds.includes(id));
-    if (newIds.length === 0 && seq <= storedTo) return;
+  /** Records a device's word that it has these pending messages of the user, or the final log up to `seq`. */
+  trackConfirmed(device: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
+    const { confirmedTo = 0, holds = [] } = this.#lastKnownByDevice.get(device) ?? NEVER_SEEN;
+    const { conversation } = this.#context;
+    let kept = holds;
+    // Once the seq covers all rows, only the ids of pending messages are needed.
+    if (holds.length > 0 && conversation !== null && seq >= Math.max(1, conversation.allTopics.seq)) {
+      const pending = new Set(conversation.pending.map(({ id }) => id));
+      kept = holds.filter((id) => pending.has(id));
+    }
     this.#update(device, {
-      storedTo: Math.max(storedTo, seq),
-      holds: [...holds, ...newIds].slice(-HOLDS_MAX),
+      confirmedTo: Math.max(confirmedTo, seq),
+      holds: [...new Set([...kept, ...ids])].slice(-CONFIRMED_PENDING_MAX),
     });
     this.#persist();
     this.#deps.onViewChanged();
@@ -247,7 +248,7 @@ export class PresenceTracker {
     const earlier = pending.filter(
       (each) => read && signerOf(each) === signerOf(read) && each.id < last,
     );
-    this.trackStoredBy(device, { ids: [...earlier.map(({ id }) => id), last] });
+    this.trackConfirmed(device, { ids: [...earlier.map(({ id }) => id), last] });
   }
 
   #update(device: PeerKey, change: Partial<LastKnownMember>): void {

@@ -109,6 +109,8 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.#onEphemeral(event.from, event.frame);
       case 'read-by-mail':
         return this.#parts.presence.trackReadByMail(event.from, event.postedAt);
+      case 'stored-by':
+        return this.#parts.presence.trackConfirmed(event.from, event);
       case 'mail-deliveries':
         return this.#context.emit({ kind: 'deliveries-changed', payload: event.deliveries });
       case 'file':

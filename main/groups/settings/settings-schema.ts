@@ -129,6 +129,8 @@ export const groupSchema = v.object({
       readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),
       activeAt: v.optional(number),
+      /** See `LastSeen.confirmedTo`. Older apps stored only `storedTo`. */
+      confirmedTo: v.optional(number),
       holds: v.optional(v.array(v.string())),
     }),
   ),

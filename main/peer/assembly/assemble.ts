@@ -60,6 +60,7 @@ import { RecentMessagesSource } from '../services/recent-source.ts';
 import { RefusalHandler } from '../services/refusal-handler.ts';
 import { Testimony } from '../services/testimony.ts';
 import { VoidErasures } from '../services/void-erasures.ts';
+import { StorageReceipts } from '../services/storage-receipts.ts';
 import { Witnesses } from '../services/witnesses.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { StanceKeeper } from '../succession/stance-keeper.ts';
@@ -226,6 +227,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     refusalHandler: new RefusalHandler(groupParts),
     testimony: new Testimony(groupParts),
     voidErasures: new VoidErasures({ ...groupParts, files }),
+    storageReceipts: new StorageReceipts(groupParts),
     witnesses: new Witnesses(groupParts),
   };
 

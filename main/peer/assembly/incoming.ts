@@ -41,11 +41,13 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       clockMonitor.sendTime(peer.id);
       deps.readReceipts.onConnected(peer.id);
       deps.voidErasures.onConnected(peer.id);
+      deps.storageReceipts.onConnected(peer, features);
     },
     onDisconnected: (peer, refused) => {
       const key = onlinePeers.onDisconnected(peer);
       files.onDisconnected(peer);
       recentExchange.onDisconnected(peer);
+      deps.storageReceipts.onDisconnected(peer);
       if (key !== null) {
         forkAnnouncements.onDisconnected(key);
         clockMonitor.onDisconnected(key);
@@ -60,6 +62,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     frames: new Map<number, FeatureFrameHandler>([
       [FEATURE.files, files.handleFrame],
       [FEATURE.recent, recentExchange.handleFrame],
+      [FEATURE.storageReceipts, deps.storageReceipts.handleFrame],
       [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
     ]),
     onStatusChange: () => status.invalidate(),
@@ -83,6 +86,7 @@ function onProtocolFrame(
   if (deps.stance.refusesFrame(key, frame)) return;
   if (frame.kind === 'join' && !deps.succession.mayGetVote(key)) return;
   if (frame.kind === 'heartbeat') compareHistories(deps, from, key, frame);
+  deps.storageReceipts.onProtocolFrame(from, key, frame);
   const isKnownNeverToHaveVoted = group.isKnownNeverToHaveVoted(key);
   if (isKnownNeverToHaveVoted && runner.replica?.acceptsFrom(from, frame) === false) return;
   const verified = isKnownNeverToHaveVoted

@@ -133,6 +133,8 @@ export function assembleMail(
       pushSender.onLetter(letter);
       transfers.onLetter(letter, isNewest);
       if (isNewest) deps.testimony.onLetter(letter);
+      if (isNewest) deps.storageReceipts.onLetter(letter);
+      if (isNewest) deps.witnesses.onLetter(letter);
     },
     onExclusionNotice: (notice, postedAt) => admission.exclusionNotices.track(notice, postedAt),
   });

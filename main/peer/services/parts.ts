@@ -13,6 +13,7 @@ import type { RecentMessagesSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
 import type { Testimony } from './testimony.ts';
 import type { VoidErasures } from './void-erasures.ts';
+import type { StorageReceipts } from './storage-receipts.ts';
 import type { Witnesses } from './witnesses.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
@@ -30,5 +31,6 @@ export interface ServiceParts extends GroupParts {
   readonly refusalHandler: RefusalHandler;
   readonly testimony: Testimony;
   readonly voidErasures: VoidErasures;
+  readonly storageReceipts: StorageReceipts;
   readonly witnesses: Witnesses;
 }

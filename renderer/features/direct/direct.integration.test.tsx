@@ -167,14 +167,14 @@ test('before the chat is accepted, only a text that has left beside the invitati
   expect((await screen.findAllByRole('article')).map(tickOf)).toEqual(['sent', 'sending']);
 });
 
-test('once the chat is accepted, a text that has left beside the invitation is delivered', async () => {
+test('accepting a chat is no receipt for a text that has left beside the invitation', async () => {
   const direct = { founder: ann.key, to: ben.name };
   const chat = status({ direct, members: [ann, ben], peers: [], leader: ann.id });
   const row = textRow(1, { author: ann.key });
   const app = appView({ groups: [groupCard({ isDirect: true, sentAhead: [row.id] })] });
   const conversation = conversationOf([row]);
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
-  expect(tickOf(await screen.findByRole('article'))).toBe('delivered');
+  expect(tickOf(await screen.findByRole('article'))).toBe('sent');
 });
 
 test('a chat with a replaced person says so, and offers the new one in place of the field', async () => {

@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { isOnlyHere } from '../../store/conversation/rows.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -17,7 +18,7 @@ import { Banner } from '../../ui/banner.tsx';
 export function AlwaysOnPrompt({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const [settings, choose] = useSettings();
-  const hasUnsent = useChat((state) => state.writtenWhileAlone.size > 0);
+  const hasUnsent = useChat((state) => state.conversation.pending.some((message) => isOnlyHere(state, message)));
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
   const isUseful =
     settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;

@@ -16,10 +16,9 @@ function shown({ file, group, mail, presence, row, ...part }) {
   const facts = {
     app: appView(),
     status: status({ established: false, leader: null, peers: [], members, mailbox, ...group }),
-    presence: { ...snapshot().presence, ...presence },
+    presence: { ...snapshot().presence, lastSeen: {}, ...presence },
     deliveries: [{ message: 'm5', leftFor: [], deliveredTo: [], ...mail }],
     files: new Map(file && [['d', { holders: [], isUndelivered: false, ...file }]]),
-    writtenWhileAlone: new Set(),
     ...part,
   };
   const content = { kind: 'text', file: file && { digest: 'd' } };
@@ -29,6 +28,7 @@ function shown({ file, group, mail, presence, row, ...part }) {
 }
 
 const [left, received] = [{ leftFor: [ben] }, { deliveredTo: [bensPhone] }];
+const fromBen = (part) => ({ lastSeen: { [ben]: { at: 1, storedTo: 0, ...part } } });
 const onServers = (part) => ({ mail: { kind: 'stored', copies: 2, receivedBy: [], ...part } });
 
 test.each([
@@ -43,7 +43,10 @@ test.each([
   ['has expired there, and is posted again', { mail: { hasExpired: true } }, 'Sent'],
   ['is on her phone', { mail: { ...left, deliveredTo: [annsPhone] } }, 'Sent'],
   ['is ordered with only her phone connected', { group: { peers: [peer(4)] } }, 'Sending…'],
-  ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Delivered'],
+  ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Sending…'],
+  ['Ben has confirmed by id', { presence: fromBen({ holds: ['m5'] }) }, 'Delivered'],
+  ['Ben has confirmed by seq', { row: FINAL, presence: fromBen({ confirmedTo: 7 }) }, 'Delivered'],
+  ['only Ben’s heartbeat covers', { row: FINAL, group: { peers: [peer(2)] }, mail: { deliveredTo: [ben] }, presence: fromBen({ confirmedTo: 6 }) }, 'Sending…'],
   ['is not tracked yet', { deliveries: [] }, 'Sending…'],
   [
     'her laptop wrote, on her phone',
@@ -56,7 +59,7 @@ test.each([
     null,
   ],
   ['has a receipt', { mail: received }, 'Delivered'],
-  ['is older than a delivered one', { mail: received, row: { id: 'm4' } }, 'Delivered'],
+  ['is older than a delivered one', { mail: received, row: { id: 'm4' } }, null],
   ['is older than all that is known', { mail: left, row: { id: 'm4' } }, null],
   [
     'is read without a number',
@@ -87,6 +90,8 @@ test.each([
   ['has nobody to go to', { row: FINAL, group: { members: members.slice(0, 1) } }, null],
   ['is Ben’s', { mail: received, row: { author: ben } }, null],
   ['has a file that is only here', { mail: received, file: { isUndelivered: true } }, 'Sending…'],
+  ['has a file whose state is not loaded', { mail: received, file: {}, files: new Map() }, null],
+  ['has a file that only her phone is known to have', { mail: received, file: { holders: [annsPhone] } }, null],
   ['has a file on servers', { mail: received, file: onServers() }, 'Sent'],
   [
     'has a file that has expired there',

@@ -1,4 +1,4 @@
-/** Derives the delivery state of one of the user's messages from peer connections, the mailbox and read receipts. Pure. */
+/** Derives the delivery state of one of the user's messages from other devices' storage receipts and read receipts. Pure. */
 import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
@@ -7,7 +7,7 @@ import { isFormerMember, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelfPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
-import { type ShownMessage, newestMessageIndex, rowAt } from './rows.ts';
+import type { ShownMessage } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 import { isServerMember } from '../../../shared/mailbox/server-member.ts';
 
@@ -25,11 +25,8 @@ export type Delivery =
 
 type DeliveryInputs = Pick<
   ChatState,
-  'app' | 'conversation' | 'deliveries' | 'files' | 'presence' | 'status' | 'writtenWhileAlone'
+  'app' | 'deliveries' | 'files' | 'presence' | 'status'
 >;
-
-/** How many rows at the start of a direct chat are searched for the first answer. */
-const OPENING_ROWS_MAX = 50;
 
 const SENDING: Delivery = { kind: 'sending' };
 const SENT: Delivery = { kind: 'sent' };
@@ -42,14 +39,15 @@ export function deliveryOf(inputs: DeliveryInputs, row: ShownMessage): Delivery 
   const recordDelivery = deliveryOfRecord(inputs, status, row);
   if (recordDelivery === null || row.content.kind !== 'text') return recordDelivery;
   const { file, reducedPicture } = row.content;
-  const state = file === undefined ? undefined : files.get(file.digest);
-  if (state === undefined || !canSendToGroup(status)) return recordDelivery;
-  const fileDelivery = deliveryOfFile(status, state, reducedPicture !== undefined);
-  // Use the less advanced of the record's and the file's state. Exception: `read` is kept for a `sent` file, as reading needs no download.
-  if (fileDelivery.kind === 'delivered') return recordDelivery;
-  return fileDelivery.kind === 'sent' && recordDelivery.kind !== 'delivered'
-    ? recordDelivery
-    : fileDelivery;
+  if (file === undefined) return recordDelivery;
+  const state = files.get(file.digest);
+  const fileDelivery = state ? deliveryOfFile(status, state, reducedPicture !== undefined) : null;
+  if (fileDelivery?.kind === 'delivered') return recordDelivery;
+  // Use the less advanced of the record's and the file's state. Exception: `read` is kept unless the file is known to be missing, as
+  // reading needs no download.
+  if (fileDelivery === null || fileDelivery.kind === 'sent')
+    return recordDelivery.kind === 'delivered' ? fileDelivery : recordDelivery;
+  return canSendToGroup(status) ? fileDelivery : null;
 }
 
 function deliveryOfRecord(
@@ -60,54 +58,18 @@ function deliveryOfRecord(
   const by = readersOf(inputs, row).length;
   const of = recipientsOf(status).length;
   if (by > 0) return { kind: 'read', by, of };
-  const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
-  if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => isRecipient(status, key);
   const { lacking, storedOnRelaysFor, storedBy } = holdersOf(inputs, row);
   if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
-  if (wasBroadcast(inputs, status, row)) return DELIVERED;
-  // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
-  if (isSentAhead) return partnerOf(status) === null ? SENT : DELIVERED;
+  // A direct chat's first messages travel beside the invitation.
+  if (selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true) return SENT;
   if ([...storedBy, ...storedOnRelaysFor].some((key) => !isSelfPerson(status, key))) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isMissingAtOthers = row.seq === null || lacking.some(isOther);
   if (!usesMailbox(status)) return isMissingAtOthers ? SENDING : null;
   return deliveryByMail(inputs, status, row, isMissingAtOthers);
-}
-
-/**
- * Whether the other person of a direct chat has written since this message, which came with the invitation. They have then read it,
- * although they can send no read receipt until they are admitted.
- */
-function hasPartnerAnswered(
-  { app, conversation }: DeliveryInputs,
-  status: PeerStatus,
-  { writtenAt }: ShownMessage,
-): boolean {
-  const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
-  const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
-  const hasAnswer = rows.some(
-    (row) =>
-      row.kind === 'message' && row.writtenAt > writtenAt && !isSelfPerson(status, row.author),
-  );
-  return hasAnswer && app.settings.readReceipts;
-}
-
-/**
- * Infers delivery without an acknowledgement: a leader sends the messages that it has ordered to all connected peers at once, but
- * without a quorum they don't acknowledge them.
- */
-function wasBroadcast(
-  { writtenWhileAlone }: DeliveryInputs,
-  status: PeerStatus,
-  { id, state }: ShownMessage,
-): boolean {
-  if (state === 'in-flight' || writtenWhileAlone.has(id)) return false;
-  if (status.peers.some((peer) => isLive(peer) && isRecipient(status, peer.key))) return true;
-  // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
-  return state === 'awaiting-quorum' && !usesMailbox(status) && isOnlyDevice(status);
 }
 
 function isRecipient(status: PeerStatus, device: string): boolean {
@@ -128,11 +90,8 @@ function deliveryByMail(
   { author, content, id, seq }: ShownMessage,
   isMissingAtOthers: boolean,
 ): Delivery | null {
-  const [oldest] = deliveries;
-  // `deliveries` covers only recent messages. An author's messages arrive in order and their ids sort by time, so an older message is
-  // delivered if the oldest listed one is.
-  if (oldest !== undefined && id < oldest.message)
-    return oldest.deliveredTo.some((key) => isRecipient(status, key)) ? DELIVERED : null;
+  // `deliveries` covers only recent messages, and ids sort by time.
+  if (id < (deliveries[0]?.message ?? '')) return null;
   const isPosted = status.mailbox?.unposted === 0;
   const tracked = deliveries.find(({ message }) => message === id);
   if (tracked !== undefined) {
@@ -149,13 +108,19 @@ function deliveryByMail(
   return isWrittenHere && (isMissingAtOthers || !isPosted) ? SENDING : null;
 }
 
-function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
+/** Null if this peer can't know it. */
+function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery | null {
   const { isUndelivered, mail } = file;
   const holders = fileHoldersOf(status, file);
   if (holders.some((key) => isRecipient(status, key))) return DELIVERED;
   if (holders.some((key) => isServerMember(status, key))) return SENT;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
-  if (!isUndelivered) return DELIVERED;
+  if (!isUndelivered) {
+    // Only the sending device knows that a file was delivered when no holder is known any more. A sender counts as a holder.
+    const copies = [...file.holders, ...(file.browsers ?? [])];
+    const mayBeFromOtherDevice = copies.some((key) => isSelfPerson(status, key));
+    return mayBeFromOtherDevice && !isReduced ? null : DELIVERED;
+  }
   if (mail?.kind === 'uploading') return uploadOf(mail.fraction);
   if (mail?.kind === 'refused') return { kind: 'refused' };
   // Without file servers, a reduced picture stands in for the file.

@@ -4,7 +4,7 @@ import { keyOf, peer, snapshot, status } from '../../testing/samples.ts';
 import { holdersOf } from './holders.ts';
 
 const [ann, ben, chiara] = [keyOf(1), keyOf(2), keyOf(3)];
-const { presence } = snapshot();
+const presence = { ...snapshot().presence, lastSeen: {} };
 
 test('alone after a restart, only the last known state of other members is used', () => {
   const alone = status({ peers: [] });
@@ -13,7 +13,7 @@ test('alone after a restart, only the last known state of other members is used'
     storedOnRelaysFor: [],
     lacking: [],
   });
-  const lastSeen = { [ben]: { at: 1, storedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
+  const lastSeen = { [ben]: { at: 1, storedTo: 9, confirmedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
   const known = { deliveries: [], presence: { ...presence, lastSeen }, status: alone };
   expect(holdersOf(known, { author: ann, seq: 7 })).toEqual({
     storedBy: [ben, ann],
@@ -33,10 +33,12 @@ test('the author holds a pending message, and online members report what they ha
     storedOnRelaysFor: [],
     lacking: [],
   });
+  expect(holdersOf(now, { author: ben, seq: 7 }).storedBy).toEqual([ben, chiara, ann]);
+  // The user's own message needs a receipt.
   expect(holdersOf(now, { author: ann, seq: 7 })).toEqual({
-    storedBy: [chiara, ann],
+    storedBy: [ann],
     storedOnRelaysFor: [],
-    lacking: [ben],
+    lacking: [ben, chiara],
   });
 });
 

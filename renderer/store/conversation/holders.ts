@@ -17,9 +17,8 @@ export interface Holders {
 }
 
 /**
- * The author and this peer always have the message. Another member has it if the seq that it had stored at last contact covers the
- * message, or, for the user's own messages, if it has ordered the message as a provisional leader or acknowledged it by mail. Members
- * never contacted are omitted.
+ * The author and this peer always have the message. Another member has one of the user's messages if it has confirmed that, on a connection
+ * or by mail. It has any other message if its commit index at last contact covers it. Members never contacted are omitted.
  */
 export function holdersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
@@ -33,14 +32,18 @@ export function holdersOf(
     .map(({ key }) => key);
   const storedSeqOf = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
-  const isKnownHolder = (key: PeerKey): boolean =>
-    (seq !== null && storedSeqOf(key) >= seq) ||
-    presence.lastSeen[key]?.holds?.includes(id) === true ||
-    mail?.deliveredTo.includes(key) === true;
+  const isOwn = isSelfPerson(status, author);
+  const isKnownHolder = (key: PeerKey): boolean => {
+    const { confirmedTo = 0, holds } = presence.lastSeen[key] ?? {};
+    if ((seq !== null && confirmedTo >= seq) || holds?.includes(id) === true) return true;
+    // The mailbox also counts a heartbeat as a delivery, but the heartbeat may have been ahead of the disk.
+    if (seq !== null && storedSeqOf(key) >= seq) return !isOwn;
+    return mail?.deliveredTo.includes(key) === true;
+  };
   // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
   const authorDevices = others.filter((key) => personOf(key, status.members) === author);
   const writer =
-    isSelfPerson(status, author) || authorDevices.some(isKnownHolder)
+    isOwn || authorDevices.some(isKnownHolder)
       ? undefined
       : authorDevices[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);

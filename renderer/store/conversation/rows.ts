@@ -26,16 +26,16 @@ import {
   type RowIndex,
 } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, canSendToGroup, isSelfPerson, nameOf, personEntryOf } from '../selectors.ts';
+import { authorName, canSendToGroup, isAlone, isSelfPerson, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
- * - `written-alone`: no other member has it.
+ * - `written-alone`: no other member has confirmed it, and none is online.
  * - `in-flight`: no leader has given it a position yet.
- * - `awaiting-quorum`: the online members have it, or it travels by mail.
+ * - `awaiting-quorum`: it has a provisional position, or it travels by mail.
  * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
  * - `diverged`: it is final here, but this peer's history has diverged from the group's.
  */
@@ -296,16 +296,22 @@ export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boole
  * A message's effective state. After a divergence every final message is in doubt, because divergence is detected only
  * where two histories are compared and may start at any earlier entry.
  */
-export function effectiveStateOf(
-  { presence, status, writtenWhileAlone }: ChatState,
-  { id, state }: ShownMessage,
-): MessageState {
-  if (state === 'final') return status?.diverged === true ? 'diverged' : 'final';
+export function effectiveStateOf(chat: ChatState, row: ShownMessage): MessageState {
+  const { status } = chat;
+  if (row.state === 'final') return status?.diverged === true ? 'diverged' : 'final';
   if (!canSendToGroup(status)) return 'unsendable';
-  if (usesMailbox(status)) return 'awaiting-quorum';
-  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
-    return 'awaiting-quorum';
-  return writtenWhileAlone.has(id) ? 'written-alone' : state;
+  if (usesMailbox(status) || isConfirmedByAny(chat, row.id)) return 'awaiting-quorum';
+  return isOnlyHere(chat, row) ? 'written-alone' : row.state;
+}
+
+function isConfirmedByAny({ presence }: ChatState, id: MessageId): boolean {
+  return Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id));
+}
+
+/** Whether a pending message is the user's, no other device has confirmed it, and none is online to take it. */
+export function isOnlyHere(chat: ChatState, { author, id }: Pick<ShownMessage, 'author' | 'id'>): boolean {
+  const { status } = chat;
+  return status !== null && isAlone(status) && isSelfPerson(status, author) && !isConfirmedByAny(chat, id);
 }
 
 /** A row as text: the message's text, or “Ann joined”. */
