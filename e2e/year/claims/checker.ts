@@ -5,11 +5,15 @@ import { DETACHED_FILE } from '../../../main/peer/data-folder/detached-file.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import { readersOf } from '../../../renderer/store/conversation/holders.ts';
+import type { PanelState } from '../../../renderer/store/panel-state.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { MessageId } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { Club, Device } from '../club.ts';
 import { reaches } from '../host/outages.ts';
 import { textsOf } from '../screen.ts';
-import type { PanelReading, Readings } from './readings.ts';
+import type { Readings } from './readings.ts';
 
 const MESSAGE_FILES = [DATABASE_FILE, `${DATABASE_FILE}-wal`, DETACHED_FILE];
 
@@ -59,37 +63,28 @@ export class ClaimChecker {
       if (readers.length === 0 || readersOf(screen, row).some((who) => !readers.includes(who)))
         club.report(`ticks: ${device.name} shows “${text}” as read by a person who has not`);
     }
-    const panel = this.panelOf(device);
-    if (panel?.isElecting === true && (panel.leader !== null))
-      club.report(`panel: ${device.name} contradicts itself: ${panel.words}`);
   }
 
-  panelOf({ screen }: Device): PanelReading | null {
-    return screen?.status ? this.#readings.panelOf(screen.status) : null;
+  panelOf({ name, screen }: Device): PanelState {
+    return this.#readings.panelOf(must(screen?.status, `${name} has a status`));
   }
 
   /** Call once the group has had time to notice a fault. */
-  checkLeader(device: Device, { hasQuorum, leader, words }: PanelReading): void {
-    if (leader === null && !hasQuorum) return;
-    const leads = this.#club.active.some(({ app, host }) => {
-      const status = app?.peerStatus;
-      if (status?.id !== leader || !reaches(device.host, host)) return false;
-      return status.role === 'leader' && status.established === hasQuorum;
-    });
-    if (!leads) this.#club.report(`leader: ${device.name} says “${words}”, and that one does not lead`);
+  checkPanel(device: Device, panel: PanelState): void {
+    const online = this.#club.active.flatMap(({ app, host }) =>
+      reaches(device.host, host) ? (app?.peerStatus ?? []) : [],
+    );
+    for (const untruth of untruthsIn(panel, online))
+      this.#club.report(`panel: ${device.name} shows ${describePanel(panel)}, but ${untruth}`);
   }
 
-  /** `panel` is what the window said when the message was written. */
-  checkFinality(device: Device, panel: PanelReading, message: MessageId): void {
-    const isFinal = textsOf(device.screen).some(({ id, seq }) => id === message && seq !== null);
+  /** `panel` is what the window showed when the message was written. */
+  checkFinality({ name, screen }: Device, panel: PanelState, message: MessageId): void {
+    const isFinal = textsOf(screen).some(({ id, seq }) => id === message && seq !== null);
     // Mail gets around a partition, so a text may then become final without a quorum here.
-    const mayBeFinal = panel.hasQuorum || device.screen?.status?.mailbox?.state === 'on';
-    if (isFinal ? !mayBeFinal : panel.hasQuorum)
-      this.#club.report(
-        `quorum: ${device.name} says “${panel.words}”, and a text ${isFinal ? 'becomes final' : 'stays pending'}`,
-      );
-    if (panel.isElecting && this.panelOf(device)?.isElecting === true)
-      this.#club.report(`panel: ${device.name} keeps saying “${panel.words}”`);
+    if (isFinal === (panel.kind === 'led') || (isFinal && usesMailbox(screen?.status ?? null))) return;
+    const fate = isFinal ? 'becomes final' : 'stays pending';
+    this.#club.report(`quorum: ${name} shows ${describePanel(panel)}, but a text ${fate}`);
   }
 
   /** For a message whose receipt has had time to arrive. */
@@ -99,4 +94,29 @@ export class ClaimChecker {
     if (tick !== 'delivered' && tick !== 'read')
       this.#club.report(`late: ${name} still shows “${row?.content.text}” as ${tick}`);
   }
+}
+
+/** `online`: the true statuses of the devices that the panel's device can reach, and its own. */
+function* untruthsIn(panel: PanelState, online: readonly PeerStatus[]): Generator<string> {
+  if (panel.kind !== 'led' && panel.kind !== 'waiting') return yield 'that has had time to end';
+  const leader = online.find(({ id }) => id === panel.leader);
+  const leads = leader?.role === 'leader' && leader.established === (panel.kind === 'led');
+  if (panel.leader !== null && !leads) yield 'that device does not lead like this';
+  const voters = online.filter(({ id }) => leader?.voterSets.flat().includes(id));
+  if (leader !== undefined && panel.votes !== null && panel.votes.connected !== voters.length)
+    yield `${voters.length} voters are online`;
+  if (panel.kind === 'waiting') {
+    if (panel.why === 'absent' && online.some(({ key }) => panel.waitsFor.includes(key)))
+      yield 'it waits for a device that is online';
+    return;
+  }
+  const higher = online.map(({ id }) => id).filter((id) => id > panel.leader);
+  if ('id' in panel.reason ? !higher.includes(panel.reason.id) : higher.length > 0)
+    yield `the higher ids online are [${higher.join()}]`;
+}
+
+export function describePanel(panel: PanelState): string {
+  const why = panel.kind === 'led' ? panel.reason.kind : 'why' in panel && panel.why;
+  const votes = 'votes' in panel && panel.votes && `${panel.votes.connected} of ${panel.votes.all}`;
+  return `“${[panel.kind, why, `leader ${panel.leader}`, votes].filter(Boolean).join(', ')}”`;
 }

@@ -13,7 +13,7 @@ import { crash } from '../host/folders.ts';
 import { reaches, setOutages } from '../host/outages.ts';
 import { statusLineOf, textsOf } from '../screen.ts';
 import { type Outcome, runClub } from '../year.ts';
-import { ClaimChecker } from './checker.ts';
+import { ClaimChecker, describePanel } from './checker.ts';
 import { MUTANTS } from './mutants.ts';
 import { openWindow } from './open-window.ts';
 import type { Fault, MutantName, Plan, Target } from './plans.ts';
@@ -225,8 +225,8 @@ class OpenGroup {
     const running = this.#running;
     const panels = new Map(running.map((device) => [device, checker.panelOf(device)]));
     for (const [device, panel] of panels) {
-      this.#club.log(`  ${device.name}: ${panel?.words} · ${statusLineOf(device.screen)}`);
-      if (panel !== null) checker.checkLeader(device, panel);
+      this.#club.log(`  ${device.name}: ${describePanel(panel)} · ${statusLineOf(device.screen)}`);
+      checker.checkPanel(device, panel);
     }
     const written = await this.writeEverywhere();
     await advance(ANSWER_MS);
@@ -237,7 +237,7 @@ class OpenGroup {
         (other) =>
           other !== device &&
           reaches(device.host, other.host) &&
-          (panel.hasQuorum || !this.#isOlder(other)),
+          (panel.kind === 'led' || !this.#isOlder(other)),
       );
       if (hasCompany && !this.#isOlder(device)) checker.checkTickIsShown(device, message);
     }

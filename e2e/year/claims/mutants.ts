@@ -24,9 +24,11 @@ export const MUTANTS: Readonly<Record<MutantName, () => Readings>> = {
   /** Enough connected voters are taken for a quorum, whether or not their votes count. */
   'counted-quorum': () => ({
     ...READINGS,
-    panelOf: (status) => ({
-      ...READINGS.panelOf(status),
-      hasQuorum: statusQuorumOf(status).isQuorum,
-    }),
+    panelOf(status) {
+      const panel = READINGS.panelOf(status);
+      if (panel.kind !== 'waiting' || panel.leader === null) return panel;
+      const led = { ...panel, kind: 'led', leader: panel.leader, reason: { kind: 'highest' } } as const;
+      return statusQuorumOf(status).isQuorum ? led : panel;
+    },
   }),
 };
