@@ -26,7 +26,16 @@ const STAND_INS: Readonly<Record<string, string>> = {
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
 const { values } = readOptions({
-  options: { seed: text, years: text, minutes: text, story: text, claims: text, mutant: text, log: flag, help: flag },
+  options: {
+    seed: text,
+    years: text,
+    minutes: text,
+    story: text,
+    claims: text,
+    mutant: text,
+    log: flag,
+    help: flag,
+  },
 });
 if (values.help) {
   console.log(USAGE);
@@ -84,10 +93,16 @@ for (let seed = firstSeed; isDue(seed); seed++) {
     print(`--seed ${seed}`, await runYear({ seed, isLogged, events: drawYear }));
   for (const [name, events] of Object.entries(STORIES))
     if (stories?.some((story) => story === 'all' || story === name) === true)
-      print(`--story ${name} --seed ${seed}`, await runYear({ seed, isLogged, events: () => events }));
+      print(
+        `--story ${name} --seed ${seed}`,
+        await runYear({ seed, isLogged, events: () => events }),
+      );
   for (const [name, plan] of Object.entries(GROUPS))
     if (groups?.some((group) => group === 'all' || group === name) === true)
-      print(`--claims ${name} --seed ${seed}`, await runFaults({ seed, isLogged, plan, mutant }));
+      print(
+        `--claims ${name} --seed ${seed}${mutant === null ? '' : ` --mutant ${mutant}`}`,
+        await runFaults({ seed, isLogged, plan, mutant }),
+      );
 }
 console.log(
   `${counts.passed} passed, ${counts.failed} failed, in ${Math.round(process.uptime())} s`,

@@ -33,7 +33,12 @@ export type PeerEvent =
   /** A member's frame that is never stored: a read receipt, a typing indicator or trace events. */
   | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly frame: EphemeralFrame }
   /** A member's device has confirmed that its disk has the final log up to `seq`, and these pending messages of the user. */
-  | { readonly kind: 'stored-by'; readonly from: PeerKey; readonly seq: Seq; readonly ids: readonly MessageId[] }
+  | {
+      readonly kind: 'stored-by';
+      readonly from: PeerKey;
+      readonly seq: Seq;
+      readonly ids: readonly MessageId[];
+    }
   /** A member's letter had a read receipt. `postedAt` is by that member's clock. */
   | { readonly kind: 'read-by-mail'; readonly from: PeerKey; readonly postedAt: number }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }

@@ -255,7 +255,10 @@ export function firstView(part: Partial<StartView> = {}): AppView {
 export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
   // Each peer has confirmed what it has as final.
   const lastSeen = Object.fromEntries(
-    (part.status ?? status()).peers.map(({ commit, key }) => [key, { at: 0, storedTo: 0, confirmedTo: commit }]),
+    (part.status ?? status()).peers.map(({ commit, key }) => [
+      key,
+      { at: 0, storedTo: 0, confirmedTo: commit },
+    ]),
   );
   return {
     phase: openPhase(),

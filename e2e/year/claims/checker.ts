@@ -56,7 +56,9 @@ export class ClaimChecker {
       if (tick === 'delivered' && !this.#delivered.has(text)) {
         for (const other of others) this.searchDisk(other);
         if (!this.#delivered.has(text))
-          club.report(`ticks: ${device.name} shows “${text}” as delivered, and no other disk has it`);
+          club.report(
+            `ticks: ${device.name} shows “${text}” as delivered, and no other disk has it`,
+          );
       }
       if (tick !== 'read') continue;
       const readers = others.filter(({ seen }) => seen.has(text)).map(({ owner }) => owner.key);
@@ -82,7 +84,8 @@ export class ClaimChecker {
   checkFinality({ name, screen }: Device, panel: PanelState, message: MessageId): void {
     const isFinal = textsOf(screen).some(({ id, seq }) => id === message && seq !== null);
     // Mail gets around a partition, so a text may then become final without a quorum here.
-    if (isFinal === (panel.kind === 'led') || (isFinal && usesMailbox(screen?.status ?? null))) return;
+    if (isFinal === (panel.kind === 'led') || (isFinal && usesMailbox(screen?.status ?? null)))
+      return;
     const fate = isFinal ? 'becomes final' : 'stays pending';
     this.#club.report(`quorum: ${name} shows ${describePanel(panel)}, but a text ${fate}`);
   }

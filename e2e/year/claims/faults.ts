@@ -16,14 +16,14 @@ import { type Outcome, runClub } from '../year.ts';
 import { ClaimChecker, describePanel } from './checker.ts';
 import { MUTANTS } from './mutants.ts';
 import { openWindow } from './open-window.ts';
-import type { Fault, MutantName, Plan, Target } from './plans.ts';
+import { type Fault, type MutantName, type Plan, RETURN, type Target } from './plans.ts';
 import { READINGS } from './readings.ts';
 
 /** After a fault or a return, a status panel may be wrong for this long. */
 const DETECTION_MS = 6_000;
 /** The time for a text to become final, and to get its tick. */
 const ANSWER_MS = 1_000;
-const DRAWN_FAULTS = 6;
+const DRAWN_ROUNDS = 2;
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'];
 const OLDER_FEATURES = OWN_FEATURES & ~(1 << FEATURE.storageReceipts);
 
@@ -39,8 +39,13 @@ export function runFaults({ mutant, plan, ...options }: FaultRun): Promise<Outco
     const checker = new ClaimChecker(club, mutant === null ? READINGS : MUTANTS[mutant]());
     const group = new OpenGroup(club, plan, checker);
     await group.form();
-    const drawn = Array.from({ length: DRAWN_FAULTS }, () => drawFault(random, plan.size));
-    for (const fault of [...plan.faults, ...drawn, { kind: 'return' } as const]) {
+    // A round is two faults that overlap. A mutant must be found without any.
+    const drawn = Array.from({ length: mutant === null ? DRAWN_ROUNDS : 0 }, () => [
+      drawFault(random, plan.size),
+      drawFault(random, plan.size),
+      RETURN,
+    ]);
+    for (const fault of [...plan.faults, ...drawn.flat()]) {
       track(fault);
       // A fault may fall anywhere between two heartbeats.
       await advance(random.below(1_000));
@@ -55,7 +60,6 @@ export function runFaults({ mutant, plan, ...options }: FaultRun): Promise<Outco
 }
 
 function drawFault(random: Random, size: number): Fault {
-  if (random.chance(0.3)) return { kind: 'return' };
   const kinds = ['unplug', 'split', 'pause', 'quit', 'crash', 'lose-writes'] as const;
   const one = (): number => random.between(1, size);
   const who = random.pick<Target>(['leader', 'followers', [one()], [...new Set([one(), one()])]]);

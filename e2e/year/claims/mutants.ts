@@ -27,7 +27,12 @@ export const MUTANTS: Readonly<Record<MutantName, () => Readings>> = {
     panelOf(status) {
       const panel = READINGS.panelOf(status);
       if (panel.kind !== 'waiting' || panel.leader === null) return panel;
-      const led = { ...panel, kind: 'led', leader: panel.leader, reason: { kind: 'highest' } } as const;
+      const led = {
+        ...panel,
+        kind: 'led',
+        leader: panel.leader,
+        reason: { kind: 'highest' },
+      } as const;
       return statusQuorumOf(status).isQuorum ? led : panel;
     },
   }),

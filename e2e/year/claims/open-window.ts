@@ -33,12 +33,14 @@ export function openWindow(app: App, onChange: (screen: ChatState) => void): () 
     const isOutdated =
       (event.kind === 'app-changed' && event.payload.selected !== screen.app.selected) ||
       (event.kind === 'phase-changed' && event.payload.kind === 'open') ||
-      (event.kind === 'rows-changed' && event.payload.rowGeneration !== screen.conversation.rowGeneration);
+      (event.kind === 'rows-changed' &&
+        event.payload.rowGeneration !== screen.conversation.rowGeneration);
     if (isOutdated) void reload();
     else apply(event);
   }
 
   app.onEvent = handle;
+  app.setVisible();
   void reload();
   return () => void (isOpen = false);
 }

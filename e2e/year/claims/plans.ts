@@ -23,7 +23,7 @@ export interface Plan {
   readonly faults: readonly Fault[];
 }
 
-const RETURN: Fault = { kind: 'return' };
+export const RETURN: Fault = { kind: 'return' };
 
 const LEADER_ALONE: readonly Fault[] = [
   { kind: 'unplug', who: 'leader' },

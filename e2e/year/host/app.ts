@@ -138,6 +138,11 @@ export class App {
     return answer as Promise<ResponseTo<Name>>;
   }
 
+  /** The status is polled from now on. */
+  setVisible(): void {
+    this.#handlers.controller.setVisible(true);
+  }
+
   /** The first group's status as its peer has it now, whatever the window shows. */
   get peerStatus(): PeerStatus | undefined {
     return [...this.#peers.values()][0]?.status();

@@ -83,7 +83,7 @@ test('a member that others no longer hear has gone, and is not active by mail', 
 test('what a leader has committed stays known if it goes before its next heartbeat, but is no receipt', () => {
   const stored = {};
   const members = [{ id: 2, key: 'ben' }];
-  const status = () => ({ id: 1, key: 'ann', established: true, leader: 2, members });
+  const status = () => ({ id: 1, key: 'ann', established: true, leader: 2, members, peers: [] });
   const session = fakeSession({ stored, peer: { status } });
   session.setStatus(status());
   const presence = new PresenceTracker(session, { clockOffsetOf: () => 0, onViewChanged() {} });

@@ -157,7 +157,8 @@ export class PresenceTracker {
   #trackFinalAtLeader(seq: Seq): void {
     // The last reported status may still name the previous leader.
     const status = this.#context.openGroup?.peerHandle.status();
-    if (status?.established !== true || status.leader === null || status.leader === status.id) return;
+    if (status?.established !== true || status.leader === null || status.leader === status.id)
+      return;
     const leader = memberWithId(status, status.leader);
     if (!leader || seq <= (this.#lastKnownByDevice.get(leader.key)?.storedTo ?? 0)) return;
     this.#update(leader.key, { storedTo: seq });
@@ -211,7 +212,11 @@ export class PresenceTracker {
   /** A fork gives the seqs after `seq` to other messages, which nobody has stored or read yet. */
   rewindTo(seq: Seq): void {
     for (const [device, { confirmedTo = 0, readTo, storedTo }] of this.#lastKnownByDevice)
-      this.#update(device, { confirmedTo: Math.min(confirmedTo, seq), readTo: Math.min(readTo, seq), storedTo: Math.min(storedTo, seq) });
+      this.#update(device, {
+        confirmedTo: Math.min(confirmedTo, seq),
+        readTo: Math.min(readTo, seq),
+        storedTo: Math.min(storedTo, seq),
+      });
     this.#persist();
   }
 
@@ -221,7 +226,11 @@ export class PresenceTracker {
     const { conversation } = this.#context;
     let kept = holds;
     // Once the seq covers all rows, only the ids of pending messages are needed.
-    if (holds.length > 0 && conversation !== null && seq >= Math.max(1, conversation.allTopics.seq)) {
+    if (
+      holds.length > 0 &&
+      conversation !== null &&
+      seq >= Math.max(1, conversation.allTopics.seq)
+    ) {
       const pending = new Set(conversation.pending.map(({ id }) => id));
       kept = holds.filter((id) => pending.has(id));
     }

@@ -66,12 +66,15 @@ test('a receipt waits for the disk, goes to the author only, and names each mess
 test.each([
   ['a follower', false, 2],
   ['the leader', true, 29],
-])('among 30 peers that all wait for a receipt, %s serves few or all within a second', async (_, isLeader, count) => {
-  const { receipts, sent } = start({ peers: 29, isLeader });
-  receipts.afterTurn(NOTHING);
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(sent).toHaveLength(count);
-});
+])(
+  'among 30 peers that all wait for a receipt, %s serves few or all within a second',
+  async (_, isLeader, count) => {
+    const { receipts, sent } = start({ peers: 29, isLeader });
+    receipts.afterTurn(NOTHING);
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(sent).toHaveLength(count);
+  },
+);
 
 test('a receipt counts only for the same history, and only as far as that is final here', () => {
   const { confirmed, receipts, runner } = start();
@@ -103,7 +106,12 @@ test.each([
   ['an older app’s heartbeat', { features: OLDER }, heartbeat, [4]],
   ['an older follower’s heartbeat', { features: OLDER, isLeader: true }, heartbeat, []],
   ['an older follower’s ACK', { features: OLDER, isLeader: true }, ack, [4]],
-  ['an ACK of another epoch', { features: OLDER, isLeader: true }, { ...ack, epoch: { number: 1, leader: 1 } }, []],
+  [
+    'an ACK of another epoch',
+    { features: OLDER, isLeader: true },
+    { ...ack, epoch: { number: 1, leader: 1 } },
+    [],
+  ],
 ])('%s as a receipt', (_, options, frame, seqs) => {
   const { confirmed, receipts } = start(options);
   receipts.onProtocolFrame(2, 'k2', frame);

@@ -18,7 +18,9 @@ import { Banner } from '../../ui/banner.tsx';
 export function AlwaysOnPrompt({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const [settings, choose] = useSettings();
-  const hasUnsent = useChat((state) => state.conversation.pending.some((message) => isOnlyHere(state, message)));
+  const hasUnsent = useChat((state) =>
+    state.conversation.pending.some((message) => isOnlyHere(state, message)),
+  );
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
   const isUseful =
     settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;

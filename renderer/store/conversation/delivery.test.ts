@@ -46,7 +46,16 @@ test.each([
   ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Sending…'],
   ['Ben has confirmed by id', { presence: fromBen({ holds: ['m5'] }) }, 'Delivered'],
   ['Ben has confirmed by seq', { row: FINAL, presence: fromBen({ confirmedTo: 7 }) }, 'Delivered'],
-  ['only Ben’s heartbeat covers', { row: FINAL, group: { peers: [peer(2)] }, mail: { deliveredTo: [ben] }, presence: fromBen({ confirmedTo: 6 }) }, 'Sending…'],
+  [
+    'only Ben’s heartbeat covers',
+    {
+      row: FINAL,
+      group: { peers: [peer(2)] },
+      mail: { deliveredTo: [ben] },
+      presence: fromBen({ confirmedTo: 6 }),
+    },
+    'Sending…',
+  ],
   ['is not tracked yet', { deliveries: [] }, 'Sending…'],
   [
     'her laptop wrote, on her phone',
@@ -91,7 +100,11 @@ test.each([
   ['is Ben’s', { mail: received, row: { author: ben } }, null],
   ['has a file that is only here', { mail: received, file: { isUndelivered: true } }, 'Sending…'],
   ['has a file whose state is not loaded', { mail: received, file: {}, files: new Map() }, null],
-  ['has a file that only her phone is known to have', { mail: received, file: { holders: [annsPhone] } }, null],
+  [
+    'has a file that only her phone is known to have',
+    { mail: received, file: { holders: [annsPhone] } },
+    null,
+  ],
   ['has a file on servers', { mail: received, file: onServers() }, 'Sent'],
   [
     'has a file that has expired there',

@@ -23,10 +23,7 @@ export type Delivery =
   /** No file server has taken its file. The upload is retried. */
   | { readonly kind: 'refused' };
 
-type DeliveryInputs = Pick<
-  ChatState,
-  'app' | 'deliveries' | 'files' | 'presence' | 'status'
->;
+type DeliveryInputs = Pick<ChatState, 'app' | 'deliveries' | 'files' | 'presence' | 'status'>;
 
 const SENDING: Delivery = { kind: 'sending' };
 const SENT: Delivery = { kind: 'sent' };

@@ -13,7 +13,10 @@ test('alone after a restart, only the last known state of other members is used'
     storedOnRelaysFor: [],
     lacking: [],
   });
-  const lastSeen = { [ben]: { at: 1, storedTo: 9, confirmedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
+  const lastSeen = {
+    [ben]: { at: 1, storedTo: 9, confirmedTo: 9 },
+    [chiara]: { at: 1, storedTo: 6 },
+  };
   const known = { deliveries: [], presence: { ...presence, lastSeen }, status: alone };
   expect(holdersOf(known, { author: ann, seq: 7 })).toEqual({
     storedBy: [ben, ann],

@@ -42,10 +42,7 @@ export function holdersOf(
   };
   // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
   const authorDevices = others.filter((key) => personOf(key, status.members) === author);
-  const writer =
-    isOwn || authorDevices.some(isKnownHolder)
-      ? undefined
-      : authorDevices[0];
+  const writer = isOwn || authorDevices.some(isKnownHolder) ? undefined : authorDevices[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
   const storedOnRelaysFor = (mail?.leftFor ?? []).filter((key) => !has(key));
   const lacks = (key: PeerKey): boolean =>

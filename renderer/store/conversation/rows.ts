@@ -26,7 +26,14 @@ import {
   type RowIndex,
 } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, canSendToGroup, isAlone, isSelfPerson, nameOf, personEntryOf } from '../selectors.ts';
+import {
+  authorName,
+  canSendToGroup,
+  isAlone,
+  isSelfPerson,
+  nameOf,
+  personEntryOf,
+} from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import { calendarTimeAt, collapsedJoinsAt } from './join-rows.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -309,9 +316,17 @@ function isConfirmedByAny({ presence }: ChatState, id: MessageId): boolean {
 }
 
 /** Whether a pending message is the user's, no other device has confirmed it, and none is online to take it. */
-export function isOnlyHere(chat: ChatState, { author, id }: Pick<ShownMessage, 'author' | 'id'>): boolean {
+export function isOnlyHere(
+  chat: ChatState,
+  { author, id }: Pick<ShownMessage, 'author' | 'id'>,
+): boolean {
   const { status } = chat;
-  return status !== null && isAlone(status) && isSelfPerson(status, author) && !isConfirmedByAny(chat, id);
+  return (
+    status !== null &&
+    isAlone(status) &&
+    isSelfPerson(status, author) &&
+    !isConfirmedByAny(chat, id)
+  );
 }
 
 /** A row as text: the message's text, or “Ann joined”. */
