@@ -74,7 +74,9 @@ test('only own pending messages have a tick, which shows whether others have the
     waitingMessage('Just typed'),
   ];
   const now = status({ established: false });
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, pending }) }));
+  const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, holds: [pending[1].id] } };
+  const presence = { ...snapshot().presence, lastSeen };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, pending, presence }) }));
   const signsOf = async (text: string) => {
     const place = (await lineOf(text)).querySelector('.row-number');
     return [place?.querySelector('svg')?.dataset['tick'], place?.textContent];
