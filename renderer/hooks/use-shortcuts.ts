@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { shortcutsOf, UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { chordOf, keyLabelsOf, type KeyPress } from '../text/keyboard.ts';
+import { chordOf, entersText, keyLabelsOf, type KeyPress } from '../text/keyboard.ts';
 import { isFormField, suppressImeKeys } from './input-method.ts';
 import { useCapabilities } from './use-capabilities.ts';
 import { useListener } from './use-listener.ts';
@@ -44,6 +44,10 @@ export function useShortcuts(): void {
 
 export function platformChordOf(pressed: KeyPress): string {
   return chordOf(pressed, IS_MAC);
+}
+
+export function isTyping(event: KeyboardEvent): boolean {
+  return entersText(event, IS_MAC);
 }
 
 /** The labels of a chord's keys on this platform. */

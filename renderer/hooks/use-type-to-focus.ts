@@ -1,6 +1,7 @@
 /** Redirects typing outside any input to the composer. */
 import type { RefObject } from 'react';
 import { useListener } from './use-listener.ts';
+import { isTyping } from './use-shortcuts.ts';
 
 /** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
 export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
@@ -30,15 +31,6 @@ function restoreFocusAfterPress(): void {
   for (const type of ['mouseup', 'dragstart']) {
     window.addEventListener(type, restoreFocus, { capture: true, signal: end.signal });
   }
-}
-
-/** True for characters, dead keys, IME keys and paste. Space is excluded: it activates or scrolls. */
-export function isTyping(event: KeyboardEvent): boolean {
-  const { altKey, ctrlKey, key, metaKey } = event;
-  if ((ctrlKey || metaKey) && key.toLowerCase() === 'v') return true;
-  const isShortcut = (altKey || ctrlKey || metaKey) && !event.getModifierState('AltGraph');
-  const isText = key.length === 1 && key !== ' ';
-  return !isShortcut && (isText || key === 'Dead' || key === 'Process');
 }
 
 /** Inputs, menus and popovers handle their own keys, and an open modal dialog makes the composer inert. */

@@ -12,7 +12,7 @@ export function chordOf(pressed: KeyPress, isMac: boolean): string {
   const [isMod, isOther] = isMac ? [metaKey, ctrlKey] : [ctrlKey, metaKey];
   const name = nameOf(pressed);
   // Ignore Shift for symbols: whether they need it depends on the layout.
-  const isShifted = shiftKey && (/^[A-Z]$/.test(name) || key.length > 1);
+  const isShifted = shiftKey && /^[A-Z]/.test(name) && name !== 'Plus';
   return [
     ...(isOther ? ['Other'] : []),
     ...(isMod ? ['Mod'] : []),
@@ -22,14 +22,36 @@ export function chordOf(pressed: KeyPress, isMac: boolean): string {
   ].join('+');
 }
 
+/** The symbols that shortcuts use, by the key that has them on a US keyboard. */
+const SYMBOL_KEYS: Readonly<Record<string, string>> = { Comma: ',', Minus: '-', Slash: '/' };
+
+/** A key is named by its character if a shortcut can use that, wherever the layout puts it, and otherwise by its position. */
 function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: KeyPress): string {
   if (key === '+' || key === '=') return 'Plus';
   if (key.startsWith('Arrow')) return key.slice('Arrow'.length);
-  // Fall back to the physical key: French layouts have symbols on the digit keys, and Greek ones non-Latin letters.
-  const digit = shiftKey ? undefined : /^Digit(\d)$/.exec(code)?.[1];
-  const letter = ctrlKey || metaKey ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
-  if (/^[a-z]$/i.test(key)) return key.toUpperCase();
-  return digit ?? letter ?? key;
+  if (/^[a-z\d?]$/i.test(key)) return key.toUpperCase();
+  if (!ctrlKey && !metaKey) return key;
+  const letter = /^Key([A-Z])$/.exec(code)?.[1];
+  // Arabic and Thai layouts have symbols on the shifted letter keys.
+  if (shiftKey && letter !== undefined) return letter;
+  if (Object.values(SYMBOL_KEYS).includes(key)) return key;
+  const digit = /^Digit(\d)$/.exec(code)?.[1];
+  if (digit !== undefined && (!shiftKey || /\p{Nd}/u.test(key))) return digit;
+  return letter ?? (/^\p{L}+$/u.test(key) ? SYMBOL_KEYS[code] : undefined) ?? key;
+}
+
+/** Whether a key press enters text: a character, a dead key, an IME key or paste. Space is excluded: it activates or scrolls. */
+export function entersText(
+  pressed: KeyPress & Pick<KeyboardEvent, 'getModifierState'>,
+  isMac: boolean,
+): boolean {
+  const { altKey, ctrlKey, key, metaKey } = pressed;
+  if (/^Mod\+(?:Shift\+)?V$|^Shift\+Insert$/.test(chordOf(pressed, isMac))) return true;
+  // A Mac's Option key is its AltGr.
+  const hasModifier = ctrlKey || metaKey || (altKey && !isMac);
+  if (hasModifier && !pressed.getModifierState('AltGraph')) return false;
+  const isNamed = /^[A-Z][A-Za-z\d]+$/.test(key);
+  return isNamed ? key === 'Dead' || key === 'Process' : key.trim() !== '';
 }
 
 const MAC_SYMBOLS: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' };

@@ -3,6 +3,7 @@ import { Copy, Forward, type LucideIcon, Trash2, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
+import { platformChordOf } from '../../hooks/use-shortcuts.ts';
 import { forwardDialogFor, isChangeable } from '../../store/conversation/references.ts';
 import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
@@ -34,9 +35,9 @@ export function SelectionBar() {
   useInitialCheckboxFocus();
   // Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key.
   useListener(window, 'keydown', (event) => {
-    const { ctrlKey, key, metaKey, target } = event;
+    const { key, target } = event;
     if (event.defaultPrevented || !isInConversation(target)) return;
-    const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
+    const isCopy = platformChordOf(event) === 'Mod+C';
     if (key !== 'Escape' && !isCopy) return;
     event.preventDefault();
     if (isCopy) void copy();

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
-import { isTyping } from '../../hooks/use-type-to-focus.ts';
+import { isTyping } from '../../hooks/use-shortcuts.ts';
 import { firstEmoji } from './best-match.ts';
 import { loadEmojis } from './emoji-data.ts';
 import './reactions.css';
@@ -50,7 +50,7 @@ export function QuickReactions(props: {
       return;
     }
     event.preventDefault();
-    if (event.key.length === 1 && !event.ctrlKey) setQuery(query + event.key);
+    if (event.key.length === 1 && !event.ctrlKey && !event.metaKey) setQuery(query + event.key);
     setShowsPicker(true);
   }
 

@@ -4,6 +4,7 @@ import { useId, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
+import { platformChordOf } from '../../hooks/use-shortcuts.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
 import type { ShownText } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -83,12 +84,13 @@ export function Lightbox(props: LightboxProps) {
       onClick={() => show(props[side])}
     />
   );
-  const onKeyDown = ({ ctrlKey, defaultPrevented, key, metaKey, target }: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { defaultPrevented, key, target } = event;
     // Arrow keys seek in a video and pan a zoomed picture.
     if (target instanceof HTMLVideoElement || defaultPrevented) return;
     if (key === 'ArrowLeft') show(before);
     else if (key === 'ArrowRight') show(after);
-    else if (key === 'c' && (ctrlKey || metaKey) && file?.media === 'picture') {
+    else if (platformChordOf(event) === 'Mod+C' && file?.media === 'picture') {
       // Leave copying of selected text to the browser.
       if (document.getSelection()?.isCollapsed !== false) void copyPictureOf(messageId);
     }
