@@ -2,7 +2,7 @@
 import { foldCaseAndDiacritics } from './markup/fold-case.ts';
 import { parseText } from './markup/parse-text.ts';
 import { proseIn } from './markup/prose.ts';
-import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
+import { REFERENCE_START, WIDE_AT_SIGNS, wordEndAfter } from './markup/word-boundaries.ts';
 import type { MemberDevice, Mention, PersonKey } from './model.ts';
 import { displayNamesOf, windowNamesOf } from './names.ts';
 import { personOf } from './persons.ts';
@@ -57,6 +57,29 @@ export function mentionsIn(text: string, members: readonly MemberDevice[]): read
     }
   }
   return [...found.values()];
+}
+
+const WIDE_MENTION_START = new RegExp(`${REFERENCE_START}[${WIDE_AT_SIGNS}]`, 'gu');
+
+/** Whether a typed text may mention anybody. Cheap. */
+export function hasAtSign(text: string): boolean {
+  return ['@', ...WIDE_AT_SIGNS.split('')].some((sign) => text.includes(sign));
+}
+
+/**
+ * A typed text as it is sent, with its mentions. A wide at sign before a mentioned name becomes `@`, because a record is
+ * valid only if its text has that sign before each name.
+ */
+export function resolveMentions(
+  typed: string,
+  members: readonly MemberDevice[],
+): { readonly text: string; readonly mentions: readonly Mention[] } {
+  const narrowed = typed.replaceAll(WIDE_MENTION_START, '@');
+  const mentions = mentionsIn(narrowed, members);
+  const text = typed.replaceAll(WIDE_MENTION_START, (sign, at: number) =>
+    mentions.some(({ name }) => typed.startsWith(name, at + 1)) ? '@' : sign,
+  );
+  return { text, mentions };
 }
 
 /** The mention at this offset, with the name as it was typed. */

@@ -1,5 +1,5 @@
 /** Mentions and the disambiguation of display names. */
-import { mentionCandidates, mentionsIn } from './mentions.ts';
+import { mentionCandidates, mentionsIn, resolveMentions } from './mentions.ts';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
 import { displayNamesOf, seniorNamesakeOf, windowNamesOf } from './names.ts';
 import { expect, test } from 'vitest';
@@ -208,4 +208,14 @@ test('only the later of exactly two namesakes can replace the other', () => {
   const seniors = (all) => all.map((one) => seniorNamesakeOf(all, one));
   expect(seniors(bens.slice(0, 2))).toEqual([null, bens[0]]);
   expect(seniors(bens)).toEqual([null, null, null]);
+});
+
+test.each([
+  ['＠葵さん、鍵をお願いします', '@葵さん、鍵をお願いします', ['葵']],
+  ['りんご＠１００円です﹫Ben', 'りんご＠１００円です@Ben', ['Ben']],
+  ['＠ａｌｌ　@葵', '@ａｌｌ　@葵', [null, '葵']],
+  ['ada＠ben.example `＠葵`', 'ada＠ben.example `＠葵`', []],
+])('a wide at sign changes only where it mentions: %s', (typed, sent, mentioned) => {
+  const { mentions, text } = resolveMentions(typed, called('Ben', '葵'));
+  expect([text, mentions.map(({ who }) => who)]).toEqual([sent, mentioned]);
 });

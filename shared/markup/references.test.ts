@@ -37,3 +37,10 @@ test.each<[string, readonly (string | number | null)[]]>([
 function textIn(nodes: readonly TextNode[]): string {
   return nodes.map((node) => (typeof node === 'string' ? node : textIn(node.children))).join('');
 }
+
+test('a reference may be typed in full-width characters', () => {
+  expect(withReferences(['＃１２を見て'], [])).toEqual([
+    { tag: 'number', children: ['＃１２'], seq: 12 },
+    'を見て',
+  ]);
+});

@@ -3,7 +3,7 @@ import type { Mention } from '../model.ts';
 import type { TextNode } from './text-node.ts';
 import { REFERENCE_START, wordEndAfter } from './word-boundaries.ts';
 
-const NUMBER = String.raw`#([1-9]\d{0,14})${wordEndAfter('0')}`;
+const NUMBER = String.raw`[#＃]([1-9１-９][\d０-９]{0,14})${wordEndAfter('0')}`;
 
 const NUMBERS = new RegExp(`${REFERENCE_START}${NUMBER}`, 'gu');
 
@@ -44,7 +44,7 @@ function splitText(
     at = index + found.length;
     const mention = mentions.find((candidate) => candidate.name === name);
     if (mention === undefined)
-      nodes.push({ tag: 'number', children: [found], seq: Number(number) });
+      nodes.push({ tag: 'number', children: [found], seq: Number(number?.normalize('NFKC')) });
     else nodes.push({ tag: 'mention', children: [found], who: mention.who });
   }
   return at === 0 ? [text] : [...nodes, ...(at < text.length ? [text.slice(at)] : [])];

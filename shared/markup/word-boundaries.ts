@@ -12,6 +12,9 @@ export const SPACELESS_OR_HANGUL = String.raw`${SPACELESS_SCRIPTS}\p{scx=Hang}`;
 /** Full-width punctuation, which no space follows. */
 export const CJK_PUNCTUATION = String.raw`、。，．：；！？「」『』【】《》〈〉（）`;
 
+/** The full-width and small at signs, which Chinese, Japanese and Korean input methods enter for `@`. */
+export const WIDE_AT_SIGNS = '＠﹫';
+
 /** A letter or digit of a script that separates words with spaces. */
 const IN_WORD = String.raw`(?![${SPACELESS_OR_HANGUL}])[\p{L}\p{N}]`;
 

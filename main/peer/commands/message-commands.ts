@@ -12,7 +12,7 @@ import {
   isValidThumbnail,
 } from '../../../shared/files/attachment.ts';
 import { isFileName } from '../../../shared/files/names.ts';
-import { mentionsIn } from '../../../shared/mentions.ts';
+import { hasAtSign, resolveMentions } from '../../../shared/mentions.ts';
 import {
   BODY_BYTES_MAX,
   type Edit,
@@ -282,11 +282,9 @@ export class MessageCommands {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
       return err({ code: 'TOO_LONG', message, fatal: false });
     }
-    const mentions =
-      text.includes('@') && !withoutMentions
-        ? mentionsIn(text, this.#deps.status.current().members)
-        : [];
-    return ok(mentions.length === 0 ? { text } : { text, mentions });
+    if (withoutMentions || !hasAtSign(text)) return ok({ text });
+    const resolved = resolveMentions(text, this.#deps.status.current().members);
+    return ok(resolved.mentions.length === 0 ? { text } : resolved);
   }
 }
 

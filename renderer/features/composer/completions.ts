@@ -7,7 +7,7 @@ import { personsOf } from '../../../shared/persons.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
 import { isFormerMember, type Mention } from '../../../shared/model.ts';
 import { foldCaseAndDiacritics } from '../../../shared/markup/fold-case.ts';
-import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
+import { REFERENCE_START, WIDE_AT_SIGNS } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isSelfPerson } from '../../store/selectors.ts';
@@ -41,11 +41,13 @@ const SMILEY_MAX = 3;
 
 const SUGGESTIONS_MAX = 30;
 
+const AT_SIGNS = `@${WIDE_AT_SIGNS}`;
+
 /** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
 const TRIGGERS = [
-  ['name', new RegExp(String.raw`${REFERENCE_START}@([^@\n]{0,40})$`, 'u')],
+  ['name', new RegExp(String.raw`${REFERENCE_START}[${AT_SIGNS}]([^${AT_SIGNS}\n]{0,40})$`, 'u')],
   ['emoji', /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,40})$/u],
-  ['command', /^\/([^/\n]{0,40})$/u],
+  ['command', /^[/／]([^/／\n]{0,40})$/u],
 ] as const;
 
 /** The completion query at the end of the text, if any. */
