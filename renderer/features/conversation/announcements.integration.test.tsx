@@ -21,6 +21,16 @@ afterEach(cleanup);
 
 const before = snapshot({ conversation: conversationOf(textRows(1, 2)) });
 
+const photo = {
+  digest: 'd',
+  size: 1,
+  media: 'picture',
+  width: 1,
+  height: 1,
+  name: 'IMG_1.jpg',
+  thumbnail: new Uint8Array(),
+};
+
 /** The text of all polite live regions, which excludes the list itself. */
 function said(): string {
   const regions = screen.getAllByRole('status');
@@ -42,6 +52,14 @@ test.each<[string, readonly Row[], string]>([
     [textRow(3, { text: 'x'.repeat(301) })],
     `Ben Okafor: ${'x'.repeat(300)}`,
   ],
+  ['a photo without words', [textRow(3, { text: '', file: photo })], 'Ben Okafor: Photo'],
+  ['a photo with words', [textRow(3, { text: 'Look', file: photo })], 'Ben Okafor: Photo, Look'],
+  [
+    'a file',
+    [textRow(3, { text: '', file: { ...photo, media: 'file', name: 'Plan.pdf' } })],
+    'Ben Okafor: Plan.pdf',
+  ],
+  ['neither markup nor a quote', [textRow(3, { text: '> Who?\n\n**Me**' })], 'Ben Okafor: Me'],
   ['more than a few, by their number', textRows(3, 6), '4 new messages'],
   [
     'very many, without counting joins',
@@ -84,4 +102,17 @@ test('names an author whose name arrives after the message, and ignores a later 
     act(() => fake.emit('status-changed', status({ members })));
     expect(said()).toBe('Tom: hi');
   }
+});
+
+test('announces the same words again for a second message, but not for a new status', async () => {
+  const fake = createFakeBridge({ snapshot: before });
+  renderApp(fake);
+  await screen.findByRole('log', { name: 'Conversation' });
+  const nodes = [3, 4].map((seq) => {
+    act(() => fake.emit('rows-changed', changeTo(textRow(seq, { author: keyOf(9), text: 'Yes' }))));
+    return screen.getByText('Somebody new: Yes');
+  });
+  expect(nodes[1]).not.toBe(nodes[0]);
+  act(() => fake.emit('status-changed', status()));
+  expect(screen.getByText('Somebody new: Yes')).toBe(nodes[1]);
 });

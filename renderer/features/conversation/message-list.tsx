@@ -99,7 +99,7 @@ function VirtualMessageList(props: MessageListProps) {
       )}
       {!list.atEnd && <JumpToLatest list={list} unreadCount={unreadCount} />}
       <div className="sr-only" aria-live="polite" role="status">
-        {announcement}
+        <span key={announcement.serial}>{announcement.text}</span>
       </div>
     </section>
   );

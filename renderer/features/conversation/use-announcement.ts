@@ -1,9 +1,11 @@
 /** Announces new messages to screen readers. */
 import { useEffect, useRef, useState } from 'react';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
+import { plainOwnText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
+import type { Text } from '../../../shared/record/contents.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { totalRowCount } from '../../store/conversation/rows.ts';
 import { authorName, knownAuthorName } from '../../store/selectors.ts';
@@ -15,14 +17,20 @@ const ANNOUNCED_MAX = 3;
 /** Longest part of a message that is announced, UTF-16 units. */
 const ANNOUNCED_LENGTH = 300;
 
+interface Announcement {
+  readonly text: string;
+  /** Tells equal texts apart, as the React key of their node: a live region is read only when its DOM changes. */
+  readonly serial: number;
+}
+
 /**
  * Live region text for new messages from other members; initially empty. A message is announced when it first appears, final or not. A new
  * member's message can arrive before their name, so the text is recomputed on each status change until all names are known.
  */
-export function useAnnouncement(selfPerson: PersonKey): string {
+export function useAnnouncement(selfPerson: PersonKey): Announcement {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
-  const [text, setText] = useState('');
+  const [announcement, setAnnouncement] = useState<Announcement>({ text: '', serial: 0 });
   const announced = useRef(conversation);
   const awaitingNames = useRef<readonly AnnouncedMessage[]>([]);
   useEffect(() => {
@@ -36,13 +44,25 @@ export function useAnnouncement(selfPerson: PersonKey): string {
     const lacksName = messages.some(({ author }) => knownAuthorName(status, author) === null);
     awaitingNames.current = lacksName ? messages : [];
     const describe = (message: AnnouncedMessage): string =>
-      `${authorName(status, message.author)}: ${truncateToLength(concealSpoilers(message.text), ANNOUNCED_LENGTH)}`;
+      `${authorName(status, message.author)}: ${spokenContentOf(message)}`;
     const news = personalNewsSince(before, conversation, selfPerson);
+    const isNews = byOthers.length + news.length > 0;
     if (messages.length > ANNOUNCED_MAX) news.push(t.conversation.news(messages.length));
     else news.push(...messages.map(describe));
-    if (news.length > 0) setText(news.join('. '));
+    if (news.length === 0) return;
+    const text = news.join('. ');
+    setAnnouncement((last) =>
+      isNews || text !== last.text ? { text, serial: last.serial + 1 } : last,
+    );
   }, [conversation, selfPerson, status]);
-  return text;
+  return announcement;
+}
+
+/** What a sighted user sees of a message: its attachment, and its own words without markup. */
+function spokenContentOf({ file, text }: AnnouncedMessage): string {
+  const attachment = file === undefined ? '' : messageSummaryOf({ file, text: '' });
+  const words = plainOwnText(truncateToLength(text, ANNOUNCED_LENGTH)).trim();
+  return [attachment, words].filter((part) => part !== '').join(', ');
 }
 
 /** Messages that are in `after` but not in `before`. */
@@ -76,7 +96,6 @@ function personalNewsSince(
   return news;
 }
 
-interface AnnouncedMessage {
+interface AnnouncedMessage extends Pick<Text, 'file' | 'text'> {
   readonly author: PersonKey;
-  readonly text: string;
 }
