@@ -9,6 +9,7 @@ import type { Logger } from '../../util/logger.ts';
 import { contextMenu } from './context-menu.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
+import { keepPlacement } from './keep-placement.ts';
 import { MIN_WINDOW_SIZE, restorableBounds } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';
 import { whenReadyToShow } from './ready-to-show.ts';
@@ -55,7 +56,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   });
   confineRenderer(window.webContents, PAGE_URL, logger);
   installContextMenu(window);
-  if (tile === null) saveBoundsOnChange(window, settingsStore);
+  const restorePlacement = tile === null ? keepPlacement(window, settingsStore) : null;
   reloadAfterCrash(window, logger);
   window.webContents.on('dom-ready', () => applyTextSize(window, settingsStore.settings()));
   // Zooming with the mouse wheel, on platforms that have it.
@@ -66,7 +67,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
   whenReadyToShow(window, () => {
     if (hidden) return;
-    if (tile === null && settingsStore.windowBounds()?.maximized === true) window.maximize();
+    restorePlacement?.();
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {
@@ -119,19 +120,4 @@ function showUnread(window: BrowserWindow, count: number): void {
 /** Parses the unread count from the title, which the renderer prefixes with it: `(3) …`. */
 function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
-}
-
-function saveBoundsOnChange(window: BrowserWindow, settingsStore: SettingsStore): void {
-  const remember = (): void => {
-    if (window.isMinimized() || window.isFullScreen()) return;
-    settingsStore.saveWindowBounds({
-      ...window.getNormalBounds(),
-      maximized: window.isMaximized(),
-    });
-  };
-  window.on('resized', remember);
-  window.on('moved', remember);
-  window.on('maximize', remember);
-  window.on('unmaximize', remember);
-  window.on('close', remember);
 }
