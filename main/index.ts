@@ -28,7 +28,7 @@ import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
 import { createBackupHandlers } from './app/backup/backup-requests.ts';
 import { BackupRunner } from './app/backup/backup-runner.ts';
-import { WEEKLY_CHECK_MS, WeeklyBackups } from './app/backup/weekly-backups.ts';
+import { WeeklyBackups } from './app/backup/weekly-backups.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
@@ -272,6 +272,10 @@ function boot(
     applyToSystem(now, before, loginArgs);
   };
   const backups = new BackupRunner(manager, settingsStore);
+  const notify = (problem: string | null): void =>
+    services.notifications.warn(window.isDestroyed() || isFocused() ? null : problem, toFront);
+  const weekly = new WeeklyBackups({ root, runner: backups, settingsStore, notify, logger });
+  weekly.schedule();
   const system = createSystemHandlers({
     inspectors,
     manager,
@@ -280,12 +284,7 @@ function boot(
     pages,
     quota,
     applySettings,
-    backups: createBackupHandlers(
-      window,
-      root,
-      backups,
-      scheduleBackups(root, backups, settingsStore),
-    ),
+    backups: createBackupHandlers(window, root, backups, weekly),
     openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askExportPath: (title, form) => askExportPath(window, title, form),
@@ -309,16 +308,6 @@ function boot(
   controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
   void tray.showWhenAvailable().then((hasTray) => (hasTray ? undefined : toFront()));
-}
-
-function scheduleBackups(
-  root: string,
-  runner: BackupRunner,
-  settingsStore: SettingsStore,
-): WeeklyBackups {
-  const weekly = new WeeklyBackups({ root, runner, settingsStore, logger });
-  setInterval(() => void weekly.check(wallNow()), WEEKLY_CHECK_MS).unref();
-  return weekly;
 }
 
 /** A renderer that reloads or crashes can't report that its invite dialog has closed. */

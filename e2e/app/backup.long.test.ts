@@ -123,6 +123,7 @@ test('a backup file from the running app is restored on the start screen of anot
   await fresh.page.getByLabel(t.recovery.restore.words).fill(words.join(' '));
   await button(fresh, restore.go).click();
   await fresh.page.getByText(restore.adds(['Choir'])).waitFor();
+  await fresh.page.getByText(t.backup.weekly.notRestored).waitFor();
   await check(fresh, 'restore-ready');
   await fresh.kill();
 

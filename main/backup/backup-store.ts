@@ -14,6 +14,15 @@ const weekly = v.object({
   /** The time of the newest file, and the titles of the groups that it lacks. */
   madeAt: v.number(),
   leftOut: v.array(v.string()),
+  /** The refs of those groups. Older apps don't write them. */
+  leftOutRefs: v.optional(v.array(v.string())),
+  /** Why the last attempt has made no file. `unfinished` is stored before each attempt, so that it outlasts a crash. */
+  failure: v.optional(
+    v.variant('kind', [
+      v.object({ kind: v.picklist(['away', 'unfinished']) }),
+      v.object({ kind: v.literal('failed'), reason: v.string() }),
+    ]),
+  ),
 });
 
 const schema = v.object({ madeAt: v.nullable(v.number()), weekly: v.nullable(weekly) });

@@ -59,15 +59,17 @@ export function throwIfCancelled({ signal }: BackupTask): void {
   if (signal?.aborted === true) throw new Error('cancelled');
 }
 
-/** The outcome of a backup: the titles of the groups that it lacks. One without any group must not replace an earlier file. */
+export type LeftOutGroups = readonly Pick<GroupSettings, 'ref' | 'title'>[];
+
+/** The outcome of a backup: the groups that it lacks. One without any group must not replace an earlier file. */
 export function leftOutOf(
   groups: readonly GroupSettings[],
   isCopied: (ref: GroupRef) => boolean,
-): Result<readonly string[], BackupProblem> {
-  const titles = groups.filter(({ ref }) => !isCopied(ref)).map(({ title }) => title);
-  return titles.length > 0 && titles.length === groups.length
+): Result<LeftOutGroups, BackupProblem> {
+  const leftOut = groups.filter(({ ref }) => !isCopied(ref));
+  return leftOut.length > 0 && leftOut.length === groups.length
     ? err({ kind: 'nothing-intact' })
-    : ok(titles);
+    : ok(leftOut.map(({ ref, title }) => ({ ref, title })));
 }
 
 function problemOf(error: unknown): BackupProblem {

@@ -143,7 +143,9 @@ test('a backup leaves out damaged and missing groups, and fails if no other is l
   fs.writeFileSync(log, fs.readFileSync(log).fill(0, 4_096));
   fs.rmSync(join(root, 'groups', 'gone'), { recursive: true });
   const write = (...damaged: string[]) => writeBackupFile({ ...task, root, file, damaged });
-  expect(await write('stopped')).toEqual(ok(['torn', 'gone', 'stopped']));
+  expect(await write('stopped')).toEqual(
+    ok(['torn', 'gone', 'stopped'].map((ref) => ({ ref, title: ref }))),
+  );
   expect(await write('stopped', 'my-club')).toEqual(err({ kind: 'nothing-intact' }));
   expect(await restoreBackupFile({ ...task, file, root: newFolder() })).toEqual(ok(['my-club']));
 });

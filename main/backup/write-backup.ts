@@ -19,7 +19,12 @@ import {
   SALT_BYTES,
   sealBackup,
 } from './backup-format.ts';
-import { type BackupProblem, type BackupTask, leftOutOf } from './backup-task.ts';
+import {
+  type BackupProblem,
+  type BackupTask,
+  type LeftOutGroups,
+  leftOutOf,
+} from './backup-task.ts';
 import { type FileTask, readerOf, runInScratch } from './file-task.ts';
 import { progressReader } from './progress-reader.ts';
 import { copyApp, entriesIn, ignoreMissing, isInside } from './snapshot.ts';
@@ -31,10 +36,10 @@ interface SourceFile {
   readonly size: number;
 }
 
-/** Resolves with the titles of the groups left out. A running app must serve the root's control socket. On failure an existing file is unchanged. */
-export function writeBackupFile(task: FileTask): Promise<Result<readonly string[], BackupProblem>> {
+/** Resolves with the groups left out. A running app must serve the root's control socket. On failure an existing file is unchanged. */
+export function writeBackupFile(task: FileTask): Promise<Result<LeftOutGroups, BackupProblem>> {
   const { damaged = [], file, root, signal } = task;
-  return runInScratch<readonly string[]>(task, async (snapshot, keyFor) => {
+  return runInScratch<LeftOutGroups>(task, async (snapshot, keyFor) => {
     if (isInside(file, root)) return err({ kind: 'inside-data' });
     // Blobs are content-addressed, so they are read in place, and need no room for a copy.
     await copyApp(root, snapshot, { except: BLOB_FOLDER, damaged, signal });

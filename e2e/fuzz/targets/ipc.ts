@@ -228,7 +228,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
       {} as BrowserWindow,
       root,
       runner,
-      new WeeklyBackups({ root, runner, settingsStore, logger }),
+      new WeeklyBackups({ root, runner, settingsStore, notify: () => undefined, logger }),
     ),
     startDrag: () => undefined,
     installUpdate: () => undefined,

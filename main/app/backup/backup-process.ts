@@ -1,6 +1,6 @@
 /** Entry point of the utility process that writes or restores one backup file. */
 import type { Result } from '../../../shared/util/result.ts';
-import type { BackupProblem } from '../../backup/backup-task.ts';
+import type { BackupProblem, LeftOutGroups } from '../../backup/backup-task.ts';
 import type { FileTask } from '../../backup/file-task.ts';
 
 export type BackupJob = { readonly kind: 'write' | 'restore' } & Omit<
@@ -8,7 +8,11 @@ export type BackupJob = { readonly kind: 'write' | 'restore' } & Omit<
   'onProgress' | 'signal'
 >;
 export type BackupCommand = BackupJob | { readonly kind: 'cancel' };
-export type BackupOutcome = Result<readonly string[], BackupProblem>;
+/** A restore answers with the titles of the groups that it adds. */
+export type BackupOutcome<Kind extends BackupJob['kind'] = BackupJob['kind']> = Result<
+  Kind extends 'write' ? LeftOutGroups : readonly string[],
+  BackupProblem
+>;
 export type BackupEvent =
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'ended'; readonly outcome: BackupOutcome };

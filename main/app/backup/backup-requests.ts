@@ -1,12 +1,13 @@
 /** Handles the renderer's requests about backup files: asks for the path, and runs backup-process.ts. */
 import { app, type BrowserWindow, dialog } from 'electron';
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { BACKUP_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { committedFolderOf } from '../../backup/backup-folders.ts';
 import { answerTo, backupFileName } from '../../backup/backup-texts.ts';
+import { removeAbandonedParts } from '../../platform/fs/atomic-write.ts';
 import { wallNow } from '../../util/clock.ts';
 import { askPath } from '../files/save-dialog.ts';
 import { relaunchAfterQuit } from '../relaunch.ts';
@@ -28,9 +29,11 @@ export function createBackupHandlers(
       const defaultPath = join(app.getPath('downloads'), backupFileName(wallNow()));
       const file = await askPath(window, { title: t.backup.title, defaultPath });
       if (file === null) return ok(null);
+      await removeAbandonedParts(dirname(file), wallNow());
       const outcome = await runner.run({ kind: 'write', root, file, words, omitsFiles });
-      if (outcome.ok) weekly.trackManualBackup(wallNow());
-      return outcome.ok ? ok({ path: file, leftOut: outcome.value }) : answerTo(outcome.error);
+      if (!outcome.ok) return answerTo(outcome.error);
+      weekly.trackManualBackup(wallNow());
+      return ok({ path: file, leftOut: outcome.value.map(({ title }) => title) });
     },
     startWeeklyBackups: async (choice) => {
       const { filePaths } = await dialog.showOpenDialog(window, {

@@ -27,7 +27,7 @@ export class BackupRunner {
     return this.#running !== null;
   }
 
-  async run(job: BackupJob): Promise<BackupOutcome> {
+  async run<Job extends BackupJob>(job: Job): Promise<BackupOutcome<Job['kind']>> {
     const damaged = await damagedGroups(this.#manager);
     if (this.isBusy) return err({ kind: 'failed', reason: t.backup.isBusy });
     this.#settingsStore.flush();
@@ -49,7 +49,7 @@ export class BackupRunner {
     child.kill();
     this.#running = null;
     this.progress = null;
-    return outcome;
+    return outcome as BackupOutcome<Job['kind']>;
   }
 
   /** Resolves once the job has removed its partial files. */

@@ -1,4 +1,14 @@
-import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -14,13 +24,14 @@ async function started() {
   const root = mkdtempSync(join(tmpdir(), 'lockstep-weekly-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const folder = mkdtempSync(join(root, 'stick'));
-  const [damage, leftOut] = [new DamageWarnings(), [] as string[]];
+  const [damage, leftOut] = [new DamageWarnings(), [] as { ref: string; title: string }[]];
   const run = vi.fn(async ({ file }) => (writeFileSync(file, ''), ok(leftOut)));
   const settingsStore = { damage, groups: () => [{}] };
   const deps = {
     root,
     runner: { isBusy: false, run },
     settingsStore,
+    notify: vi.fn(),
     logger: createLogger({ level: 'silent' }),
   };
   await new WeeklyBackups(deps).start({ folder, words: 'lake', omitsFiles: false }, day(1));
@@ -33,7 +44,7 @@ async function started() {
       .sort()
       .join(' ');
   };
-  return { checkOn, damage, folder, leftOut, root, run, weekly };
+  return { checkOn, damage, deps, folder, leftOut, root, run, weekly };
 }
 
 test('each week has a file under the same words, and three of them stay beside other files', async () => {
@@ -65,7 +76,7 @@ test('a missing drive is reported once, and used as soon as it is back', async (
 
 test('the last file with a group that is damaged now stays', async () => {
   const { checkOn, damage, leftOut } = await started();
-  leftOut.push('Choir');
+  leftOut.push({ ref: 'a', title: 'Choir' });
   expect(await checkOn(8, 15, 22, 29)).toBe('01-01 01-15 01-22 01-29');
   expect(damage.warnings[0]?.message).toContain('Choir');
 });
@@ -75,4 +86,82 @@ test('turning it off forgets the words, also during a backup', async () => {
   run.mockImplementationOnce(async () => (weekly.stop(), ok([])));
   expect(await checkOn(8, 15)).toBe('01-01');
   expect(readFileSync(join(root, 'backup.json'), 'utf8')).not.toContain('lake');
+});
+
+test('a damaged group is told from its namesake, and from its own new title', async () => {
+  const { checkOn, leftOut } = await started();
+  leftOut.push({ ref: 'a', title: 'Choir' });
+  await checkOn(8, 15);
+  leftOut.push({ ref: 'b', title: 'Choir' });
+  await checkOn(22);
+  leftOut[0].title = 'Old choir';
+  expect(await checkOn(29, 36, 43)).toBe('01-01 01-15 01-29 02-05 02-12');
+});
+
+test.each(['before', 'during'])(
+  'a folder whose drive has gone %s the backup gets no file, and the user is told until it is back',
+  async (when) => {
+    const { checkOn, damage, deps, folder, run, weekly } = await started();
+    const unplug = () => (renameSync(folder, `${folder} away`), mkdirSync(folder));
+    if (when === 'before') unplug();
+    else
+      run.mockImplementationOnce(async ({ file }) => (unplug(), writeFileSync(file, ''), ok([])));
+    expect(await checkOn(8)).toBe('');
+    expect(weekly.status.madeAt).toBe(day(1));
+    expect(deps.notify.mock.calls).toEqual([[damage.warnings[0].message]]);
+    rmSync(folder, { recursive: true });
+    renameSync(`${folder} away`, folder);
+    expect(await checkOn(8)).toBe('01-01 01-08');
+    expect([damage.warnings, deps.notify.mock.lastCall]).toEqual([[], [null]]);
+  },
+);
+
+test('a dismissed failure is told again after a week, and ends with the backups', async () => {
+  const { checkOn, damage, run, weekly } = await started();
+  run.mockResolvedValue(err({ kind: 'disk-full' }));
+  await checkOn(8);
+  damage.dismiss();
+  await checkOn(9, 14);
+  expect(damage.warnings).toEqual([]);
+  await checkOn(15);
+  expect(damage.warnings).toHaveLength(1);
+  weekly.stop();
+  expect(damage.warnings).toEqual([]);
+});
+
+test('a backup that the app’s end has cut short is reported by the next start until it is made', async () => {
+  const { checkOn, damage, deps, run } = await started();
+  run.mockResolvedValueOnce(err({ kind: 'cancelled' }));
+  await checkOn(8);
+  expect(damage.warnings).toEqual([]);
+  const next = new WeeklyBackups(deps).check(day(8));
+  expect(damage.warnings).toMatchObject([{ message: expect.stringContaining('not finished') }]);
+  await next;
+  expect([await checkOn(), damage.warnings]).toEqual(['01-01 01-08', []]);
+});
+
+test('a visit of ten seconds begins a backup that is due', async () => {
+  const { weekly } = await started();
+  const check = vi.spyOn(weekly, 'check').mockResolvedValue();
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  weekly.schedule();
+  vi.advanceTimersByTime(10_000);
+  expect(check).toHaveBeenCalledOnce();
+});
+
+test('the half file of a crash goes, but neither one that is being written nor a stranger’s', async () => {
+  const { checkOn, folder } = await started();
+  const [dead, live] = [1, 2].map(() => `lockstep-${randomUUID()}.part`);
+  for (const [name, number] of [
+    [dead, 7],
+    [live, 8],
+    ['film.part', 7],
+  ]) {
+    writeFileSync(join(folder, name), '');
+    utimesSync(join(folder, name), new Date(day(number)), new Date(day(number)));
+  }
+  await checkOn(8);
+  const parts = readdirSync(folder).filter((name) => name.endsWith('.part'));
+  expect(parts.toSorted()).toEqual(['film.part', live]);
 });

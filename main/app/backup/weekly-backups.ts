@@ -1,37 +1,45 @@
 /** Writes a backup into the user's folder every week, and keeps the last three. Times are milliseconds since 1970. */
 import { randomBytes } from 'node:crypto';
-import { rm, stat } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { t } from '../../../shared/i18n/texts.ts';
 import type { BackupStatus, SavedBackup } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { BackupStore, type WeeklyPlan } from '../../backup/backup-store.ts';
+import type { BackupProblem, LeftOutGroups } from '../../backup/backup-task.ts';
 import { answerTo, backupFileName } from '../../backup/backup-texts.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
+import { removeAbandonedParts } from '../../platform/fs/atomic-write.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { BackupRunner } from './backup-runner.ts';
+import { WEEK_MS, weeklyStateOf } from './weekly-state.ts';
 
-/** How often the app calls {@link WeeklyBackups.check}. */
-export const WEEKLY_CHECK_MS = 5 * 60_000;
-const DAY_MS = 24 * 3_600_000;
+/** Lets the groups open first, and is shorter than a look at the new messages. */
+const FIRST_CHECK_MS = 5_000;
+const CHECK_INTERVAL_MS = 5 * 60_000;
 const KEPT_FILES = 3;
 
 interface WeeklyBackupsDeps {
   readonly root: string;
   readonly runner: Pick<BackupRunner, 'isBusy' | 'run'>;
   readonly settingsStore: Pick<SettingsStore, 'damage' | 'groups'>;
+  /** Tells a user who is not looking at the window; null withdraws the text. */
+  readonly notify: (problem: string | null) => void;
   readonly logger: Logger;
 }
 
-type Saved = Result<SavedBackup | null, PeerError>;
+interface WrittenFile {
+  readonly name: string;
+  readonly leftOut: LeftOutGroups;
+}
 
 export class WeeklyBackups {
   readonly #deps: WeeklyBackupsDeps;
   readonly #store: BackupStore;
   #triedAt = -Infinity;
-  #problem: string | null = null;
+  #isChecking = false;
+  #told: { readonly warning: PeerError; readonly at: number } | null = null;
 
   constructor(deps: WeeklyBackupsDeps) {
     this.#deps = deps;
@@ -40,7 +48,19 @@ export class WeeklyBackups {
 
   get status(): BackupStatus {
     const { madeAt, weekly } = this.#store.data;
-    return { madeAt, weekly: weekly && { folder: weekly.folder, problem: this.#problem } };
+    if (weekly === null) return { madeAt, weekly };
+    // A running attempt is stored as unfinished.
+    const problem = this.#isChecking
+      ? (this.#told?.warning.message ?? null)
+      : weeklyStateOf(weekly, this.#triedAt, wallNow()).problem;
+    return { madeAt, weekly: { folder: weekly.folder, problem } };
+  }
+
+  /** Checks soon, and then regularly until the process ends. */
+  schedule(): void {
+    const check = (): void => void this.check(wallNow());
+    setTimeout(check, FIRST_CHECK_MS).unref();
+    setInterval(check, CHECK_INTERVAL_MS).unref();
   }
 
   trackManualBackup(now: number): void {
@@ -48,68 +68,116 @@ export class WeeklyBackups {
   }
 
   /** Writes the first file, and changes nothing if that fails. The files of an earlier plan have other words, and stay. */
-  start(choice: Pick<WeeklyPlan, 'folder' | 'omitsFiles' | 'words'>, now: number): Promise<Saved> {
-    return this.#write({ ...choice, names: [], madeAt: now, leftOut: [] }, now);
+  async start(
+    choice: Pick<WeeklyPlan, 'folder' | 'omitsFiles' | 'words'>,
+    now: number,
+  ): Promise<Result<SavedBackup | null, PeerError>> {
+    const plan = { ...choice, names: [], madeAt: now, leftOut: [] };
+    const written = await this.#write(plan, now);
+    if (!written.ok) return answerTo(written.error);
+    await this.#keep(plan, written.value, now);
+    this.#withdraw();
+    const { leftOut, name } = written.value;
+    return ok({ path: join(plan.folder, name), leftOut: leftOut.map(({ title }) => title) });
   }
 
   /** Forgets the words. The files stay. */
   stop(): void {
     this.#store.update({ weekly: null });
+    this.#withdraw();
   }
 
-  /** Writes a file if one is due. A failure is tried again after a day, a missing folder at each call. */
+  /** Writes a file if one is due, and tells the user what has gone wrong. */
   async check(now: number): Promise<void> {
     const { runner, settingsStore } = this.#deps;
     const plan = this.#store.data.weekly;
-    // A clock that was once set far ahead must not end the backups.
-    const daysSince = (time: number): number => Math.abs(now - time) / DAY_MS;
-    if (plan === null || daysSince(plan.madeAt) < 7 || daysSince(this.#triedAt) < 1) return;
-    const { failed, noFolder } = t.backup.weekly;
-    if ((await stat(plan.folder).catch(() => null)) === null)
-      return this.#report(failed(noFolder(plan.folder)));
-    if (runner.isBusy || settingsStore.groups().length === 0 || this.#store.data.weekly !== plan)
-      return;
-    this.#triedAt = now;
-    const saved = await this.#write(plan, now);
-    if (!saved.ok) return this.#report(failed(saved.error.message));
-    const leftOut = saved.value?.leftOut ?? [];
-    if (leftOut.length > 0) this.#report(t.backup.leftOut(leftOut.map(sanitizeLine)));
+    if (plan === null || this.#isChecking || settingsStore.groups().length === 0) return;
+    const { isDue } = weeklyStateOf(plan, this.#triedAt, now);
+    if (!isDue || runner.isBusy) return;
+    // The attempt that is about to begin may be cut short as well.
+    if (plan.failure?.kind === 'unfinished') this.#tell(now);
+    this.#isChecking = true;
+    await this.#attempt(plan, now).finally(() => (this.#isChecking = false));
+    // Cancelled, since the app quits. The next start tells.
+    if (this.#store.data.weekly?.failure?.kind !== 'unfinished') this.#tell(now);
   }
 
-  async #write(plan: WeeklyPlan, now: number): Promise<Saved> {
+  async #attempt(plan: WeeklyPlan, now: number): Promise<void> {
+    // The user may turn the backups off or begin new ones at any `await`.
+    const isCurrent = (): boolean => this.#store.data.weekly?.words === plan.words;
+    const fail = (failure: WeeklyPlan['failure']): void => {
+      if (isCurrent()) this.#store.update({ weekly: { ...plan, failure } });
+    };
+    if (!(await hasEarlierFile(plan))) return fail({ kind: 'away' });
+    if (!isCurrent()) return;
+    this.#triedAt = now;
+    fail({ kind: 'unfinished' });
+    const written = await this.#write(plan, now);
+    if (!(await hasEarlierFile(plan))) {
+      // The drive has gone meanwhile, and the file may lie in the folder that it covered.
+      if (written.ok) await Promise.allSettled([rm(join(plan.folder, written.value.name))]);
+      return fail({ kind: 'away' });
+    }
+    if (written.ok) return isCurrent() ? this.#keep(plan, written.value, now) : undefined;
+    const answer = answerTo(written.error);
+    if (!answer.ok) fail({ kind: 'failed', reason: answer.error.message });
+  }
+
+  async #write(plan: WeeklyPlan, now: number): Promise<Result<WrittenFile, BackupProblem>> {
     const { root, runner } = this.#deps;
     const { folder, omitsFiles, words } = plan;
-    const before = this.#store.data.weekly;
+    // First, since they may take the room that the new file needs.
+    await removeAbandonedParts(folder, now);
     // The folder may have another backup of this day.
     const name = backupFileName(now, ` ${randomBytes(3).toString('hex')}`);
     const file = join(folder, name);
-    const outcome = await runner.run({
-      kind: 'write',
-      root,
-      file,
-      words,
-      omitsFiles,
-      readsBack: true,
-    });
-    if (!outcome.ok) return answerTo(outcome.error);
-    const leftOut = [...outcome.value];
-    // The user has turned the backups off meanwhile.
-    if (this.#store.data.weekly !== before) return ok({ path: file, leftOut });
-    // The last file that has a group which is damaged now is never deleted.
-    const hasLostGroup = leftOut.some((title) => !plan.leftOut.includes(title));
-    const names = [...(hasLostGroup ? plan.names.slice(0, -1) : plan.names), name];
-    this.#problem = null;
-    this.#store.update({
-      madeAt: now,
-      weekly: { ...plan, names: names.slice(-KEPT_FILES), madeAt: now, leftOut },
-    });
-    await Promise.allSettled(names.slice(0, -KEPT_FILES).map((old) => rm(join(folder, old))));
-    return ok({ path: file, leftOut });
+    const job = { kind: 'write', root, file, words, omitsFiles, readsBack: true } as const;
+    const outcome = await runner.run(job);
+    return outcome.ok ? ok({ name, leftOut: outcome.value }) : outcome;
   }
 
-  #report(message: string): void {
-    if (message !== this.#problem)
-      this.#deps.settingsStore.damage.report({ code: 'DISK', message, fatal: false });
-    this.#problem = message;
+  /** Counts a file as made, and deletes the one that it replaces. */
+  async #keep(plan: WeeklyPlan, { leftOut, name }: WrittenFile, now: number): Promise<void> {
+    const { folder, leftOutRefs = [], omitsFiles, words } = plan;
+    // The last file that has a group which is damaged now is never deleted.
+    const hasLostGroup = leftOut.some(({ ref }) => !leftOutRefs.includes(ref));
+    const names = [...(hasLostGroup ? plan.names.slice(0, -1) : plan.names), name];
+    const weekly = {
+      folder,
+      words,
+      omitsFiles,
+      names: names.slice(-KEPT_FILES),
+      madeAt: now,
+      leftOut: leftOut.map(({ title }) => title),
+      leftOutRefs: leftOut.map(({ ref }) => ref),
+    };
+    this.#store.update({ madeAt: now, weekly });
+    await Promise.allSettled(names.slice(0, -KEPT_FILES).map((old) => rm(join(folder, old))));
   }
+
+  /** Shows the plan's problem in place of an earlier one. One that lasts is repeated every week. */
+  #tell(now: number): void {
+    const plan = this.#store.data.weekly;
+    const message = plan && weeklyStateOf(plan, this.#triedAt, now).problem;
+    const told = this.#told;
+    if (told?.warning.message === message && Math.abs(now - told.at) < WEEK_MS) return;
+    this.#withdraw();
+    if (message === null) return;
+    this.#told = { warning: { code: 'DISK', message, fatal: false }, at: now };
+    this.#deps.settingsStore.damage.report(this.#told.warning);
+    this.#deps.notify(message);
+  }
+
+  #withdraw(): void {
+    if (this.#told === null) return;
+    this.#deps.settingsStore.damage.withdraw(this.#told.warning);
+    this.#deps.notify(null);
+    this.#told = null;
+  }
+}
+
+/** Identifies the user's drive. The path alone does not: a mount point stays without its drive, and another stick gets the same letter. */
+async function hasEarlierFile({ folder, names }: WeeklyPlan): Promise<boolean> {
+  const found = await readdir(folder).catch(() => []);
+  return found.some((name) => names.includes(name));
 }

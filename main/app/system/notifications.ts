@@ -8,7 +8,7 @@ import type { Logger } from '../../util/logger.ts';
 /** Click handler: opens the group, and the message if the notification is about a single one. */
 type OnClick = (group: GroupRef, messageId: MessageId | null) => void;
 
-/** Shows at most one native notification per group, and one summary. */
+/** Shows at most one native notification per group, one summary and one warning. */
 export class Notifications {
   readonly #open: OnClick;
   readonly #logger: Logger;
@@ -18,6 +18,7 @@ export class Notifications {
    * Center until `close` is called.
    */
   readonly #shown = new Map<GroupRef | null, Notification>();
+  #warning: Notification | null = null;
   #hasFailed = false;
 
   constructor(open: OnClick, logger: Logger) {
@@ -34,9 +35,20 @@ export class Notifications {
     if (!Notification.isSupported()) return;
     const key = isSummary ? null : group;
     this.hide(key);
+    const onClick = (): void => this.#open(group, message);
+    this.#shown.set(key, this.#post(title, body, onClick));
+  }
+
+  /** Shows a warning that belongs to no group, in place of the last one; null only withdraws that. */
+  warn(body: string | null, onClick: () => void): void {
+    this.#warning?.close();
+    const isShown = body !== null && Notification.isSupported();
+    this.#warning = isShown ? this.#post('Lockstep', body, onClick) : null;
+  }
+
+  #post(title: string, body: string, onClick: () => void): Notification {
     const notification = new Notification({ title, body: withoutMarkup(body) });
-    this.#shown.set(key, notification);
-    notification.on('click', () => this.#open(group, message));
+    notification.on('click', onClick);
     notification.on('show', () => (this.#hasFailed = false));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
     notification.on('failed', (_event, reason) => {
@@ -44,6 +56,7 @@ export class Notifications {
       this.#logger.warn('notification-not-shown', { reason });
     });
     notification.show();
+    return notification;
   }
 
   /** Withdraws a group's notification; null for the summary. */
@@ -55,6 +68,7 @@ export class Notifications {
   /** Withdraws all notifications. After the app has exited none could be withdrawn, not even for a deleted message. */
   hideAll(): void {
     for (const group of this.#shown.keys()) this.hide(group);
+    this.#warning?.close();
   }
 }
 

@@ -17,6 +17,11 @@ export class DamageWarnings {
     this.#set([...this.#warnings, warning]);
   }
 
+  /** Removes a warning that is no longer true. */
+  withdraw(warning: PeerError): void {
+    this.#set(this.#warnings.filter((other) => other !== warning));
+  }
+
   dismiss(): void {
     this.#set([]);
   }

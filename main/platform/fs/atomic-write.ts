@@ -1,8 +1,12 @@
 /** Writes a stream to a temporary file, syncs it and renames it, so that a failure never damages an existing file. */
 import { randomUUID } from 'node:crypto';
-import { open, rm } from 'node:fs/promises';
+import { lstat, open, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { renameNew } from './retry-busy.ts';
+
+const PART_NAME = /^lockstep-[\da-f-]{36}\.part$/;
+/** A temporary file that has not grown for this long has no writer. */
+const ABANDONED_MS = 60_000;
 
 /** Throws file system errors, and errors from `chunks`. */
 export async function writeFileAtomically(
@@ -24,4 +28,15 @@ export async function writeFileAtomically(
     await rm(temporary, { force: true });
     throw error;
   }
+}
+
+/** Removes the temporary files that a crash or a pulled drive has left in a folder. Best effort. `now`: milliseconds since 1970. */
+export async function removeAbandonedParts(folder: string, now: number): Promise<void> {
+  const names = await readdir(folder).catch(() => []);
+  const parts = names.filter((name) => PART_NAME.test(name)).map((name) => join(folder, name));
+  await Promise.allSettled(
+    parts.map(async (path) => {
+      if (now - (await lstat(path)).mtimeMs > ABANDONED_MS) await rm(path);
+    }),
+  );
 }

@@ -2,6 +2,8 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -43,6 +45,7 @@ export function RestoreBackupDialog({ onClose }: { readonly onClose: () => void 
         onClose={onClose}
       >
         <p className="recovery">{texts.adds(restored.map(sanitizeLine))}</p>
+        <WeeklyHint />
       </ConfirmDialog>
     );
   }
@@ -86,4 +89,11 @@ export function RestoreBackupDialog({ onClose }: { readonly onClose: () => void 
       )}
     </Dialog>
   );
+}
+
+/** A restore never begins weekly backups: whoever made the file knows its words. */
+function WeeklyHint() {
+  const status = useAsyncValue(useActions().getBackupStatus);
+  const { host } = useCapabilities();
+  return host === 'desktop' && status?.weekly === null && <p>{t.backup.weekly.notRestored}</p>;
 }

@@ -11,6 +11,7 @@ const notInvited = {
 };
 
 const AFTER_DAMAGE: Readonly<Record<string, string>> = {
+  'backup.json': 'Wöchentliche Backups sind jetzt aus.',
   'devices.json':
     'Deine Gruppen werden nicht mehr mit deinen anderen Geräten geteilt. Unter „Meine Geräte“ kannst du sie wieder teilen.',
   'direct.json':

@@ -20,7 +20,12 @@ export const recovery = {
       goesTo: (folder: string) => `Jede Woche kommt ein Backup nach ${folder}.`,
       stop: 'Ausschalten',
       failed: (reason: string) => `Das wöchentliche Backup ist fehlgeschlagen. ${reason}`,
-      noFolder: (folder: string) => `${folder} fehlt. Ist das Laufwerk angeschlossen?`,
+      away: (folder: string) =>
+        `Deine früheren Backups sind nicht in ${folder}. Ist das Laufwerk angeschlossen? Hast du sie verschoben, richte das wöchentliche Backup neu ein.`,
+      unfinished:
+        'Das wöchentliche Backup wurde nicht fertig. Lass Lockstep ein paar Minuten offen.',
+      notRestored:
+        'Wöchentliche Backups sind auf diesem Computer aus. Du kannst sie in den Einstellungen unter „Backup“ einschalten.',
     },
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',

@@ -10,6 +10,7 @@ const notInvited = {
 };
 
 const AFTER_DAMAGE: Readonly<Record<string, string>> = {
+  'backup.json': 'Weekly backups are off now.',
   'devices.json':
     'Your groups are no longer shared with your other devices. You can share them again under “My devices”.',
   'direct.json': 'People you had blocked can invite you again, and earlier invitations are hidden.',

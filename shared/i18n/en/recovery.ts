@@ -19,7 +19,11 @@ export const recovery = {
       goesTo: (folder: string) => `Every week a backup goes to ${folder}.`,
       stop: 'Turn off',
       failed: (reason: string) => `The weekly backup has failed. ${reason}`,
-      noFolder: (folder: string) => `${folder} is missing. Is its drive plugged in?`,
+      away: (folder: string) =>
+        `Your earlier backups are not in ${folder}. Is its drive plugged in? If you have moved them, set up the weekly backup again.`,
+      unfinished: 'The weekly backup was not finished. Keep Lockstep open for a few minutes.',
+      notRestored:
+        'Weekly backups are off on this computer. You can turn them on in the settings, under “Backup”.',
     },
     saving: 'Backing up…',
     saved: 'Your backup is saved',

@@ -61,7 +61,7 @@ export function writePageBackup(
     const blob = new Blob(parts);
     // A blob for which the browser had no room fails only when it is read.
     await blobReader(blob)(new Uint8Array(1), blob.size - 1);
-    return ok({ blob, leftOut: leftOut.value });
+    return ok({ blob, leftOut: leftOut.value.map(({ title }) => title) });
   });
 }
 
