@@ -7,7 +7,7 @@ import { isFormField, suppressImeKeys } from './input-method.ts';
 import { useCapabilities } from './use-capabilities.ts';
 import { useListener } from './use-listener.ts';
 
-const IS_MAC = navigator.platform.startsWith('Mac');
+export const IS_MAC = navigator.platform.startsWith('Mac');
 
 const COMMANDS_BY_CHORD = new Map<string, UiCommand>(
   UI_COMMANDS.flatMap((command) => shortcutsOf(command).map((keys) => [keys, command] as const)),

@@ -1,12 +1,19 @@
 /** Redirects typing outside any input to the composer. */
-import type { RefObject } from 'react';
+import { type RefObject, useRef } from 'react';
 import { useListener } from './use-listener.ts';
-import { isTyping } from './use-shortcuts.ts';
+import { IS_MAC, isTyping } from './use-shortcuts.ts';
 
 /** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
 export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
+  const isAccentPending = useRef(false);
   useListener(window, 'keydown', (event) => {
-    if (event.defaultPrevented || !isTyping(event) || handlesOwnKeys(event.target)) return;
+    const followsAccent = isAccentPending.current;
+    isAccentPending.current = false;
+    const isText = isTyping(event) || (followsAccent && event.key === ' ');
+    if (event.defaultPrevented || !isText || handlesOwnKeys(event.target)) return;
+    // Moving the focus would drop a dead key's accent, so the next key does it. A Mac composes only inside a field.
+    isAccentPending.current = event.key === 'Dead' && !followsAccent && !IS_MAC;
+    if (isAccentPending.current) return;
     // The character is inserted after this event, into the element that has the focus by then.
     field.current?.focus();
   });
