@@ -183,7 +183,7 @@ export class EntryFormatter {
       case 'removal':
         return ' removed somebody';
       case 'replacement':
-        return ` confirmed the new phone of ${this.#names.ofKey(payload.who)}`;
+        return ` confirmed the new device of ${this.#names.ofKey(payload.who)}`;
       case 'retirement':
         return ' retired a device';
       case 'appointment':

@@ -6,7 +6,7 @@ import { EMPTY_FOLD_STATE, foldEntries } from '../../../shared/view/fold.ts';
 import { finalAt, linkOf, startPeer } from '../testing/peers.ts';
 import { expect, test } from 'vitest';
 
-test('a replacement reads as a new phone, and the next removal of a namesake as a removal', async () => {
+test('a replacement reads as a new device, and the next removal of a namesake as a removal', async () => {
   const { peer: ada } = await startPeer(APP_FOUNDER_ID, { name: 'Ada' });
   const join = async (id: number) => {
     const inviteLink = await linkOf(ada);
@@ -32,5 +32,5 @@ test('a replacement reads as a new phone, and the next removal of a namesake as 
     if (row?.kind === 'removal')
       lines.push(rowAsText(row, (who) => windowNamesOf(members).get(who)));
   }
-  expect(lines).toEqual(['Ada confirmed Cleo’s new phone', 'Ada removed Cleo (3)']);
+  expect(lines).toEqual(['Ada confirmed Cleo’s new device', 'Ada removed Cleo (3)']);
 });

@@ -188,7 +188,7 @@ test('a chat with a replaced person says so, and offers the new one in place of 
     { members: [ann, ben], direct: { founder: ann.key, to: 'Ben' }, isPartnerReplaced: true },
     appView({ groups: [card] }),
   );
-  await screen.findByText(/^Ada confirmed Ben’s new phone/);
+  await screen.findByText(/^Ada confirmed Ben’s new device/);
   expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
   await userEvent.click(await button(t.direct.replaced.write));
   expect(asked('openDirectChat')).toEqual([contact]);

@@ -82,7 +82,7 @@ test('an admin replaces a member who has joined again, and the other invitations
   const fake = await openClub({ ...club(), members });
   await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
   await userEvent.click(screen.getByRole('button', { name: 'Replace the earlier Ben…' }));
-  const question = within(screen.getByRole('dialog', { name: 'Confirm Ben’s new phone?' }));
+  const question = within(screen.getByRole('dialog', { name: 'Confirm Ben’s new device?' }));
   expect((await question.findByRole('listitem')).textContent).toBe('Regatta');
   await userEvent.click(question.getByRole('button', { name: 'Confirm' }));
   expect(fake.requests.at(-1)).toMatchObject({

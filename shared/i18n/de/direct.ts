@@ -43,10 +43,10 @@ export const direct = {
       detail: 'Was du hier schreibst, bekommt niemand.',
     },
     replaced: {
-      label: 'Altes Handy',
+      label: 'Altes Gerät',
       body: (admin: string, name: string) =>
-        `${admin} hat das neue Handy von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,
-      write: 'An das neue Handy schreiben',
+        `${admin} hat das neue Gerät von ${name} bestätigt. Dieser Chat führte zum alten und ist deshalb geschlossen. Nicht gesendete Nachrichten bleiben hier. Ist das ein Irrtum, lösche diesen Chat und beginne einen neuen.`,
+      write: 'An das neue Gerät schreiben',
     },
     began: (who: string) => `${who} hat diesen Chat begonnen`,
     accepted: (who: string) => `${who} hat angenommen`,

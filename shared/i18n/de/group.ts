@@ -145,7 +145,7 @@ export const group = {
     wroteLast: (day: string, text: string) => `Letzte Nachricht, ${day}: „${text}“`,
     namesake: 'Noch jemand hier heißt so. Diese Person entfernst du:',
     isBack: (name: string) =>
-      `Ist das ${name} mit neuem Handy oder Browser? Frag zur Sicherheit nach.`,
+      `Ist das ${name} mit neuem Gerät oder Browser? Frag zur Sicherheit nach.`,
     replace: (name: string) => `Früheren Eintrag von ${name} ersetzen …`,
     isCompared: (name: string) => `Du hast geprüft, dass es wirklich ${name} ist.`,
     notCompared: (name: string) => `Du hast noch nicht geprüft, ob es wirklich ${name} ist.`,
@@ -157,7 +157,7 @@ export const group = {
     remove: 'Entfernen …',
     freedSeats: 'Diese Plätze werden frei oder gehen an die Nächsten in der Reihe:',
     replacing: {
-      title: (name: string) => `Neues Handy von ${name} bestätigen?`,
+      title: (name: string) => `Neues Gerät von ${name} bestätigen?`,
       namesake: 'Das ist der frühere Eintrag:',
       body: (name: string) =>
         `Die früheren Geräte bekommen nichts Neues, und Chats zu zweit mit ihnen werden geschlossen. Der erste Einladungslink von ${name} gilt nicht mehr. Das lässt sich nicht zurücknehmen.`,

@@ -46,10 +46,10 @@ export const direct = {
       detail: 'Nobody gets what you write here.',
     },
     replaced: {
-      label: 'Old phone',
+      label: 'Old device',
       body: (admin: string, name: string) =>
-        `${admin} confirmed ${name}’s new phone. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,
-      write: 'Write to the new phone',
+        `${admin} confirmed ${name}’s new device. This chat led to the old one, so it is closed. Unsent messages stay here. If that is a mistake, delete this chat and start another.`,
+      write: 'Write to the new device',
     },
     began: (who: string) => `${who} began this chat`,
     accepted: (who: string) => `${who} accepted`,

@@ -153,7 +153,7 @@ export const group = {
     joined: (day: string) => `In the group since ${day}.`,
     wroteLast: (day: string, text: string) => `Last message, ${day}: “${text}”`,
     namesake: 'Somebody else here has the same name. This is the person you are removing:',
-    isBack: (name: string) => `Is this ${name} on a new phone or browser? Ask ${name} to be sure.`,
+    isBack: (name: string) => `Is this ${name} on a new device or browser? Ask ${name} to be sure.`,
     replace: (name: string) => `Replace the earlier ${name}…`,
     isCompared: (name: string) => `You have checked that it is really ${name}.`,
     notCompared: (name: string) => `You have not checked yet that it is really ${name}.`,
@@ -165,7 +165,7 @@ export const group = {
     remove: 'Remove…',
     freedSeats: 'These seats become free, or go to the next in line:',
     replacing: {
-      title: (name: string) => `Confirm ${name}’s new phone?`,
+      title: (name: string) => `Confirm ${name}’s new device?`,
       namesake: 'This is the earlier entry:',
       body: (name: string) =>
         `The earlier devices get nothing new, and chats of two with them close. The link that ${name} first came with stops working. You can’t undo this.`,

@@ -112,7 +112,7 @@ export const german: typeof english = {
       no: 'Nein',
     },
   },
-  update: { ready: 'Eine neue Version ist da.', take: 'Aktualisieren' },
+  update: { ready: 'Für diese Seite gibt es ein Update.', take: 'Aktualisieren' },
   notifications: {
     offer: 'Keine Nachricht verpassen',
     accept: 'Gib mir Bescheid',

@@ -108,7 +108,7 @@ export const english = {
       no: 'No',
     },
   },
-  update: { ready: 'A new version is ready.', take: 'Update' },
+  update: { ready: 'This page has an update.', take: 'Update' },
   notifications: {
     offer: 'Don’t miss a message',
     accept: 'Notify me',
