@@ -838,6 +838,15 @@ describe('an open group', () => {
     expect(manager.groupsWithoutOtherAdmitter).toEqual([]);
   });
 
+  test('does not hold its user responsible for another member’s invite', async () => {
+    fakePeer.invite = null;
+    const started = controller.startScreen.startGroup(beginning);
+    await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
+    fakePeer.emit({ ...ready, host: '0.0.0.0' });
+    await started;
+    expect(manager.groupsWithoutOtherAdmitter).toEqual([]);
+  });
+
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
     fakePeer.finalEntries = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
     const started = controller.startScreen.startGroup(beginning);

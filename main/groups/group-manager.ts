@@ -264,5 +264,7 @@ function isOnlyAdmitter(session: GroupSession): boolean {
   if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
   if (usesMailbox(lastStatus)) return false;
   const isUnreachable = isLoopbackHost(phase.self) && lastStatus?.natTraversal === 'off';
-  return !isUnreachable && (openGroup?.invites.getInvites() ?? []).length > 0;
+  // Only the invites that this device has made have a link.
+  const invites = openGroup?.invites.getInvites() ?? [];
+  return !isUnreachable && invites.some(({ link }) => link !== null);
 }

@@ -277,7 +277,7 @@ export const app = {
     door: {
       message: 'Solange Lockstep geschlossen ist, kann niemand beitreten.',
       detail: (groups: readonly string[]) =>
-        `Du hast Leute zu ${and(groups)} eingeladen, und außer dir ist niemand da, der sie hereinlassen könnte.`,
+        `Du hast einen offenen Einladungslink für ${and(groups)}, und außer dir ist niemand da, der Leute hereinlassen könnte.`,
       keep: 'Weiterlaufen lassen',
       close: 'Trotzdem schließen',
     },

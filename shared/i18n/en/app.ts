@@ -281,7 +281,7 @@ export const app = {
     door: {
       message: 'Nobody can join while Lockstep is closed.',
       detail: (groups: readonly string[]) =>
-        `You have invited people to ${and(groups)}, and nobody else is here who could let them in.`,
+        `You have an open invitation link for ${and(groups)}, and nobody else is here who could let people in.`,
       keep: 'Keep it running',
       close: 'Close anyway',
     },
