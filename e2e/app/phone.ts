@@ -132,11 +132,12 @@ export class Phone {
     const { page } = this.app;
     await page.getByLabel(t.start.name).fill(name);
     await this.app.saveScreenshots('phone-invited');
-    // The button moves when the link is read. It then names the group; of a nameless one the card names the inviter.
+    // The button moves when the link is read. It then names the group; of a nameless one the card names the inviter, unless that is a server.
     const button = page.locator('form').getByRole('button', { name: t.start.invite.button });
     const named = button.filter({ hasText: like(t.invitation.join(ANY).join('')) });
     await named
       .or(page.getByText(like(t.invitation.invites(ANY))))
+      .or(page.getByText(t.invitation.complete))
       .first()
       .waitFor();
     await this.tap(button);

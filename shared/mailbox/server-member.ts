@@ -36,6 +36,11 @@ export function isLinkByServer(link: {
   return link.inviterName === SERVER_NAME && areClubRelays(link.relays ?? []);
 }
 
+/** The name of the person who invites with a link; empty if it has none, or is a club server's. */
+export function invitingPersonOf(link: Parameters<typeof isLinkByServer>[0]): string {
+  return isLinkByServer(link) ? '' : (link.inviterName ?? '');
+}
+
 /** Whether the group's mailbox is on club servers, and this peer reaches none of them. */
 export function isClubServerLost(group: Pick<Group, 'mailbox'>): boolean {
   return areClubRelays(relayUrlsOf(group)) && chosenRelaysOf(group).every(isRelayUnavailable);

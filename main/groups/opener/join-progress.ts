@@ -9,7 +9,7 @@ import { hasDhtAddress } from '../../util/addresses.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import type { JoinTarget } from './join-target.ts';
-import { isLinkByServer } from '../../../shared/mailbox/server-member.ts';
+import { invitingPersonOf, isLinkByServer } from '../../../shared/mailbox/server-member.ts';
 
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
@@ -112,10 +112,10 @@ function inviteSummary({
   inviteLink,
 }: JoinTarget): NonNullable<JoiningPhase['invited']> {
   if (parsedLink === null) return { inviterName: '', groupName: '', until: 0 };
-  const { inviterName = '', groupName, people, bearerInvite } = parsedLink;
+  const { groupName, people, bearerInvite } = parsedLink;
   // The maker of a device link is the user.
   return {
-    inviterName: parseJoinText(inviteLink).kind === 'device' ? '' : inviterName,
+    inviterName: parseJoinText(inviteLink).kind === 'device' ? '' : invitingPersonOf(parsedLink),
     groupName,
     ...(people && { people }),
     ...(isLinkByServer(parsedLink) && { isByServer: true }),

@@ -26,7 +26,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
 import { beginJoin, joinsTo, mailJoinWith, renewMailJoin } from '../joins.ts';
-import { isLinkByServer } from '../../../shared/mailbox/server-member.ts';
+import { invitingPersonOf, isLinkByServer } from '../../../shared/mailbox/server-member.ts';
 import { relayName } from '../../../shared/mailbox/relay-text.ts';
 
 export interface StartScreenDeps {
@@ -136,12 +136,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = hasLink(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { inviterName = '', groupId, groupName, people, relays, seeds } = parsed.value;
+    const { groupId, groupName, people, relays, seeds } = parsed.value;
     const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
       groupName,
-      inviterName,
+      inviterName: invitingPersonOf(parsed.value),
       seeds,
       existingGroup,
       ...(people && { people }),

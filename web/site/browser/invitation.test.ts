@@ -13,6 +13,14 @@ test("the title inserts the link's names literally", () => {
   expect(titles).toEqual(['Hi', 'Ada!', '“Choir”', '{group} $& <b> and “Tea room”']);
 });
 
+test('a club server is not named as the inviter, but a person of its name is', () => {
+  const words = { title: 'Hi', by: '{by}!', group: '{group}', both: '{by} and {group}' };
+  const titles = [`wss://club.example/lockstep-relay/${'0'.repeat(32)}`, 'wss://relay.example'].map(
+    (relay) => titleFor({ inviterName: 'Server', groupName: 'Choir', relays: [relay] }, words),
+  );
+  expect(titles).toEqual(['Choir', 'Server and Choir']);
+});
+
 test.each([
   ['Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/143.0.0.0', 0, 'windows'],
   ['Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) Version/18.0 Safari/605.1.15', 0, 'mac'],

@@ -8,6 +8,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { inviteIn } from '../../../shared/invites/join-text.ts';
 import type { InviteLinkFields } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
+import { invitingPersonOf } from '../../../shared/mailbox/server-member.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -25,7 +26,7 @@ export function showInvitation(isOnPhone: boolean): void {
     openChat(invite);
     return;
   }
-  showInviterHint(sanitizeLine(invite.inviterName));
+  showInviterHint(sanitizeLine(invitingPersonOf(invite)));
   if (hasExpired(invite, Date.now())) return showUnusable('#expired', isOnPhone);
   showGroupAvatar(invite);
   if (invite.people !== null) showPeople(invite.people);
@@ -132,7 +133,7 @@ function showInviterHint(by: string): void {
 
 /** The title with the inviter's and the group's name, if the link has them. Both are untrusted text. */
 export function titleFor(
-  link: Pick<InviteLinkFields, 'groupName' | 'inviterName'>,
+  link: Pick<InviteLinkFields, 'groupName' | 'inviterName' | 'relays'>,
   words: {
     readonly title: string;
     readonly by: string;
@@ -140,7 +141,7 @@ export function titleFor(
     readonly both: string;
   },
 ): string {
-  const names = { by: sanitizeLine(link.inviterName), group: sanitizeLine(link.groupName) };
+  const names = { by: sanitizeLine(invitingPersonOf(link)), group: sanitizeLine(link.groupName) };
   const withBy = names.group === '' ? words.by : words.both;
   const withoutBy = names.group === '' ? words.title : words.group;
   const sentence = names.by === '' ? withoutBy : withBy;
