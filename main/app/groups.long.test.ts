@@ -560,6 +560,15 @@ describe('joining', () => {
     expect(await join('127.0.0.1:6003')).toEqual(ok(null));
   });
 
+  test('the form’s own id and address found no group', async () => {
+    const own = { ...form, id: 3, host: '0.0.0.0', port: 6001 };
+    for (const seed of ['3:127.0.0.1:6001', '3:localhost:6001']) {
+      const { error } = await controller.startScreen.joinGroup({ ...own, seed });
+      expect(error?.message).toMatch(/^That is this computer/);
+    }
+    expect(fakePeer.opened).toEqual([]);
+  });
+
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = {

@@ -15,7 +15,7 @@ import type {
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
-import { FIRST_PROPOSED_PORT, isOwnAddress, parseAddressList } from '../../util/addresses.ts';
+import { FIRST_PROPOSED_PORT, isOwnAddress, parseAddress } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { ownAddressError } from '../opener/form-errors.ts';
 import { isByMail, type JoinTarget, joinTargetOf } from '../opener/join-target.ts';
@@ -96,7 +96,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
     if (isDeviceOrPairingLink(inviteLink)) return err(deviceLinkError());
-    if (inviteLink === '' && this.#isOwnGroupAt(seed)) return err(ownAddressError());
+    if (inviteLink === '' && this.#isThisApp(seed, requested)) return err(ownAddressError());
     const seeds = seed === '' ? [] : [seed];
     const target = joinTargetOf({ seeds, inviteLink: inviteLink || null, code: code || null });
     if ((await this.#showGroupOf(target)) || this.#showMailJoin(target)) return ok(null);
@@ -217,15 +217,20 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return proposed;
   }
 
-  /** Whether one of this app's groups listens at the address. */
-  #isOwnGroupAt(seed: string): boolean {
+  /**
+   * Whether one of this app's groups listens at the address, or the address has the id and port of the peer that is about
+   * to start, which would found a group. Without an id that peer decides, since its port may be another program's.
+   */
+  #isThisApp(seed: string, requested: RequestedProfile): boolean {
     const machine = [...network.machineHosts(), ...network.machineNames()];
     const listeners = this.#deps.manager
       .list()
       .flatMap(({ phase }) => (phase.kind === 'open' ? [phase.self] : []));
-    return parseAddressList(seed).some((address) =>
-      listeners.some((listener) => isOwnAddress(address, listener, machine)),
-    );
+    const parsed = parseAddress(seed);
+    if (!parsed.ok) return false;
+    const hasOwnId = requested.id !== null && parsed.value.id === requested.id;
+    const own = hasOwnId ? [...listeners, requested] : listeners;
+    return own.some((listener) => isOwnAddress(parsed.value, listener, machine));
   }
 
   #join(requested: RequestedProfile, target: JoinTarget): Promise<Result<null, FormError>> {
