@@ -90,7 +90,6 @@ import { openSettingsStore, type SettingsStore } from './groups/settings/setting
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
 import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
-import { wallNow } from './util/clock.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './view/view-client.ts';

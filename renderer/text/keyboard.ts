@@ -8,7 +8,7 @@ export type KeyPress = Pick<
 
 /** The chord of a key press, such as `Mod+Shift+M`, independent of the keyboard layout. */
 export function chordOf(pressed: KeyPress, isMac: boolean): string {
-  const { altKey, ctrlKey, key, metaKey, shiftKey } = pressed;
+  const { altKey, ctrlKey, metaKey, shiftKey } = pressed;
   const [isMod, isOther] = isMac ? [metaKey, ctrlKey] : [ctrlKey, metaKey];
   const name = nameOf(pressed);
   // Ignore Shift for symbols: whether they need it depends on the layout.
