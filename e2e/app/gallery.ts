@@ -1,9 +1,15 @@
-/** Builds the gallery of scenes (`renderer/testing/gallery.tsx`), and serves it to this computer. */
-import { mkdtempSync, rmSync } from 'node:fs';
+/** Builds the gallery of scenes (`renderer/testing/gallery.tsx`), serves it to this computer, and shows its scenes. */
+import type { CDPSession, Page, ViewportSize } from '@playwright/test';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, preview } from 'vite';
+import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
 import { buildConfigs } from '../../vite.config.ts';
+import type { AppLauncher } from './electron-app.ts';
+
+/** phone-scenes.ts has the scenes of touch mode. */
+export const DESKTOP_SCENES = SCENE_NAMES.filter((name) => !name.startsWith('touch-'));
 
 export interface Gallery {
   /** URL of the scene list; `?scene=NAME` shows one scene. */
@@ -29,4 +35,48 @@ export async function openGallery(): Promise<Gallery> {
       rmSync(folder, { recursive: true });
     },
   };
+}
+
+/** Opens the gallery in a browser, in which every picture of a scene is the same lake. */
+export async function browseGallery(desk: AppLauncher, address: string): Promise<Page> {
+  // A GPU that is emulated draws more slowly than none.
+  const { electron, page } = await desk.browse(address, ['--disable-gpu']);
+  await electron.evaluate(
+    ({ protocol }, picture) => {
+      const headers = { 'content-type': 'image/svg+xml' };
+      protocol.handle('lockstep-app', () => new Response(picture, { headers }));
+    },
+    readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
+  );
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  return page;
+}
+
+const sessions = new WeakMap<Page, CDPSession>();
+
+/** Lays the page out for this size. Unlike `setViewportSize` it leaves the window alone, whose resize takes several times as long. */
+export async function resize(page: Page, { width, height }: ViewportSize): Promise<void> {
+  const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
+  sessions.set(page, session);
+  const screen = { deviceScaleFactor: 1, mobile: false, dontSetVisibleSize: true };
+  await session.send('Emulation.setDeviceMetricsOverride', { width, height, ...screen });
+}
+
+/** Shows a scene in a narrow window, with the menus and dialogs that it names. */
+export async function showScene(page: Page, address: string, scene: string, language: string) {
+  await resize(page, { width: 480, height: 720 });
+  const url = `${address}?language=${language}&scene=`;
+  if (page.url().startsWith(url)) await page.evaluate(`showScene(${JSON.stringify(scene)})`);
+  else await page.goto(url + scene);
+  await page.locator('main').first().waitFor({ state: 'attached' });
+  type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
+  const { menuOf, names = [] } = await page.evaluate(
+    () => (window as { clicks?: Clicks }).clicks ?? {},
+  );
+  if (menuOf !== undefined) {
+    await page.locator(`[data-message="${menuOf}"] .row-head`).click({ button: 'right' });
+  }
+  for (const name of names) await page.getByText(name, { exact: true }).last().click();
+  if (scene.startsWith('dialog-')) await page.locator('dialog[open]').last().waitFor();
+  if (menuOf !== undefined || names.length > 0) await page.mouse.move(0, 0);
 }

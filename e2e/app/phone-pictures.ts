@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AppLauncher } from './electron-app.ts';
 import { openGallery } from './gallery.ts';
-import { PhoneScenes } from './phone-scenes.ts';
+import { PHONE_SCENES, PhoneScenes } from './phone-scenes.ts';
 
 const COLUMNS = 5;
 const PER_SHEET = 10;
@@ -27,7 +27,7 @@ try {
   const phone = await PhoneScenes.open(desk, gallery.address, { width, height });
   const { page } = phone;
   await page.emulateMedia({ colorScheme: theme === 'dark' ? 'dark' : 'light' });
-  const scenes = (await phone.names()).filter((name) => new RegExp(pattern).test(name));
+  const scenes = PHONE_SCENES.filter((name) => new RegExp(pattern).test(name));
   for (const scene of scenes) {
     await phone.show(scene, language);
     await page.screenshot({ path: join(folder, `${scene}.png`) });

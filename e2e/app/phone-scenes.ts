@@ -1,13 +1,16 @@
 /** Shows the gallery's scenes as a phone's browser does, and checks what thumbs need. */
 import type { CDPSession, Page } from '@playwright/test';
-import { readFileSync } from 'node:fs';
+import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
 import type { AppLauncher } from './electron-app.ts';
+import { browseGallery } from './gallery.ts';
 
 export const SMALL_PHONE = { width: 360, height: 740 };
 
 /** Scenes that a browser never shows. */
 const DESKTOP_ONLY =
-  /nearby|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|enter-site|copied))/;
+  /nearby|-request$|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|enter-site|copied))/;
+
+export const PHONE_SCENES = SCENE_NAMES.filter((name) => !DESKTOP_ONLY.test(name));
 
 export class PhoneScenes {
   readonly page: Page;
@@ -22,27 +25,11 @@ export class PhoneScenes {
 
   /** Opens the gallery at `address` in a browser with a touch screen. */
   static async open(desk: AppLauncher, address: string, size = SMALL_PHONE): Promise<PhoneScenes> {
-    const { electron, page } = await desk.browse(address);
-    // Every picture in a scene is this one.
-    await electron.evaluate(
-      ({ protocol }, picture) => {
-        const headers = { 'content-type': 'image/svg+xml' };
-        protocol.handle('lockstep-app', () => new Response(picture, { headers }));
-      },
-      readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
-    );
+    const page = await browseGallery(desk, address);
     await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
     return new PhoneScenes(page, session, address);
-  }
-
-  async names(): Promise<readonly string[]> {
-    await this.page.goto(this.#address);
-    await this.page.getByRole('link').first().waitFor();
-    const all = await this.page.getByRole('link').allInnerTexts();
-    return all.filter((name) => !DESKTOP_ONLY.test(name));
   }
 
   /** Shows a scene, with the menus and dialogs that it names. */

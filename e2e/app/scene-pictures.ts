@@ -1,15 +1,16 @@
 /**
  * Screenshots every gallery scene in both languages, both themes and three widths, and builds contact sheets. Reports
- * elements that overflow the window or their dialog. Not part of `npm test`.
+ * what is cut, covered or squeezed. Not part of `npm test`.
  *
  * `npx node e2e/app/scene-pictures.ts [SCENES] [LOOKS]` filters by name, for example `dialog de-dark-480`.
  */
 import type { Page } from '@playwright/test';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AppLauncher } from './electron-app.ts';
-import { openGallery } from './gallery.ts';
+import { browseGallery, DESKTOP_SCENES, openGallery, resize, showScene } from './gallery.ts';
+import { describeFault, layoutFaults } from './layout-faults.ts';
 
 const HEIGHT = 720;
 /** Widths of the window, each with the number of pictures in a row of its sheets. */
@@ -31,48 +32,16 @@ function looksIn(language: string) {
     .filter(({ theme, width }) => wantedLooks.test(`${language}-${theme}-${width}`));
 }
 
-/** Text prefixes of the elements that overflow horizontally. */
-function stickingOut(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    const frame = document.querySelector('dialog[open]') ?? document.body;
-    const { left, right } = frame.getBoundingClientRect();
-    const parts = frame.querySelectorAll<HTMLElement>('button, input, label, p, h1, h2, dd');
-    return [...parts]
-      .filter((part) => {
-        const box = part.getBoundingClientRect();
-        // A join request is shown above the dialog, as wide as the window.
-        const isInside = box.width > 1 && part.closest('.notice-prompt') === null;
-        return isInside && (box.left < left - 1 || box.right > right + 1);
-      })
-      .map((part) => part.innerText.slice(0, 40));
-  });
-}
-
-/** Clicks the elements that the scene names, to open its menus and dialogs. */
-async function click(page: Page): Promise<void> {
-  type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
-  const { menuOf, names = [] } = await page.evaluate(
-    () => (window as { clicks?: Clicks }).clicks ?? {},
-  );
-  if (menuOf !== undefined) {
-    await page.locator(`[data-message="${menuOf}"] .row-head`).click({ button: 'right' });
-  }
-  for (const name of names) await page.getByText(name, { exact: true }).last().click();
-}
-
 /** Takes the pictures of the scene that is on screen. */
 async function photograph(page: Page, scene: string, language: string): Promise<void> {
-  await page.getByRole('main', { includeHidden: true }).first().waitFor();
-  await click(page);
-  if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
-  await page.mouse.move(0, 0);
   for (const { theme, width } of looksIn(language)) {
     await page.setViewportSize({ width, height: HEIGHT });
+    await resize(page, { width, height: HEIGHT });
     await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
     await page.evaluate(() => new Promise(requestAnimationFrame));
     const name = `${language}-${theme}-${width}/${scene}.png`;
     await page.screenshot({ path: join(folder, name) });
-    for (const text of await stickingOut(page)) console.log(`${name}: “${text}” sticks out`);
+    for (const fault of await layoutFaults(page)) console.log(`${name}: ${describeFault(fault)}`);
   }
 }
 
@@ -85,6 +54,7 @@ async function makeSheets(
   const columns = COLUMNS.get(width) ?? 1;
   const size = columns * ROWS;
   await page.setViewportSize({ width: columns * (width + GAP), height: HEIGHT });
+  await resize(page, { width: columns * (width + GAP), height: HEIGHT });
   for (let from = 0; from < scenes.length; from += size) {
     const figures = scenes
       .slice(from, from + size)
@@ -102,23 +72,11 @@ mkdirSync(folder, { recursive: true });
 const gallery = await openGallery();
 const desk = new AppLauncher();
 try {
-  const { electron, page } = await desk.browse(gallery.address);
-  // Every picture in a scene is this one.
-  await electron.evaluate(
-    ({ protocol }, picture) => {
-      const headers = { 'content-type': 'image/svg+xml' };
-      protocol.handle('lockstep-app', () => new Response(picture, { headers }));
-    },
-    readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
-  );
-  await page.getByRole('link').first().waitFor();
-  const names = await page.getByRole('link').allInnerTexts();
-  // phone-pictures.ts has the scenes of touch mode.
-  const scenes = names.filter((name) => wanted.test(name) && !name.startsWith('touch-'));
+  const page = await browseGallery(desk, gallery.address);
+  const scenes = DESKTOP_SCENES.filter((name) => wanted.test(name));
   for (const language of ['en', 'de']) {
     for (const scene of scenes) {
-      await page.setViewportSize({ width: 480, height: HEIGHT });
-      await page.goto(`${gallery.address}?scene=${scene}&language=${language}`);
+      await showScene(page, gallery.address, scene, language);
       await photograph(page, scene, language);
     }
     for (const { theme, width } of looksIn(language)) {

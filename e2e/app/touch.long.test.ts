@@ -1,14 +1,9 @@
-/** The renderer on a phone: real touch input, the session history, axe, and the size of targets. */
+/** The renderer on a phone: real touch input and the session history. layout.long.test.ts has the size of targets. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { axeViolations } from './axe.ts';
 import { type Gallery, openGallery } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
 import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
-
-/** One scene of each layout. axe takes too long for all of them. */
-const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite|share))$/;
 
 let gallery: Gallery;
 let phone: PhoneScenes;
@@ -31,18 +26,6 @@ async function goBack(layers: number): Promise<void> {
   await depth().toBe(layers);
   await phone.page.evaluate(() => history.back());
 }
-
-test('at 360 px in German, every target has 44 px, and axe finds nothing', async () => {
-  const found: string[] = [];
-  for (const scene of await phone.names()) {
-    await phone.show(scene, 'de');
-    const violations = AUDITED.test(scene) ? await axeViolations(phone) : [];
-    for (const fault of [...(await phone.poorTargets()), ...violations]) {
-      found.push(`${scene}: ${fault}`);
-    }
-  }
-  expect(found).toEqual([]);
-});
 
 test('the invite dialog shows its main button without scrolling on a short screen', async () => {
   const { page } = phone;

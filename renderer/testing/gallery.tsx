@@ -6,6 +6,7 @@
 // Imported first, so that the components' own styles come later and override these.
 import '../styles/tokens.css';
 import '../styles/base.css';
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/util/assert.ts';
 import {
@@ -28,6 +29,8 @@ declare global {
     fake?: FakeBridge;
     /** The clicks needed to complete the scene. */
     clicks?: Clicks | undefined;
+    /** Replaces the scene, which is much faster than a new page. */
+    showScene?: (name: string) => void;
   }
 }
 
@@ -46,13 +49,21 @@ if (scene === null) {
     </ul>,
   );
 } else {
+  show(scene);
+  window.showScene = (name) => {
+    flushSync(() => root.render(null));
+    show(name);
+  };
+}
+
+function show(name: string): void {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   const isBrowser = query.get('host') === 'browser';
   if (isBrowser) enableDeviceWording();
   // Scenes include text that the main process would have localised.
   setAppLanguage(language, navigator.language);
-  const { clicks, dialog, ...answers } = sceneOf(scene);
+  const { clicks, dialog, ...answers } = sceneOf(name);
   const app = answers.app ?? appView();
   const capabilities = isBrowser ? BROWSER_CAPABILITIES : app.capabilities;
   const fake = createFakeBridge({
