@@ -19,6 +19,7 @@ function openList() {
     px(spacer.style.height) + px(spacer.style.marginTop) + (row - content.range.from) * ROW;
   Object.defineProperties(scroller, {
     clientHeight: { value: SCREEN },
+    clientWidth: { value: 400 },
     scrollHeight: { get: () => px(sizer.style.height) },
     scrollTop: {
       get: () => system.top,
@@ -98,5 +99,37 @@ test('a line that appears at the end is shown whole, also while a row is the tar
   list.jump({ kind: 'row', rowIndex: 57, offsetTop: 0 });
   system.lastLine = 18;
   list.update();
+  expect(place()).toBe(TOTAL * ROW + 18 - SCREEN);
+});
+
+test('a line that goes and comes back within one frame is shown whole', () => {
+  // As specified: an element is reported after `observe`, and if its size differs from the one reported last.
+  const reported = new Map();
+  let report;
+  vi.stubGlobal(
+    'ResizeObserver',
+    class {
+      observe = (element) => reported.set(element, reported.get(element));
+      disconnect = () => reported.clear();
+      constructor(callback) {
+        report = callback;
+      }
+    },
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const paint = () => {
+    vi.advanceTimersToNextFrame();
+    for (const [element, before] of reported) {
+      reported.set(element, element.getBoundingClientRect().height);
+      if (reported.get(element) !== before) report();
+    }
+  };
+  const { list, place, system } = openList();
+  system.lastLine = 18;
+  paint();
+  system.lastLine = 0;
+  list.update();
+  system.lastLine = 18;
+  paint();
   expect(place()).toBe(TOTAL * ROW + 18 - SCREEN);
 });

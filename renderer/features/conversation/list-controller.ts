@@ -84,6 +84,7 @@ export class ListController {
   #reported: ScrollState | null = null;
   #passes = 0;
   #zoom = devicePixelRatio;
+  #frame = 0;
   #restTimer = setTimeout(() => this.#rest(), REST_MS);
 
   constructor(scroller: HTMLElement, content: ListContent, owner: ListOwner, start?: ScrollTarget) {
@@ -99,7 +100,7 @@ export class ListController {
     this.#sizeObserver = new ResizeObserver(() => {
       if (this.#layout.isResized()) this.update();
     });
-    for (const element of [scroller, this.#layout.rows]) this.#sizeObserver.observe(element);
+    this.#observeSizes();
     const options = { passive: true, signal: this.#listeners.signal };
     scroller.addEventListener('scroll', () => this.#onScroll(), options);
     scroller.addEventListener('touchstart', ({ target }) => this.#trackTouch(target), options);
@@ -112,6 +113,7 @@ export class ListController {
     this.#sizeObserver.disconnect();
     this.#listeners.abort();
     clearTimeout(this.#restTimer);
+    cancelAnimationFrame(this.#frame);
   }
 
   /** Restores the scroll position and fills the viewport. Call it after each change of the rows, before the paint. */
@@ -123,6 +125,7 @@ export class ListController {
     this.#trackScroll();
     const { distanceToEnd, height } = layout;
     layout.update(content.range, content.total, this.#motion);
+    this.#frame ||= requestAnimationFrame(() => this.#observeSizes());
     // A batch above must not pull back a user who has just begun to scroll up.
     const hasEndChanged =
       content.total !== total ||
@@ -236,6 +239,17 @@ export class ListController {
       this.#target = { kind: rowIndex === 1 ? 'start' : 'end' };
     else layout.place(rowIndex);
     return windowAt(rowIndex, layout.total, layout.height);
+  }
+
+  /**
+   * A ResizeObserver compares with the last frame, not with the last update. It would miss a size that was measured and is back within
+   * one frame, as when “Sending” gives way to a tick, and that to “Read by”. A new observation always reports, before the paint.
+   */
+  #observeSizes(): void {
+    this.#frame = 0;
+    this.#sizeObserver.disconnect();
+    for (const element of [this.#layout.scroller, this.#layout.rows])
+      this.#sizeObserver.observe(element);
   }
 
   /** A new observation always reports after the next paint, so the margins fill by one batch per frame. */
