@@ -198,6 +198,18 @@ function fromMenu(menuOf: MessageId, ...names: readonly string[]): Scene {
 const FAR = '1:a0.dht.alt:1';
 const NEAR = { ...NOBODY_NEARBY, groups: [{ id: 'a1', name: 'Lake weekend' }] };
 
+/** A scene while these people ask to join. */
+function asking(scene: Scene, ...names: readonly string[]): Scene {
+  const incomingRequests = names.map((name, id) => ({
+    id,
+    group: 'here',
+    name,
+    number: String(4_711 + id * 271),
+  }));
+  const nearby = { ...NOBODY_NEARBY, incomingRequests };
+  return { ...scene, app: { ...(scene.app ?? appView()), nearby } };
+}
+
 const DIALOGS: Readonly<Record<string, () => Scene>> = {
   invite: () => over({ kind: 'invite' }),
   'invite-here': () => {
@@ -247,6 +259,9 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   settings: () => over({ kind: 'settings' }),
   shortcuts: () => over({ kind: 'shortcuts' }),
   palette: () => over({ kind: 'palette' }, sceneOf('groups')),
+  'palette-request': () => asking(sceneOf('dialog-palette'), 'Edda'),
+  'gallery-request': () => asking(sceneOf('dialog-gallery'), 'Edda'),
+  'picture-request': () => asking(sceneOf('dialog-picture'), 'Edda', 'Farid'),
   'gallery-empty': () => over({ kind: 'gallery' }),
   gallery: () => over({ kind: 'gallery' }, showing(fileRows().slice(0, 1))),
   picture: () => over({ kind: 'picture', messageId: 'm1' }, showing(fileRows())),
@@ -559,6 +574,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     } as const;
     return { app: { ...firstView(), nearby: { ...NEAR, outgoingRequest } } };
   },
+  'nearby-request': () => asking(talk(14), 'Maximiliane von Hohenberg'),
+  'nearby-request-elsewhere': () => asking(sceneOf('new-group'), 'Edda', 'Farid'),
   'nearby-class': () => {
     const names = ['Edda', 'Ben', 'Maximiliane von Hohenberg', 'Cleo', 'Yusuf'];
     const incomingRequests = Array.from({ length: 30 }, (_, id) => ({
@@ -653,6 +670,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     );
     return { ...talk(14), app: appView({ groups: [groupCard({ turnedAway })] }) };
   },
+  damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
   'wrong-clock': () => {
     const warning = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
     return talk(1234, { warning: warning });

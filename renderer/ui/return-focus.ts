@@ -1,8 +1,8 @@
 /** Restores the focus when a menu or a dialog closes. */
 import { useEffect } from 'react';
 
-/** Menus and dialogs, which hold the focus only temporarily. */
-const TRANSIENT = 'dialog, [data-base-ui-portal]';
+/** Menus, dialogs and questions, which hold the focus only temporarily. */
+const TRANSIENT = 'dialog, [data-base-ui-portal], [data-transient]';
 
 /** The last focused element outside menus and dialogs, followed by its ancestors. */
 let path: readonly EventTarget[] = [];

@@ -1,28 +1,42 @@
 /** The banner for the people who ask to join any of the user's groups. */
 import { UserPlus } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type FocusEvent, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { IncomingRequest } from '../../../shared/ipc/contract.ts';
 import { bidiIsolate } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Banner } from '../../ui/banner.tsx';
 import { Button } from '../../ui/button.tsx';
+import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useTopDialog } from '../../ui/top-dialog.ts';
 import './nearby.css';
 
 /** After any change the list takes no answer for this long: that answer was meant for what stood there before. */
 const ARMING_MS = 500;
 
-/** Renders inside the topmost modal dialog, since everything outside is inert. */
+const usePlace = create<{ readonly element: HTMLElement | null }>(() => ({ element: null }));
+
+function setPlace(element: HTMLElement | null): void {
+  usePlace.setState({ element });
+}
+
+/** A screen with a composer mounts this just above it, where the keyboard is. */
+export function InviteRequestPlace() {
+  return <div ref={setPlace} className="requests-place" />;
+}
+
+/** Renders inside the topmost modal dialog, since everything outside is inert; else at the {@link InviteRequestPlace}, if there is one. */
 export function InviteRequestNotice() {
   const pending = useChat((state) => state.app.nearby.incomingRequests);
-  const dialog = useTopDialog();
+  const place = usePlace(({ element }) => element);
+  const parent = useTopDialog() ?? place;
   useReportInviting();
   if (pending.length === 0) return null;
   const notice = <Requests pending={pending} />;
   return (
-    <Banner kind="invite-request">{dialog === null ? notice : createPortal(notice, dialog)}</Banner>
+    <Banner kind="invite-request">{parent === null ? notice : createPortal(notice, parent)}</Banner>
   );
 }
 
@@ -39,11 +53,15 @@ function useReportInviting(): void {
   }, [setInviting, to]);
 }
 
-/** Under the pointer the list stands still: an ended request keeps its place, and new ones wait behind a button. */
+/** Under the pointer or the keyboard's focus the list stands still: an ended request keeps its place, and new ones wait behind a button. */
 function Requests({ pending }: { readonly pending: readonly IncomingRequest[] }) {
   const groups = useChat((state) => state.app.groups);
-  const [held, setHeld] = useState<readonly IncomingRequest[] | null>(null);
-  const shown = held ?? pending;
+  const [held, setHeld] = useState(pending);
+  const [isHovered, setHovered] = useState(false);
+  const [isFocused, setFocused] = useState(false);
+  if (!isHovered && !isFocused && held !== pending) setHeld(pending);
+  const shown = isHovered || isFocused ? held : pending;
+  useReturnFocus();
   const shownIds = shown.map(({ id }) => id).join();
   const [armedIds, setArmedIds] = useState('');
   const isArmed = armedIds === shownIds;
@@ -61,55 +79,66 @@ function Requests({ pending }: { readonly pending: readonly IncomingRequest[] })
     groups.find(({ ref }) => ref === group)?.name ?? '';
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
+  const isOne = shown.length === 1;
   return (
     <section
-      className="notice notice-prompt requests"
+      className="notice requests"
       aria-label={t.nearby.requests}
-      onPointerEnter={() => setHeld(shown)}
-      onPointerLeave={() => setHeld(null)}
+      tabIndex={-1}
+      data-transient
+      onPointerEnter={() => setHovered(true)}
+      onPointerLeave={() => setHovered(false)}
+      onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
+      onBlur={(event) => setFocused(isFocused && staysWithin(event))}
     >
       <UserPlus size={20} aria-hidden />
-      {shown.length === 1 ? (
-        <>
-          <p role="alert">
-            <strong>{t.nearby.wantsIn(bidiIsolate(nameOf(first)), groupOf(first))}</strong>{' '}
-            {t.nearby.compare}
-          </p>
-          <strong className="request-number">{first.number}</strong>
-          <Answers key={first.id} ids={answerable(shown)} look="primary" />
-        </>
+      <div className="request-words" role={isOne ? 'alert' : 'status'}>
+        <strong>
+          {isOne
+            ? t.nearby.wantsIn(bidiIsolate(nameOf(first)), groupOf(first))
+            : t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}
+        </strong>{' '}
+        <p>{isOne ? t.nearby.compare : t.nearby.compareAll}</p>
+        {hiddenCount > 0 && (
+          <Button
+            look="link"
+            onClick={({ currentTarget }) => {
+              // This button is about to unmount.
+              if (isFocused) currentTarget.closest('section')?.focus();
+              setHeld(pending);
+            }}
+          >
+            {t.nearby.showMore(hiddenCount)}
+          </Button>
+        )}
+      </div>
+      {isOne ? (
+        <strong className="request-number">{first.number}</strong>
       ) : (
-        <>
-          <p role="status">
-            <strong>{t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}</strong>{' '}
-            {t.nearby.compareAll}
-          </p>
-          <Answers ids={answerable(shown)} look="primary" isForAll />
-          <ul className="request-list">
-            {shown.map((request) => (
-              <li key={request.id}>
-                <strong>{request.number}</strong>
-                <span className="truncate" id={`request-${request.id}`} title={request.name}>
-                  <bdi>{nameOf(request)}</bdi>
-                  {!isOneGroup && <bdi className="field-hint">{groupOf(request)}</bdi>}
-                </span>
-                <Answers
-                  ids={answerable([request])}
-                  look="plain"
-                  describedBy={`request-${request.id}`}
-                />
-              </li>
-            ))}
-          </ul>
-        </>
+        <ul className="request-list">
+          {shown.map((request) => (
+            <li key={request.id}>
+              <strong>{request.number}</strong>
+              <span className="truncate" id={`request-${request.id}`} title={request.name}>
+                <bdi>{nameOf(request)}</bdi>
+                {!isOneGroup && <bdi className="field-hint">{groupOf(request)}</bdi>}
+              </span>
+              <Answers
+                ids={answerable([request])}
+                look="plain"
+                describedBy={`request-${request.id}`}
+              />
+            </li>
+          ))}
+        </ul>
       )}
-      {hiddenCount > 0 && (
-        <Button className="requests-more" onClick={() => setHeld(pending)}>
-          {t.nearby.showMore(hiddenCount)}
-        </Button>
-      )}
+      <Answers ids={answerable(shown)} look="primary" isForAll={!isOne} />
     </section>
   );
+}
+
+function staysWithin({ currentTarget, relatedTarget }: FocusEvent): boolean {
+  return currentTarget.contains(relatedTarget);
 }
 
 function nameOf({ name }: IncomingRequest): string {
@@ -126,11 +155,13 @@ function Answers(props: {
   const { answerInviteRequests } = useActions();
   const dialog = useTopDialog();
   const answer = (isAccepted: boolean): void => {
+    if (ids.length === 0) return;
     // The focused button is about to unmount.
     dialog?.focus();
     void answerInviteRequests({ requests: ids, isAccepted });
   };
-  const common = { disabled: ids.length === 0, 'aria-describedby': describedBy };
+  // A `disabled` button would lose the focus.
+  const common = { 'aria-disabled': ids.length === 0, 'aria-describedby': describedBy };
   return (
     <div className="request-answers">
       <Button {...common} look={look} onClick={() => answer(true)}>

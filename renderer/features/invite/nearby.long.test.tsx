@@ -68,7 +68,7 @@ test('if the OS needs permission for discovery, a button starts it', async () =>
 
 async function pressWhenArmed(name: string, parent = document.body): Promise<void> {
   const button = await within(parent).findByRole<HTMLButtonElement>('button', { name });
-  await expect.poll(() => button.disabled).toBe(false);
+  await expect.poll(() => button.getAttribute('aria-disabled')).toBe('false');
   fireEvent.click(button);
 }
 
@@ -104,8 +104,13 @@ test('under the pointer the requests stand still, and “Let all in” takes tho
   act(() => fake.change(withRequests(2, 3, 4, 5)));
   const button = within(list).getByRole('button', { name: 'Let all in' });
   await waitFor(() =>
-    expect([list.textContent.includes('4715'), button.disabled]).toEqual([true, true]),
+    expect([list.textContent.includes('4715'), button.getAttribute('aria-disabled')]).toEqual([
+      true,
+      'true',
+    ]),
   );
+  fireEvent.click(button);
+  expect(asked(fake, 'answerInviteRequests')).toHaveLength(2);
 });
 
 test('an invite request appears inside the open dialog, which then reports the join', async () => {

@@ -87,7 +87,7 @@ export function RestoreRefusedNotice() {
   const refused = useChat(({ app }) => app.recovery?.refused);
   if (refused === undefined || refused.length === 0) return null;
   return (
-    <NoticeBanner kind="restore-refused" className="notice-prompt" role="alert">
+    <NoticeBanner kind="restore-refused" role="alert">
       <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
       <DismissButton onClick={() => void dismissRecoveryNotice({ notice: 'refused' })} />
     </NoticeBanner>

@@ -16,6 +16,7 @@ import { MessageList } from '../conversation/message-list.tsx';
 import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
+import { InviteRequestPlace } from '../invite/invite-requests.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
 import { MailboxPrompt } from '../mailbox/mailbox-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
@@ -48,6 +49,7 @@ export function ChatWindow(props: {
   const { phase, sides } = props;
   const { closeOverlay, details } = sides;
   const isNarrow = details.isOverlay || sides.isStacked;
+  const isOverlaid = details.shown && details.isOverlay;
   const { endSearch } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
   const isSearching = useChat((state) => state.searchRequest !== null);
@@ -107,6 +109,7 @@ export function ChatWindow(props: {
               >
                 {hostHint}
               </IsConversationCovered>
+              {!isOverlaid && <InviteRequestPlace />}
               <Composer key={topic} hint={hint} />
             </>
           )}

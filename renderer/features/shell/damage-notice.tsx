@@ -8,7 +8,7 @@ export function DamageNotice() {
   const damage = useChat(({ app }) => app.damage);
   if (damage === undefined) return null;
   return (
-    <NoticeBanner kind="damage" className="notice-prompt" role="alert">
+    <NoticeBanner kind="damage" role="alert">
       <p>{damage.join(' ')}</p>
       <DismissButton onClick={() => void dismissDamage()} />
     </NoticeBanner>
