@@ -1138,8 +1138,8 @@ test('a click on a notification jumps to its message, even in another group', as
 
 describe('searching', () => {
   const found = [9, 7, 4].map((rowIndex) => ({
-    row: textRow(rowIndex, { text: `the lake, ${rowIndex}` }),
-    marks: [[4, 8]] as const,
+    row: textRow(rowIndex, { text: `the **lake**, ${rowIndex}` }),
+    marks: [[6, 10]] as const,
   }));
   const open = async (): Promise<FakeBridge> => {
     const fake = show({
@@ -1169,6 +1169,7 @@ describe('searching', () => {
     });
     expect(screen.getByText('3 found.')).toBeDefined();
     expect(within(hit(9)).getByText('lake').tagName).toBe('MARK');
+    expect(hit(9).textContent).toContain('the lake, 9');
     await userEvent.keyboard('{Enter}{ArrowDown}{ArrowDown}{ArrowDown}{ArrowUp}');
     expect(asked(fake, 'findRowIndex')).toMatchObject([9, 7, 4, 7].map((seq) => ({ seq })));
     expect(hit(7).getAttribute('aria-selected')).toBe('true');

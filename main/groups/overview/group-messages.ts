@@ -14,6 +14,7 @@ import {
   foldPending,
   type PendingMessageRow,
 } from '../../../shared/view/fold-pending.ts';
+import { plainHitOf } from '../../../shared/view/plain-hit.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { type TextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {
@@ -41,7 +42,7 @@ export async function findInGroup(
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
   const names = windowNamesOf(status?.members ?? []);
   return {
-    messages: rows.filter(isText).map((row) => toListedMessage(group, names, row, [])),
+    messages: rows.filter(isText).map((row) => toListedMessage(group, names, row, null)),
     erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
   };
 }
@@ -73,13 +74,20 @@ export async function searchInGroup(
   const parsedSearch = parseSearch(query);
   const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
   const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(pending));
+  const listed = (row: TextRow, marks: readonly HighlightRange[]): ListedMessage =>
+    toListedMessage(
+      group,
+      names,
+      row,
+      marks.length === 0 ? null : plainHitOf(row, marks, parsedSearch),
+    );
   const messages = rows.filter(isText).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.
     const indexedMarks = 'seq' in row ? indexed.get(row) : undefined;
-    if (indexedMarks !== undefined) return [toListedMessage(group, names, row, indexedMarks)];
+    if (indexedMarks !== undefined) return [listed(row, indexedMarks)];
     if (matchesFilters?.(row) !== true) return [];
     const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), parsedSearch);
-    return hasAll ? [toListedMessage(group, names, row, marks)] : [];
+    return hasAll ? [listed(row, marks)] : [];
   });
   return { messages, isComplete };
 }
@@ -101,15 +109,14 @@ function toListedMessage(
   { ref }: Source,
   names: DisplayNames,
   row: TextRow,
-  marks: readonly HighlightRange[],
+  hit: Pick<ListedMessage, 'marks' | 'text'> | null,
 ): ListedMessage {
   const { author, file, id, writtenAt } = row;
-  const [first] = marks;
-  // The highlight ranges are offsets into the indexed text, which includes the markup and the file name.
+  const marks = hit?.marks ?? [];
   const text =
-    first === undefined
+    hit === null
       ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))
-      : truncateToLength(searchableTextOf(row), first[1] + SHOWN_LENGTH);
+      : truncateToLength(hit.text, (marks[0]?.[1] ?? 0) + SHOWN_LENGTH);
   return {
     group: ref,
     id,

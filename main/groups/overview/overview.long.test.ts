@@ -259,7 +259,7 @@ test('the search pages through archived and sleeping groups, and finds links', a
   const { found, peers, session, start } = appAt();
   const [choir, lake] = [await start('Choir'), await start('Lake')];
   await choir.say('map at www.choir.example');
-  await lake.say('no map');
+  await lake.say('no **map**');
   await lake.say('map 여기https://lake.example/map');
   choir.marks.archiveGroup({ isOn: true });
   await peers.suspend();

@@ -3,10 +3,11 @@
  * the hits, and the conversation scrolls to each. Escape closes the search and restores the scroll position.
  */
 import { CalendarDays, X } from 'lucide-react';
-import { type KeyboardEvent, type RefObject, useEffect, useId } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useId, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
-import { searchableTextOf } from '../../../shared/view/search-text.ts';
+import { plainHitOf } from '../../../shared/view/plain-hit.ts';
+import { parseSearch } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isSelfPerson } from '../../store/selectors.ts';
@@ -154,6 +155,7 @@ function Hits({ id, search }: { readonly id: string; readonly search: Search }) 
           key={hit.row.id}
           id={`${id}-${index}`}
           hit={hit}
+          query={search.query}
           isShown={index === search.at}
           onChoose={search.show}
         />
@@ -178,6 +180,7 @@ function describeResult(result: NonNullable<Search['result']>, hits: number): st
 function HitLine(props: {
   readonly id: string;
   readonly hit: AnyHit;
+  readonly query: string;
   readonly isShown: boolean;
   readonly onChoose: (hit: AnyHit) => void;
 }) {
@@ -198,7 +201,7 @@ function HitLine(props: {
           </span>
         )}
       </span>
-      <HitText hit={hit} />
+      <HitText hit={hit} query={props.query} />
       {hit.row.kind === 'text' && hit.row.list && (
         <span className="hit-head">{describeList(hit.row.list)}</span>
       )}
@@ -206,12 +209,17 @@ function HitLine(props: {
   );
 }
 
-function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
+function HitText(props: { readonly hit: AnyHit; readonly query: string }) {
+  const { marks, row } = props.hit;
   const words = useChat((state) => (row.kind === 'text' ? '' : describeRow(state.status, row)));
-  if (row.kind !== 'text') return <span className="hit-text">{words}</span>;
+  const plain = useMemo(
+    () => (row.kind === 'text' ? plainHitOf(row, marks, parseSearch(props.query)) : null),
+    [marks, props.query, row],
+  );
+  if (plain === null) return <span className="hit-text">{words}</span>;
   return (
     <span className="hit-text" dir="auto">
-      {excerptOf(searchableTextOf(row), marks).map(({ isMarked, text }, index) =>
+      {excerptOf(plain.text, plain.marks).map(({ isMarked, text }, index) =>
         isMarked ? <mark key={index}>{text}</mark> : text,
       )}
     </span>
