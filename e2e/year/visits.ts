@@ -102,7 +102,8 @@ async function look(club: Club, device: Device): Promise<void> {
   for (const { isDirect, ref } of groups) if (isDirect === true) await read(device, ref);
   const others = groups.filter(({ isDirect }) => isDirect !== true);
   // A restored chat of two shows as a nameless join until the partner's next visit.
-  const group = (others.find(({ name }) => name !== t.common.newGroup) ?? others[0])?.ref;
+  const nameless = new Set<string>([t.common.newGroup, t.joining.unnamed]);
+  const group = (others.find(({ name }) => !nameless.has(name)) ?? others[0])?.ref;
   device.screen = group === undefined ? null : await read(device, group);
   if (group === undefined || device.screen?.phase.kind !== 'open') return;
   device.owner.key ??= personKeyOf(device.screen.phase);

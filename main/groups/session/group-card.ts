@@ -56,7 +56,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   return {
     ref,
     crossDeviceId: settings?.origin ?? target?.groupId ?? '',
-    name: title === '' ? t.common.newGroup : title,
+    name: title === '' ? standInTitle(source) : title,
     ...(phase.kind === 'open' && status !== null && picturesOf(status)),
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
@@ -87,6 +87,14 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     }),
     joinedAt: settings?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
+}
+
+/** A group that the user is joining is not new: its name is only not known yet. */
+function standInTitle({ phase, target }: CardSource): string {
+  if (phase.kind === 'open' || target === null) return t.common.newGroup;
+  if (target.kind !== 'address') return t.joining.unnamed;
+  const [address] = target.seeds;
+  return address === undefined ? t.common.newGroup : t.joining.groupAt(address);
 }
 
 function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove'> {

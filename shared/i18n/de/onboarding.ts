@@ -261,6 +261,8 @@ export const onboarding = {
         'Auch dort wartet jemand auf die Gruppe. Ihr seid beide dabei, sobald jemand aus der Gruppe Lockstep öffnet.',
     },
     anInvitation: 'eine Einladung',
+    groupAt: (address: string) => `Gruppe unter ${address}`,
+    unnamed: 'Einladung in eine Gruppe',
   },
 
   cards: {

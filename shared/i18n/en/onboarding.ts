@@ -258,6 +258,9 @@ export const onboarding = {
         'Somebody else is waiting there, too. You are both in as soon as somebody from the group opens Lockstep.',
     },
     anInvitation: 'an invite',
+    /** The title of a group whose name is not known yet. */
+    groupAt: (address: string) => `Group at ${address}`,
+    unnamed: 'Invitation to a group',
   },
 
   // Cards shown instead of a conversation.
