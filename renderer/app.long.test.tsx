@@ -847,6 +847,7 @@ describe('the details panel', () => {
     expect(offer()).toBeNull();
     // The settings can turn always-on off again.
     await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
+    await userEvent.click(screen.getByRole('tab', { name: 'Advanced' }));
     screen.getByRole('radio', { name: 'Day and night', checked: true });
     await userEvent.click(screen.getByRole('radio', { name: 'Until you quit Lockstep' }));
     expect(offer()).toBeNull();
@@ -1066,6 +1067,7 @@ test('the settings say that the system has refused a notification', async () => 
 test('without a tray, the settings say that closing the window ends the app', async () => {
   show({ hasTray: false, snapshot: conversation() });
   await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
+  await userEvent.click(screen.getByRole('tab', { name: 'Advanced' }));
   await screen.findByText(/^This desktop has no place for Lockstep’s icon/);
   screen.getByRole('radio', { name: 'While the window is open', checked: true });
   const option = screen.getByRole<HTMLInputElement>('radio', { name: 'Until you quit Lockstep' });
@@ -1083,6 +1085,7 @@ test.each([
     const app = appView({ settings: settings({ keepRunning, startAtLogin }) });
     const fake = show({ app, snapshot: conversation() });
     await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
+    await userEvent.click(screen.getByRole('tab', { name: 'Advanced' }));
     screen.getByRole('radio', { name, description, checked: true });
     expect(asked(fake, 'saveSettings')).toEqual([]);
   },

@@ -32,7 +32,7 @@ export async function backUpPage(
     file,
   );
   await page.locator('.back-button').click();
-  await button(phone, t.settings.title).click();
+  await phone.app.openSettings('data');
   await button(phone, t.commands.backup).scrollIntoViewIfNeeded();
   await phone.app.saveScreenshots('phone-backup-settings');
   await button(phone, t.commands.backup).click();

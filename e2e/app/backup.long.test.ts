@@ -73,7 +73,7 @@ test('a backup file from the running app is restored on the start screen of anot
     await old.page.getByRole('option', { name: t.commands[command] }).waitFor();
   }
   await old.page.keyboard.press('Enter');
-  await button(old, t.commands.backup).scrollIntoViewIfNeeded();
+  await old.page.getByRole('tab', { name: t.settings.pages.data }).click();
   await old.page.getByText(t.backup.never).waitFor();
   await button(old, t.commands.backup).click();
   await old.page.getByRole('checkbox', { name: t.recovery.words.noted }).check();
@@ -105,7 +105,7 @@ test('a backup file from the running app is restored on the start screen of anot
   await button(old, t.recovery.words.save).click();
   await button(old, t.recovery.words.done).click();
   expect(readdirSync(stick)).toHaveLength(1);
-  await button(old, t.settings.title).click();
+  await old.openSettings('data');
   await old.page.getByText(t.backup.last('')).waitFor();
   await old.page.getByText(t.backup.weekly.goesTo(stick)).scrollIntoViewIfNeeded();
   await check(old, 'backup-settings');

@@ -43,7 +43,7 @@ test('a phone sends a photo and invites a phone; People marks both, and an admin
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
   await expect.poll(() => ada.page.getByRole('img', { name: t.browser.mark }).count()).toBe(2);
 
-  await ada.page.getByRole('button', { name: t.settings.title }).click();
+  await ada.chooseInGroupMenu(t.groupInfo.title);
   const allowed = ada.page.getByRole('checkbox', { name: t.browser.allow });
   await allowed.click();
   await expect.poll(() => allowed.isChecked()).toBe(false);

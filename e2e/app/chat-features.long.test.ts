@@ -39,7 +39,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await ada.saveScreenshots('read-by');
   await ada.page.keyboard.press('Escape');
 
-  await ben.page.getByRole('button', { name: t.settings.title }).click();
+  await ben.openSettings('chats');
   await ben.page.getByLabel(t.settings.readReceipts).uncheck();
   await ben.saveScreenshots('settings');
   await ben.page.keyboard.press('Escape');

@@ -18,7 +18,7 @@ function press({ page }: AppDriver, name: string): Promise<void> {
 }
 
 async function showDevices(app: AppDriver): Promise<void> {
-  await app.page.getByRole('button', { name: t.settings.title, exact: true }).click();
+  await app.openSettings('data');
   await press(app, words.open);
 }
 

@@ -421,10 +421,18 @@ export class AppDriver {
     await this.page.getByRole('option', { name: offer, exact: true }).click();
   }
 
+  /** Opens a page of the settings. On a phone the list of groups has to be on screen. */
+  async openSettings(page: keyof typeof t.settings.pages): Promise<void> {
+    await this.page.getByRole('button', { name: t.settings.title, exact: true }).click();
+    const dialog = this.page.getByRole('dialog');
+    const named = { name: t.settings.pages[page], exact: true };
+    await dialog.getByRole('tab', named).or(dialog.getByRole('button', named)).click();
+  }
+
   /** Chooses the theme in the settings. */
   async chooseTheme(name: 'light' | 'dark' | 'Light' | 'Dark'): Promise<void> {
     const theme = name.toLowerCase() as Lowercase<typeof name>;
-    await this.page.getByRole('button', { name: t.settings.title }).click();
+    await this.openSettings('general');
     await this.page.getByRole('radio', { name: t.settings.themes[theme] }).check();
     await this.page.keyboard.press('Escape');
   }

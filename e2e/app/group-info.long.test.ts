@@ -190,7 +190,7 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
   await expect.poll(blobs).toHaveLength(1);
 
   await chooseInMenuOf(BOOKING, t.pins.pin);
-  await button(ada, t.settings.title).click();
+  await ada.openSettings('general');
   await ada.choose(t.settings.language, 'Deutsch');
   await ada.page.keyboard.press('Escape');
   await ada.page.setViewportSize({ width: 360, height: 740 });

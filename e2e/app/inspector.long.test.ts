@@ -218,7 +218,7 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   expect(await axeViolations({ page })).toEqual([]);
 
   // Ben shares his trace with members, and sees that Ada is watching.
-  await ben.page.getByRole('button', { name: t.settings.title }).click();
+  await ben.openSettings('advanced');
   await ben.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
   await ben.page.keyboard.press('Escape');
   await ben.page.getByRole('button', { name: t.header.traceSubscribers('Ada', 1) }).waitFor();

@@ -89,7 +89,7 @@ test('Ada adds a link preview, and Ben sees it without contacting the site', asy
   // No preview is offered unless the user has opted in.
   await field.fill(text);
   expect(await add.count()).toBe(0);
-  await ada.page.getByRole('button', { name: t.settings.title }).click();
+  await ada.openSettings('chats');
   await ada.page.getByRole('checkbox', { name: t.settings.linkPreviews }).check();
   await ada.saveScreenshots('link-settings');
   await ada.page.keyboard.press('Escape');

@@ -71,6 +71,7 @@ test('friends join from the LAN and from other networks, each with an invitation
   // Turning off nearby discovery closes the mDNS socket.
   const { sockets } = udpUsageOf(cleo.pid);
   await cleo.chooseInMenu(t.menu.file, t.commands.settings);
+  await cleo.page.getByRole('tab', { name: t.settings.pages.advanced }).click();
   await cleo.page.getByRole('checkbox', { name: t.settings.nearby }).uncheck();
   // Chromium has some UDP sockets of its own.
   await expect.poll(() => udpUsageOf(cleo.pid)).toEqual({ sockets: sockets - 1, addons: 0 });

@@ -42,7 +42,7 @@ test('Ada pastes a picture; Ben sees it, removes his copy, downloads it again an
   const fetching = ben.conversation.getByRole('button', { name: t.files.fetch(sent.length) });
   await fetching.waitFor();
   await ben.saveScreenshots('taken-off');
-  await ben.page.getByRole('button', { name: t.settings.title }).click();
+  await ben.openSettings('chats');
   await ben.page.getByText(t.settings.files.taken(0)).waitFor();
   await ben.choose(t.settings.files.room, t.files.size(50e9));
   await ben.page.getByText(t.settings.files.taken(0)).scrollIntoViewIfNeeded();

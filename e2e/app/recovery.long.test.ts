@@ -76,7 +76,7 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   await fresh.say('Dry again.');
   await fresh.conversation.locator('[data-seq]').getByText('Dry again.').waitFor();
 
-  await button(fresh, t.settings.title).click();
+  await fresh.openSettings('data');
   await button(fresh, t.devices.open).click();
   await fresh.page.getByText(like(t.recovery.opens(ANY, ['Lake weekend']))).waitFor();
   await fresh.saveScreenshots('recovery-devices');
@@ -96,7 +96,7 @@ test('a browser whose storage was erased comes back by its recovery file, throug
     session.defaultSession.on('will-download', (_, item) => item.setSavePath(to));
   }, path);
   await app.page.setViewportSize({ width: 1_000, height: 740 });
-  await button(app, t.settings.title).click();
+  await app.openSettings('data');
   await button(app, t.devices.open).click();
   await dialog.getByRole('button', { name: t.recovery.make }).click();
   await app.page.getByText(t.recovery.wouldOpen(['Lake weekend'])).waitFor();

@@ -31,7 +31,7 @@ function watchFiles({ app }: Phone) {
 
 async function openBackup(phone: Phone): Promise<void> {
   await phone.app.page.locator('.back-button').click();
-  await button(phone, t.settings.title).click();
+  await phone.app.openSettings('data');
   await button(phone, t.commands.backup).click();
   await phone.app.page.getByText(t.recovery.words.noted).click();
 }

@@ -90,7 +90,9 @@ async function joinAs(name: string, invitation: string): Promise<Phone> {
 /** Links a new phone, and retires the old one. */
 async function replacePhone(old: Phone): Promise<Phone> {
   const { linkPhone, move, needsGroup, offer, open, request } = t.devices;
-  await press(old, t.groups.title, t.settings.title, open, linkPhone);
+  await press(old, t.groups.title);
+  await old.app.openSettings('data');
+  await press(old, open, linkPhone);
   const fresh = await Phone.open(launcher, await scanCode(old.app, offer.code));
   await look(old, '1-code');
   await fresh.app.page.getByLabel(t.devices.name).fill('New phone');

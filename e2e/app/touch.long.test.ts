@@ -5,6 +5,10 @@ import { type Gallery, openGallery } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
 import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
 
+/** One scene of each layout. axe takes too long for all of them. */
+const AUDITED =
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
+
 let gallery: Gallery;
 let phone: PhoneScenes;
 
@@ -78,6 +82,16 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
   await phone.page.getByRole('navigation').getByRole('listitem').first().click();
   await depth().toBe(1);
   expect(await composer.inputValue()).toBe('a draft');
+});
+
+test('the back gesture leads from a page of the settings to their list, and from there out', async () => {
+  await phone.show('dialog-settings');
+  await tap(t.settings.pages.chats);
+  await phone.page.getByText(t.settings.readReceipts).waitFor();
+  await goBack(3);
+  await phone.page.getByRole('dialog', { name: t.settings.title }).waitFor();
+  await goBack(2);
+  await isShown('dialog').toBe(false);
 });
 
 test('a finger opens a message’s sheet by resting on it, and replies by a swipe', async () => {

@@ -36,9 +36,12 @@ export type ScrollRequest =
   /** Return to the position before the jumps. */
   | { readonly kind: 'back' };
 
+export type SettingsPage = 'general' | 'chats' | 'data' | 'advanced';
+
 /** The open modal dialog. */
 export type DialogState =
-  | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
+  | { readonly kind: 'palette' | 'shortcuts' | 'invite' | 'update' | 'diagnostics' }
+  | { readonly kind: 'settings'; readonly page?: SettingsPage }
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }

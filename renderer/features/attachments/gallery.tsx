@@ -39,7 +39,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.gallery.title} isLarge onClose={onClose}>
       <Tabs.Root className="gallery" defaultValue="pictures">
-        <Tabs.List className="gallery-tabs" aria-label={t.gallery.title} activateOnFocus>
+        <Tabs.List className="dialog-tabs" aria-label={t.gallery.title} activateOnFocus>
           {Object.keys(QUERIES).map((tab) => (
             <Tabs.Tab key={tab} className="tab" value={tab}>
               {t.gallery[tab as keyof typeof QUERIES]}

@@ -1,8 +1,6 @@
 /** The entry points of the device dialogs, which are loaded when one is first shown. */
 import { lazy, useEffect, useEffectEvent } from 'react';
-import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Button } from '../../ui/button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 
 const DevicesDialog = lazy(async () => ({
@@ -45,17 +43,5 @@ export function DeviceDialogs() {
       {kind === 'devices' && <DevicesDialog onClose={close} />}
       {(hasRequest || kind === 'link-device') && <LinkDialog onClose={close} />}
     </OnDemand>
-  );
-}
-
-/** The section of the settings dialog that opens the device list. */
-export function DevicesSettingsSection() {
-  const { openDialog } = useActions();
-  return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.devices.title}</legend>
-      <p className="field-hint">{t.devices.about}</p>
-      <Button onClick={() => openDialog({ kind: 'devices' })}>{t.devices.open}</Button>
-    </fieldset>
   );
 }

@@ -82,6 +82,7 @@ test('the list names members whose apps are too old; retiring takes along what t
   const fake = createFakeBridge({ app: { ...appView(), devices: devices({ list, leftOut }) } });
   renderApp(fake);
   await press(t.settings.title);
+  await userEvent.click(screen.getByRole('tab', { name: t.settings.pages.data }));
   await press(t.devices.open);
   await screen.findByText(/Old club.*Ben and Cleo is too old/);
   await press(t.devices.retire.label('Laptop'));

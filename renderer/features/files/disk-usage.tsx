@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Section } from '../../ui/section.tsx';
 import { Select } from '../../ui/select.tsx';
 
 export function DiskUsageSection() {
@@ -16,8 +17,7 @@ export function DiskUsageSection() {
   const usage = useAsyncValue(load);
   const texts = t.settings.files;
   return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{texts.title}</legend>
+    <Section title={texts.title}>
       <div className="settings-choice">
         <Select
           label={texts.room}
@@ -32,6 +32,6 @@ export function DiskUsageSection() {
           {usage.isFull ? texts.full(usage.bytes) : texts.taken(usage.bytes)}
         </p>
       )}
-    </fieldset>
+    </Section>
   );
 }

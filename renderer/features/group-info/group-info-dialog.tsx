@@ -1,20 +1,23 @@
-/** The group's picture, name and description, and who may change them. */
+/** The group's picture, name and description, who may change them, and who may join. */
 import { useRef, useState } from 'react';
 import type { DescriptionView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
 import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
+import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { GroupAvatar } from './avatars.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
+import { InternetJoinToggle } from './internet-join-toggle.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
@@ -25,6 +28,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const group = useChat(({ app }) => selectedGroup(app));
   const status = useChat((state) => state.status);
   const { problem, run: change } = useCommand();
+  const { listens } = useCapabilities();
   if (group === undefined || status === null) return null;
   const { description, infoRestricted = false, picture } = status;
   const mayEdit = mayEditInfo(status);
@@ -58,6 +62,8 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
         />
       )}
       {problem !== null && <p role="alert">{problem}</p>}
+      {listens && <InternetJoinToggle />}
+      {listens && <BrowsersToggle />}
       <OlderAppsHint />
     </Dialog>
   );

@@ -22,7 +22,7 @@ export function InviteWays(props: {
   );
   return (
     <Tabs.Root className="invite-ways" value={props.way} onValueChange={props.onWay}>
-      <Tabs.List className="invite-tabs" aria-label={t.invite.how} activateOnFocus>
+      <Tabs.List className="dialog-tabs" aria-label={t.invite.how} activateOnFocus>
         {ways.map((way) => (
           <Tabs.Tab key={way} className="tab" value={way}>
             {way === 'nearby' && isAdvertised ? t.invite.visibleNearby : t.invite.ways[way]}

@@ -14,7 +14,7 @@ import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { ClubServerChoices } from './club-server-choices.tsx';
-import { MailboxSummary } from './mailbox-section.tsx';
+import { MailboxSummary } from './mailbox-summary.tsx';
 import {
   adminNames,
   explainMailbox,

@@ -5,6 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { chooseInGroupMenu } from '../../testing/group-menu.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, keyOf, member, snapshot, status } from '../../testing/samples.ts';
 
@@ -66,7 +67,7 @@ test('the status panel explains the role to a learner', async () => {
 
 test('an admin forbids browsers, and the switch says that this is not in force yet', async () => {
   const fake = renderGroup(2, 1);
-  await userEvent.click(await screen.findByRole('button', { name: t.settings.title }));
+  await chooseInGroupMenu(t.groupInfo.title);
   await userEvent.click(await screen.findByRole('checkbox', { name: t.browser.allow }));
   await screen.findByText(t.browser.allowPending);
   expect(fake.requests.filter(({ name }) => name === 'allowBrowsers')).toMatchObject([
@@ -76,7 +77,7 @@ test('an admin forbids browsers, and the switch says that this is not in force y
 
 test('other members have no such switch', async () => {
   renderGroup(2, 3);
-  await userEvent.click(await screen.findByRole('button', { name: t.settings.title }));
-  await screen.findByRole('dialog');
+  await chooseInGroupMenu(t.groupInfo.title);
+  await screen.findByRole('checkbox', { name: t.invite.natTraversal });
   expect(screen.queryByRole('checkbox', { name: t.browser.allow })).toBeNull();
 });

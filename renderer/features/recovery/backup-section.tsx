@@ -7,6 +7,7 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { formatDateTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
+import { Section } from '../../ui/section.tsx';
 import './recovery.css';
 
 export function BackupSection() {
@@ -17,8 +18,7 @@ export function BackupSection() {
   const [isStopped, setStopped] = useState(false);
   const stop = (): void => void stopWeeklyBackups().then(() => setStopped(true));
   return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.backup.title}</legend>
+    <Section title={t.backup.title}>
       <p className="field-hint">{t.backup.about}</p>
       {status && (
         <p>
@@ -48,6 +48,6 @@ export function BackupSection() {
           </Button>
         )}
       </p>
-    </fieldset>
+    </Section>
   );
 }

@@ -1,40 +1,124 @@
-/** The app-wide settings dialog. Each change applies immediately. */
-import { use } from 'react';
+/** The app-wide settings: tabs, or in touch mode a list that leads to pages. Each change applies immediately. */
+import { Tabs } from '@base-ui/react/tabs';
+import { HardDrive, MessageCircle, Settings as Gear, Wrench } from 'lucide-react';
+import { use, useState } from 'react';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
+import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
+import type { SettingsPage } from '../../store/chat-state.ts';
+import { authorName, groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ListButton } from '../../ui/list-button.tsx';
+import { Section } from '../../ui/section.tsx';
 import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
-import { InternetJoinToggle } from './internet-join-toggle.tsx';
-import { BrowsersToggle } from '../people/browsers-toggle.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
 import { BackupSection } from '../recovery/backup-section.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
 import { SettingToggle } from './setting-toggle.tsx';
 import { SiteField } from './site-field.tsx';
 import { StayingOnline } from './staying-online.tsx';
-import { DevicesSettingsSection } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
 
 const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
-export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
+const PAGES = [
+  { page: 'general', Icon: Gear, Content: GeneralPage },
+  { page: 'chats', Icon: MessageCircle, Content: ChatsPage },
+  { page: 'data', Icon: HardDrive, Content: DataPage },
+  { page: 'advanced', Icon: Wrench, Content: AdvancedPage },
+] as const;
+
+export function SettingsDialog(props: {
+  readonly page?: SettingsPage;
+  readonly onClose: () => void;
+}) {
+  const [chosen, setChosen] = useState(props.page);
+  const showList = (): void => setChosen(undefined);
+  const isTouch = useIsTouch();
+  useBackGesture(isTouch && chosen !== undefined, showList);
+  const { pages, title } = t.settings;
+  if (isTouch) {
+    const shown = PAGES.find(({ page }) => page === chosen);
+    return (
+      <Dialog
+        title={shown ? pages[shown.page] : title}
+        onBack={shown && showList}
+        onClose={props.onClose}
+      >
+        {shown ? (
+          <shown.Content />
+        ) : (
+          <div>
+            <Profile />
+            {PAGES.map(({ Icon, page }) => (
+              <ListButton
+                key={page}
+                Icon={Icon}
+                label={pages[page]}
+                onClick={() => setChosen(page)}
+              />
+            ))}
+          </div>
+        )}
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog title={title} onClose={props.onClose}>
+      <Tabs.Root className="settings" defaultValue={props.page ?? 'general'}>
+        <Tabs.List className="dialog-tabs" aria-label={title} activateOnFocus>
+          {PAGES.map(({ page }) => (
+            <Tabs.Tab key={page} className="tab" value={page}>
+              {pages[page]}
+            </Tabs.Tab>
+          ))}
+        </Tabs.List>
+        {PAGES.map(({ Content, page }) => (
+          <Tabs.Panel key={page} className="settings" value={page}>
+            {page === 'general' && <Profile />}
+            <Content />
+          </Tabs.Panel>
+        ))}
+      </Tabs.Root>
+    </Dialog>
+  );
+}
+
+/** Leads to the user's own card. Name and picture belong to one group, so it names the selected one. */
+function Profile() {
+  const { openDialog } = useActions();
+  const status = useChat((state) => state.status);
+  const group = useChat(groupTitle);
+  if (status === null || selfMemberOf(status)?.excluded === true) return null;
+  const who = personKeyOf(status);
+  return (
+    <ListButton
+      label={authorName(status, who)}
+      hint={t.settings.profile(group)}
+      onClick={() => openDialog({ kind: 'person', who })}
+    >
+      <MemberAvatar who={who} size="large" />
+    </ListButton>
+  );
+}
+
+function GeneralPage() {
   const [settings, choose] = useSettings();
-  const hasGroup = useChat((state) => state.status !== null);
   const capabilities = useCapabilities();
   return (
-    <Dialog title={t.settings.title} onClose={onClose}>
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.settings.appearance}</legend>
+    <>
+      <Section title={t.settings.appearance}>
         <Segments
           name="theme"
           choices={THEMES}
@@ -64,87 +148,85 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
             onChoose={(language) => choose({ language })}
           />
         </div>
-      </fieldset>
-      <DevicesSettingsSection />
-      <BackupSection />
+      </Section>
       {capabilities.notifies && (
-        <fieldset className="settings-part">
-          <legend className="section-title">{t.settings.notifications}</legend>
+        <Section title={t.settings.notifications}>
           <NotificationChoices />
-        </fieldset>
+        </Section>
       )}
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.settings.others}</legend>
-        <SettingToggle name="typingIndicators" label={t.settings.typingIndicators} />
-        <SettingToggle
-          name="readReceipts"
-          label={t.settings.readReceipts}
-          hint={t.settings.showHint}
-        />
-      </fieldset>
-      {(capabilities.setsSpellingAndZoom || capabilities.fetchesLinkPreviews) && (
-        <fieldset className="settings-part">
-          <legend className="section-title">{t.settings.writing}</legend>
-          <SettingToggle name="spelling" label={t.settings.spelling} />
-          <SettingToggle
-            name="linkPreviews"
-            label={t.settings.linkPreviews}
-            hint={t.settings.linkPreviewsHint}
-          />
-        </fieldset>
-      )}
-      {capabilities.runsInBackground && <StayingOnline />}
-      {capabilities.discovers && (
-        <fieldset className="settings-part">
-          <legend className="section-title">{t.settings.computer}</legend>
-          <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
-          <SettingToggle
-            name="inviteRequests"
-            label={t.settings.inviteRequests}
-            hint={t.settings.inviteRequestsHint}
-          />
-          <SiteField />
-        </fieldset>
-      )}
-      <DiskUsageSection />
-      {hasGroup && capabilities.listens && (
-        <fieldset className="settings-part">
-          <legend className="section-title">{t.settings.group}</legend>
-          <InternetJoinToggle />
-          <BrowsersToggle />
-        </fieldset>
-      )}
-      <TechnicalSettings />
-    </Dialog>
+    </>
   );
 }
 
-/** The technical settings. In touch mode they are collapsed, and include the protocol switch and the mailbox section. */
-function TechnicalSettings() {
-  const status = useChat((state) => state.status);
-  const sharing = (
-    <SettingToggle
-      name="shareProtocol"
-      label={t.settings.shareProtocol}
-      hint={t.settings.shareProtocolHint}
-    />
+function ChatsPage() {
+  const { fetchesLinkPreviews, setsSpellingAndZoom } = useCapabilities();
+  const texts = t.settings;
+  return (
+    <>
+      <Section title={texts.others}>
+        <SettingToggle name="typingIndicators" label={texts.typingIndicators} />
+        <SettingToggle name="readReceipts" label={texts.readReceipts} hint={texts.showHint} />
+      </Section>
+      {(setsSpellingAndZoom || fetchesLinkPreviews) && (
+        <Section title={texts.writing}>
+          <SettingToggle name="spelling" label={texts.spelling} />
+          <SettingToggle
+            name="linkPreviews"
+            label={texts.linkPreviews}
+            hint={texts.linkPreviewsHint}
+          />
+        </Section>
+      )}
+      <DiskUsageSection />
+    </>
   );
-  return useIsTouch() ? (
-    <details className="settings-part settings-technical">
-      <summary>{t.touch.technical}</summary>
-      <SettingToggle
-        name="showsProtocol"
-        label={t.touch.showDetails}
-        hint={t.touch.showDetailsHint}
-      />
-      {sharing}
-      {status !== null && <MailboxSection status={status} />}
-    </details>
-  ) : (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.protocolPanel.title}</legend>
-      {sharing}
-    </fieldset>
+}
+
+function DataPage() {
+  const { openDialog } = useActions();
+  return (
+    <>
+      <Section title={t.devices.title}>
+        <p className="field-hint">{t.devices.about}</p>
+        <Button onClick={() => openDialog({ kind: 'devices' })}>{t.devices.open}</Button>
+      </Section>
+      <BackupSection />
+    </>
+  );
+}
+
+function AdvancedPage() {
+  const { discovers, runsInBackground } = useCapabilities();
+  const texts = t.settings;
+  return (
+    <>
+      {runsInBackground && <StayingOnline />}
+      {discovers && (
+        <Section title={texts.computer}>
+          <SettingToggle name="nearby" label={texts.nearby} hint={texts.nearbyHint} />
+          <SettingToggle
+            name="inviteRequests"
+            label={texts.inviteRequests}
+            hint={texts.inviteRequestsHint}
+          />
+          <SiteField />
+        </Section>
+      )}
+      <Section title={t.protocolPanel.title}>
+        {useIsTouch() && (
+          <SettingToggle
+            name="showsProtocol"
+            label={t.touch.showDetails}
+            hint={t.touch.showDetailsHint}
+          />
+        )}
+        <SettingToggle
+          name="shareProtocol"
+          label={texts.shareProtocol}
+          hint={texts.shareProtocolHint}
+        />
+      </Section>
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import type { Settings } from '../../../shared/ipc/contract.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Section } from '../../ui/section.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
 const LEVELS = ['window', 'background', 'computer', 'always'] as const;
@@ -57,8 +58,7 @@ export function StayingOnline() {
     return level === 'computer' ? computerHint : steps[level].hint;
   };
   return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{title}</legend>
+    <Section title={title}>
       {LEVELS.map((level) => (
         <ToggleField
           key={level}
@@ -70,7 +70,7 @@ export function StayingOnline() {
           onChange={() => choose(level)}
         />
       ))}
-    </fieldset>
+    </Section>
   );
 }
 

@@ -48,7 +48,6 @@ const SIMPLE_DIALOGS = {
   fork: ForkDialog,
   mailbox: MailboxDialog,
   palette: CommandPalette,
-  settings: SettingsDialog,
   shortcuts: ShortcutsDialog,
   topic: NewTopicDialog,
   bookmarks: lazy(async () => ({
@@ -96,6 +95,8 @@ function OpenDialog() {
     case 'import':
     case 'archive':
       return <ArchiveDialogs dialog={dialog} onClose={close} />;
+    case 'settings':
+      return <SettingsDialog {...dialog} onClose={close} />;
     case 'invite':
       return phase.kind === 'open' ? <Invite phase={phase} onClose={close} /> : null;
     case 'gallery':

@@ -88,7 +88,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
 
 /** Shows that another member is inspecting this peer. A click leads to the `shareProtocol` setting. */
 export function TraceSubscribersButton() {
-  const { run } = useActions();
+  const { openDialog } = useActions();
   const status = useChat((state) => state.status);
   const traceSubscribers = useChat((state) => state.presence.traceSubscribers);
   if (traceSubscribers.length === 0) return null;
@@ -97,7 +97,12 @@ export function TraceSubscribersButton() {
     traceSubscribers.length,
   );
   return (
-    <IconButton className="header-seen" Icon={Eye} label={words} onClick={() => run('settings')} />
+    <IconButton
+      className="header-seen"
+      Icon={Eye}
+      label={words}
+      onClick={() => openDialog({ kind: 'settings', page: 'advanced' })}
+    />
   );
 }
 

@@ -52,7 +52,7 @@ async function openAdvanced(): Promise<void> {
   await userEvent.click(await button(t.touch.back));
   await userEvent.click(await button(t.groups.title));
   await userEvent.click(await button(t.settings.title));
-  await userEvent.click(await screen.findByText(t.touch.technical));
+  await userEvent.click(await button(t.settings.pages.advanced));
 }
 
 test.each([
@@ -341,8 +341,14 @@ describe('a browser', () => {
     onTouchScreen();
     await userEvent.click(await button(t.groups.title));
     await userEvent.click(await button(t.settings.title));
-    const parts = within(await screen.findByRole('dialog')).getAllByRole('group');
-    const titles = parts.map((part) => part.querySelector('legend')?.textContent);
+    const titles = [];
+    for (const page of Object.values(t.settings.pages)) {
+      await userEvent.click(await button(page));
+      const dialog = screen.getByRole('dialog', { name: page });
+      expect(document.activeElement).toBe(dialog);
+      titles.push(...[...dialog.querySelectorAll('legend')].map(({ textContent }) => textContent));
+      await userEvent.click(within(dialog).getByRole('button', { name: t.touch.back }));
+    }
     expect(titles).toContain(t.settings.appearance);
     for (const absent of [t.online.title, t.settings.computer, t.settings.writing]) {
       expect(titles).not.toContain(absent);

@@ -106,6 +106,13 @@ export const app = {
 
   settings: {
     title: 'Einstellungen',
+    pages: {
+      general: 'Allgemein',
+      chats: 'Chats',
+      data: 'Geräte und Backup',
+      advanced: 'Erweitert',
+    },
+    profile: (group: string) => `Dein Name und Bild in „${group}“`,
     appearance: 'Aussehen',
     themes: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },
     textSize: 'Schriftgröße',
@@ -124,7 +131,6 @@ export const app = {
     shareProtocolHint:
       'Wer in der Gruppe „Dem Protokoll zusehen“ öffnet, sieht dann, was dein Computer sendet und speichert. Du siehst, wer zusieht.',
     computer: 'Dieser Computer',
-    group: 'Diese Gruppe',
     inviteRequests: 'Beitrittsanfragen erlauben',
     inviteRequestsHint:
       'Dafür reicht deine Adresse. Von außerhalb deines Netzes geht es nur, solange „Einladen“ offen ist.',

@@ -245,7 +245,7 @@ export const invite = {
       'Ohne Administrator: Starte die Gruppe auf einem anderen Computer, und tritt ihr von hier aus bei.',
     letElsewhere: 'Leute von außerhalb hereinlassen',
     elsewhereOff:
-      'Einige von euch sind in verschiedenen Netzen. Schaltet beide in den Einstellungen „Beitritt auch von außerhalb erlauben“ ein, oder nehmt dasselbe WLAN oder VPN.',
+      'Einige von euch sind in verschiedenen Netzen. Schaltet beide in der Gruppeninfo „Beitritt auch von außerhalb erlauben“ ein, oder nehmt dasselbe WLAN oder VPN.',
     answers: {
       answers: (who: string) => `${who} antwortet. Gleich seid ihr verbunden.`,
       'not-running': (who: string) =>

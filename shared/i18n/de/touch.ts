@@ -10,7 +10,6 @@ export const touch = {
       list: 'Liste',
       topic: 'Thema',
     },
-    technical: 'Erweitert',
     showDetails: 'Technische Details zeigen',
     showDetailsHint: 'Nummern der Nachrichten, Wahlen und der Reiter „Unter der Haube“.',
   },

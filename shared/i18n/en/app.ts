@@ -106,6 +106,8 @@ export const app = {
 
   settings: {
     title: 'Settings',
+    pages: { general: 'General', chats: 'Chats', data: 'Devices and backup', advanced: 'Advanced' },
+    profile: (group: string) => `Your name and picture in “${group}”`,
     appearance: 'Appearance',
     themes: { system: 'Like the system', light: 'Light', dark: 'Dark' },
     textSize: 'Text size',
@@ -124,7 +126,6 @@ export const app = {
     shareProtocolHint:
       'Members who open “Watch the protocol” then see what your computer sends and stores. You see who is watching.',
     computer: 'This computer',
-    group: 'This group',
     inviteRequests: 'People can ask to join',
     inviteRequestsHint:
       'They need your address. From outside your network it works only while “Invite” is open.',

@@ -251,7 +251,7 @@ export const invite = {
       'Without an administrator, start the group on another computer, and join it from here.',
     letElsewhere: 'Let people elsewhere in',
     elsewhereOff:
-      'Some of you are in different networks. Both of you switch on “People elsewhere can join” in the settings, or use the same Wi-Fi or VPN.',
+      'Some of you are in different networks. Both of you switch on “People elsewhere can join” in “Group info”, or use the same Wi-Fi or VPN.',
     answers: {
       answers: (who: string) => `${who} answers. You will be connected in a moment.`,
       'not-running': (who: string) =>

@@ -5,7 +5,6 @@ export const touch = {
     attach: 'Add',
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', event: 'Event', list: 'List', topic: 'Topic' },
-    technical: 'Advanced',
     showDetails: 'Show technical details',
     showDetailsHint: 'Message numbers, elections, and the tab “Under the hood” beside “People”.',
   },

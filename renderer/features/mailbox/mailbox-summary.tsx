@@ -1,32 +1,9 @@
-/** The mailbox in the settings of touch mode: its status, and the members that it cannot reach. */
-import { useId } from 'react';
+/** The mailbox's status, and the members that it cannot reach. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { deviceOwnerLabel } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { Button } from '../../ui/button.tsx';
-import { isMailboxAvailable } from './use-mailbox.ts';
-import './mailbox.css';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-
-export function MailboxSection({ status }: { readonly status: PeerStatus }) {
-  const { openDialog } = useActions();
-  const title = useId();
-  const isAvailable = useChat(isMailboxAvailable);
-  if (status.mailbox === undefined && !isAvailable) return null;
-  return (
-    <section className="mailbox-section" aria-labelledby={title}>
-      <h2 className="section-title" id={title}>
-        {t.mailbox.title}
-      </h2>
-      <MailboxSummary status={status} />
-      <Button look="link" onClick={() => openDialog({ kind: 'mailbox' })}>
-        {t.mailbox.settings}
-      </Button>
-    </section>
-  );
-}
 
 export function MailboxSummary({ status }: { readonly status: PeerStatus }) {
   const { key: self, mailbox, members } = status;
