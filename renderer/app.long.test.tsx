@@ -137,6 +137,17 @@ describe('the start card', () => {
     expect(screen.getByDisplayValue('lockstep://join/x')).toBe(field('Your invitation'));
   });
 
+  test('the address form has one way back, which keeps what was typed', async () => {
+    show(firstCard());
+    await press('Join by address');
+    await userEvent.type(field('Address'), '10.0.0.1:6001');
+    expect(screen.getByRole('navigation', { name: 'Other ways' }).textContent).toBe('Back');
+    await press('Back');
+    screen.getByRole('button', { name: 'Start a group' });
+    await press('Join by address');
+    expect(screen.getByDisplayValue('10.0.0.1:6001')).toBe(field('Address'));
+  });
+
   test('accepts an invite link pasted before its field is shown', async () => {
     show(firstCard());
     await screen.findByRole('button', { name: 'I have an invitation' });

@@ -286,7 +286,7 @@ export class AppDriver {
 
   /** Fills “Join by address” and presses the button; does not wait for an answer. */
   async joinGroup(person: PersonForm, seed: string, key = ''): Promise<void> {
-    await this.page.getByRole('button', { name: t.start.address.door }).click();
+    await this.openStartForm(t.start.address.door, t.start.memberAddress);
     await this.page.getByLabel(t.start.memberAddress, { exact: true }).fill(seed);
     if (key !== '') {
       await this.page.getByRole('button', { name: t.start.haveCode }).click();
@@ -299,8 +299,13 @@ export class AppDriver {
   /** Opens a form of the start card, unless the form with this field is already shown. */
   async openStartForm(door: string, field: string): Promise<void> {
     const way = this.page.getByRole('button', { name: door });
-    await way.or(this.page.getByLabel(field)).first().waitFor();
-    if (await way.isVisible()) await way.click();
+    const back = this.page.getByRole('button', { name: t.touch.back, exact: true });
+    const input = this.page.getByLabel(field, { exact: true });
+    await way.or(back).or(input).first().waitFor();
+    if (await way.isVisible()) return way.click();
+    if (await input.isVisible()) return;
+    await back.click();
+    await this.openStartForm(door, field);
   }
 
   /** Pastes an invitation into the start card and submits it. */

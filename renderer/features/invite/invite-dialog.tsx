@@ -20,7 +20,7 @@ import { OfflineJoinOptions } from './offline-join-options.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { type InviteWay, InviteWays } from './invite-ways.tsx';
-import { JoinByAddress } from './join-code.tsx';
+import { JoinByAddress, useJoinCode } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
@@ -44,8 +44,12 @@ export function InviteDialog(props: {
     setWay(first);
     void choose(where);
   };
+  const isOnDht = useChat(({ status }) => status !== null && status.natTraversal !== 'off');
+  const code = useJoinCode(isBusy ? null : `${self.host} ${isOnDht} ${problem}`);
+  const address = <JoinByAddress {...code} />;
   const invitation = (
     <Invitation
+      address={address}
       reach={reach}
       self={self}
       way={way}
@@ -72,8 +76,7 @@ export function InviteDialog(props: {
       {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
       {!isBusy && reach !== null && invitation}
-      {/* Create the join code only after the group has reopened for other computers, because reopening invalidates it. */}
-      {!isBusy && !isLocal && reach === null && <JoinByAddress />}
+      {!isBusy && !isLocal && reach === null && address}
       {!isBusy && isLocal && (
         <details className="invites" open={isTypedGroup}>
           <summary>{t.invite.thisComputer}</summary>
@@ -105,13 +108,14 @@ export function Newcomers() {
 
 /** The current invite, its actions, and the other open invites. */
 function Invitation(props: {
+  readonly address: ReactNode;
   readonly reach: InviteReach | null;
   readonly self: PeerProfile;
   readonly way: InviteWay;
   readonly onWay: (way: InviteWay) => void;
   readonly onHere: () => void;
 }) {
-  const { onHere, onWay, reach, self, way } = props;
+  const { address, onHere, onWay, reach, self, way } = props;
   const { openDialog } = useActions();
   const invites = useInvites();
   const { markCopied, make, own } = invites;
@@ -159,7 +163,7 @@ function Invitation(props: {
     </>
   );
   const phones = <PhoneWay of={invites} isShown={way === 'phones'} />;
-  const panels = { link, phones, address: <JoinByAddress />, nearby: <DiscoverableToggle /> };
+  const panels = { link, phones, address, nearby: <DiscoverableToggle /> };
   return (
     <>
       {clockWarning !== null && (

@@ -11,7 +11,7 @@ export function InviteWays(props: {
   readonly reach: InviteReach | null;
   readonly way: InviteWay;
   readonly onWay: (way: InviteWay) => void;
-  /** They stay mounted, so that a code that was read aloud is still there after a look at another tab. */
+  /** They stay mounted, because the QR code's panel starts the page server. */
   readonly panels: Readonly<Record<InviteWay, ReactNode>>;
 }) {
   const ways: readonly InviteWay[] =

@@ -106,6 +106,19 @@ test('without a site, one click invites the phones in this Wi-Fi', async () => {
   expect(screen.queryByRole('button', { name: t.invite.copy })).toBeNull();
 });
 
+test('the join code stays until the group is reopened, which ends it', async () => {
+  const fake = createFakeBridge();
+  renderApp(fake);
+  await press(t.header.invite);
+  await screen.findByText('K7QF-M2XA-9RTBC');
+  await userEvent.click(screen.getByText(t.invite.places.here.name));
+  await userEvent.click(await screen.findByRole('tab', { name: t.invite.ways.address }));
+  await screen.findByText('K7QF-M2XA-9RTBC');
+  expect(asked(fake, 'makeJoinCode')).toHaveLength(1);
+  act(() => fake.emit('status-changed', status({ natTraversal: 'on' })));
+  await waitFor(() => expect(asked(fake, 'makeJoinCode')).toHaveLength(2));
+});
+
 function withTurnedAway() {
   const turnedAway = [
     { invite: keyOf(50), why: 'used', who: keyOf(11), name: 'Kim' },

@@ -1,7 +1,8 @@
 /** The invite dialog's section for joining by address: this peer's address and a one-time code. */
-import { useCallback, useEffect, useId, useState } from 'react';
+import { useCallback, useEffect, useId, useRef, useState } from 'react';
 import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { ResponseTo } from '../../../shared/ipc/requests.ts';
 import { ownAddresses } from '../../store/role.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -14,26 +15,37 @@ import './join-code.css';
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60 * SECOND_MS;
 
-export function JoinByAddress() {
+/**
+ * One code for as long as the dialog is open. Reopening the group ends its codes, so `listener` has to change with each reopening, and
+ * be null meanwhile.
+ */
+export function useJoinCode(listener: string | null) {
   const { makeJoinCode } = useActions();
+  const [made, setMade] = useState<ResponseTo<'makeJoinCode'> | null>(null);
+  const make = useCallback(async () => setMade(await makeJoinCode()), [makeJoinCode]);
+  const madeFor = useRef<string>(null);
+  useEffect(() => {
+    if (listener === null || listener === madeFor.current) return;
+    madeFor.current = listener;
+    setMade(null);
+    void make();
+  }, [listener, make]);
+  return { made, make };
+}
+
+export function JoinByAddress({ made, make }: ReturnType<typeof useJoinCode>) {
   const title = useId();
-  const [code, setCode] = useState<JoinCode | null>(null);
-  const [problem, setProblem] = useState<string | null>(null);
-  const make = useCallback(async () => {
-    const made = await makeJoinCode();
-    setCode(made.ok ? made.value : null);
-    setProblem(made.ok ? null : made.error.message);
-  }, [makeJoinCode]);
-  useEffect(() => void make(), [make]);
   return (
     <section className="join-code" aria-labelledby={title}>
       <h3 className="section-title" id={title}>
         {t.code.title}
       </h3>
-      {problem !== null && <p role="alert">{problem}</p>}
-      {code === null && problem === null && <p className="field-hint">{t.code.making}</p>}
-      {code !== null && <AddressDisplay />}
-      {code !== null && <CodeDisplay key={code.key} code={code} onAnother={() => void make()} />}
+      {made === null && <p className="field-hint">{t.code.making}</p>}
+      {made?.ok === false && <p role="alert">{made.error.message}</p>}
+      {made?.ok === true && <AddressDisplay />}
+      {made?.ok === true && (
+        <CodeDisplay key={made.value.key} code={made.value} onAnother={() => void make()} />
+      )}
     </section>
   );
 }

@@ -1,6 +1,6 @@
 /**
- * The start card: asks whether to join or create a group, then shows the fields for that mode, with links to the other
- * modes below. The card decides which fields and errors to show; the main process decides whether an attempt succeeds.
+ * The start card: asks whether to join or create a group, then shows the fields for that mode. The
+ * card decides which fields and errors to show; the main process decides whether an attempt succeeds.
  */
 import { LoaderCircle } from 'lucide-react';
 import {
@@ -207,10 +207,10 @@ function ModeFields(fields: ComponentProps<typeof InvitationField>) {
   );
 }
 
-/** Links to the other modes. */
+/** The first screen links to the other modes. A form that was chosen there only leads back. */
 function OtherModes(props: {
   readonly mode: StartMode | null;
-  readonly onChoose: (mode: StartMode) => void;
+  readonly onChoose: (mode: StartMode | null) => void;
   /** Reveals the invite link field; null if it is already visible. */
   readonly onAnother: (() => void) | null;
 }) {
@@ -219,6 +219,13 @@ function OtherModes(props: {
   const isPossible = { invite: true, start: startsGroups, address: listens };
   // With a prefilled invite, the card links neither to joining by address nor to the lab.
   const isInvited = props.onAnother !== null;
+  const first = useChat(({ app }) => (app.groups.length > 0 ? 'start' : null));
+  if (startsGroups && !isInvited && props.mode !== first)
+    return (
+      <nav className="start-doors" aria-label={t.start.otherWays}>
+        <ModeLink onClick={() => props.onChoose(first)}>{t.touch.back}</ModeLink>
+      </nav>
+    );
   const isShown = (other: StartMode): boolean =>
     isPossible[other] &&
     other !== props.mode &&
@@ -230,14 +237,9 @@ function OtherModes(props: {
         <ModeLink onClick={props.onAnother}>{t.invitation.another}</ModeLink>
       )}
       {START_MODES.filter(isShown).map((other) => (
-        <button
-          key={other}
-          type="button"
-          className={other !== 'start' ? 'button' : 'quiet-button start-door'}
-          onClick={() => props.onChoose(other)}
-        >
+        <ModeLink key={other} onClick={() => props.onChoose(other)}>
           {t.start[other].door}
-        </button>
+        </ModeLink>
       ))}
       {!isInvited && (
         <ModeLink onClick={() => openDialog({ kind: 'link-device' })}>
