@@ -254,6 +254,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   },
   compare: () => over({ kind: 'safety-number' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
+  'person-details': () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.common.details] } }),
+  'person-self': () => over({ kind: 'person', who: keyOf(1) }, sceneOf('belonging')),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
   'always-on': () => over({ kind: 'always-on' }),
   settings: () => over({ kind: 'settings' }),

@@ -13,12 +13,14 @@ export function Dialog(props: {
   readonly isPlain?: boolean;
   /** Fills the available space. */
   readonly isLarge?: boolean;
+  /** Stands above the title, and both are centred. */
+  readonly picture?: ReactNode;
   /** Set on a page within the dialog: leads back to the page before. */
   readonly onBack?: (() => void) | undefined;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
-  const { children, isLarge = false, isPlain = false, onBack, onClose } = props;
+  const { children, isLarge = false, isPlain = false, onBack, onClose, picture } = props;
   const dialog = useModalDialog(onClose);
   const title = useId();
   // The button that had the focus is gone after a change of page.
@@ -43,7 +45,11 @@ export function Dialog(props: {
       }}
     >
       <div className="dialog-body">
-        <header className={isPlain ? 'sr-only' : 'dialog-head'}>
+        <header
+          className={isPlain ? 'sr-only' : 'dialog-head'}
+          data-portrait={picture !== undefined}
+        >
+          {picture}
           {onBack && <BackButton label={t.touch.back} onClick={onBack} />}
           <h2 id={title}>{props.title}</h2>
           {!isPlain && (

@@ -1,9 +1,11 @@
-/** A member's profile: how they joined, their last message, their verification state, and admin actions. */
+/** A member's card: picture, name, and what the user can do. How they joined and their last message are folded away. */
+import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
 import { useCommand } from '../../hooks/use-command.ts';
+import { memberPictureOf } from '../../store/group-info.ts';
 import {
   authorName,
   describeRoute,
@@ -15,9 +17,10 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { ListButton } from '../../ui/list-button.tsx';
 import { DirectChatButton } from '../direct/direct-chat-button.tsx';
-import { MemberPortrait } from '../group-info/member-portrait.tsx';
+import { MemberAvatar } from '../group-info/avatars.tsx';
+import { OwnCardActions } from '../group-info/own-card-actions.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
 
@@ -28,7 +31,6 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const [removing, setRemoving] = useState<PersonKey | null>(null);
   const { problem, run } = useCommand();
-  const isTouch = useIsTouch();
   const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.excluded === true) return null;
   const name = authorName(status, who);
@@ -43,32 +45,49 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       />
     );
   }
+  const isOther = !isSelfPerson(status, who);
+  const isTheirAdmin = member.admin === true;
+  const marks = [
+    isTheirAdmin && t.people.admin,
+    member.learner === true && t.browser.mark,
+    isOther && isVerified && t.people.compared,
+  ].filter(Boolean);
   return (
-    <Dialog title={name} onClose={onClose}>
-      <MemberPortrait who={who} />
+    <Dialog title={name} picture={<MemberAvatar who={who} size="huge" />} onClose={onClose}>
+      {marks.length > 0 && <p className="portrait">{marks.join(' · ')}</p>}
+      {memberPictureOf(status, who)?.isDownloaded === false && (
+        <p className="portrait info-small">{t.delivery.download.later}</p>
+      )}
+      {!isOther && <OwnCardActions status={status} />}
       <DirectChatButton status={status} who={who} name={name} onClose={onClose} />
-      <Facts member={member} name={name} />
+      {member.uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
       <ReplacePrompt member={member} onReplace={setRemoving} />
       {problem !== null && <p role="alert">{problem}</p>}
-      <div className="dialog-actions">
-        {!isSelfPerson(status, who) && isAdmin(status) && (
+      <div>
+        {isOther && member.uninvited !== true && !isVerified && (
+          <ListButton
+            Icon={ShieldCheck}
+            label={t.people.compare}
+            onClick={() => openDialog({ kind: 'safety-number' })}
+          />
+        )}
+        {isOther && isAdmin(status) && (
           <>
-            <Button onClick={() => setRemoving(who)}>{t.person.remove}</Button>
-            <Button
-              onClick={() => void run(() => setAdmin({ who, isAdmin: member.admin !== true }))}
-            >
-              {member.admin === true ? t.person.dismiss : t.person.appoint}
-            </Button>
+            <ListButton
+              Icon={UserCog}
+              label={isTheirAdmin ? t.person.dismiss : t.person.appoint}
+              title={t.person.admin}
+              onClick={() => void run(() => setAdmin({ who, isAdmin: !isTheirAdmin }))}
+            />
+            <ListButton
+              Icon={UserMinus}
+              label={t.person.remove}
+              data-danger
+              onClick={() => setRemoving(who)}
+            />
           </>
         )}
-        {!isSelfPerson(status, who) && member.uninvited !== true && !isVerified && (
-          <Button
-            look={isTouch ? 'plain' : 'soft'}
-            onClick={() => openDialog({ kind: 'safety-number' })}
-          >
-            {isTouch ? t.people.compare : t.person.compare}
-          </Button>
-        )}
+        <Facts member={member} name={name} />
       </div>
     </Dialog>
   );
@@ -96,10 +115,8 @@ function ReplacePrompt(props: {
 }
 
 function Facts({ member, name }: { readonly member: MemberPerson; readonly name: string }) {
-  const { admin, invitedBy, key, uninvited } = member;
+  const { admin, invitedBy, key } = member;
   const status = useChat((state) => state.status);
-  const isVerified = useChat((state) => state.verifiedKeys.includes(key));
-  const isTouch = useIsTouch();
   const online =
     status === null
       ? undefined
@@ -109,16 +126,13 @@ function Facts({ member, name }: { readonly member: MemberPerson; readonly name:
     ? t.person.invitedByYou
     : t.person.invitedBy(authorName(status, invitedBy ?? ''));
   return (
-    <>
-      {uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
-      {admin === true && <p>{t.person.admin}</p>}
-      {member.learner === true && !isSelfPerson(status, key) && <p>{t.browser.member(name)}</p>}
+    <details className="folded">
+      <summary>{t.common.details}</summary>
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
       {route !== '' && <p>{route}</p>}
-      {!isSelfPerson(status, key) && uninvited !== true && (isVerified || !isTouch) && (
-        <p>{isVerified ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
-      )}
-    </>
+      {admin === true && <p>{t.person.admin}</p>}
+      {member.learner === true && !isSelfPerson(status, key) && <p>{t.browser.member(name)}</p>}
+    </details>
   );
 }

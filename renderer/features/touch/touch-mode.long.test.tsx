@@ -321,7 +321,6 @@ describe('a browser', () => {
       const obstacle = retention === 'everything' ? 'needs-mailbox' : 'keeps-nothing';
       expect(screen.getByText(t.direct.unavailable[obstacle])).toBeDefined();
       within(screen.getByRole('dialog', { name: ben.name })).getByText(t.people.compare);
-      expect(screen.queryByText(t.person.notCompared(ben.name))).toBeNull();
     },
   );
 

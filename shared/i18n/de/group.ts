@@ -147,9 +147,6 @@ export const group = {
     isBack: (name: string) =>
       `Ist das ${name} mit neuem Gerät oder Browser? Frag zur Sicherheit nach.`,
     replace: (name: string) => `Früheren Eintrag von ${name} ersetzen …`,
-    isCompared: (name: string) => `Du hast geprüft, dass es wirklich ${name} ist.`,
-    notCompared: (name: string) => `Du hast noch nicht geprüft, ob es wirklich ${name} ist.`,
-    compare: 'Prüfen …',
     uninvited: (name: string) =>
       `Niemand aus der Gruppe hat ${name} eingeladen. Diese Person kann alles lesen, was hier gesagt wird. Frag die anderen, und lass sie von einem Admin entfernen.`,
     appoint: 'Zum Admin machen',

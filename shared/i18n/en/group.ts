@@ -155,9 +155,6 @@ export const group = {
     namesake: 'Somebody else here has the same name. This is the person you are removing:',
     isBack: (name: string) => `Is this ${name} on a new device or browser? Ask ${name} to be sure.`,
     replace: (name: string) => `Replace the earlier ${name}…`,
-    isCompared: (name: string) => `You have checked that it is really ${name}.`,
-    notCompared: (name: string) => `You have not checked yet that it is really ${name}.`,
-    compare: 'Check it…',
     uninvited: (name: string) =>
       `Nobody in the group has invited ${name}. They can read everything that is said here. Ask the others, and let an admin remove them.`,
     appoint: 'Make admin',
