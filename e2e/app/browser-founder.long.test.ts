@@ -57,7 +57,7 @@ test.runIf(has('a network interface'))(
     // Among browsers, only an admin's computer gets a vote.
     await expect.poll(() => ben.leader()).toBe(APP_FOUNDER_ID);
     await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
-    await phone.tap(page.getByRole('menuitem', { name: t.people.title, exact: true }));
+    await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }));
     for (const name of ['Ben', t.person.appoint])
       await phone.tap(page.getByRole('button', { name, exact: true }).last());
     await expect.poll(() => ben.leader()).toBeLessThan(APP_FOUNDER_ID);

@@ -177,6 +177,7 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   const openDialog = async (): Promise<void> => {
     await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
     await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title }));
+    await phone.tap(page.getByRole('button', { name: t.groupInfo.settings }));
   };
   rmSync(join(folder, 'app', dialogFile));
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
@@ -189,8 +190,9 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   await phone.app.saveScreenshots('browser-update');
   expect(await page.getAttribute('body', 'data-build')).toBeNull();
   await openDialog();
-  await page.getByRole('dialog', { name: t.groupInfo.title }).waitFor();
+  await page.getByRole('dialog', { name: t.groupInfo.settings }).waitFor();
   await page.keyboard.press('Escape');
+  await phone.tap(page.getByRole('button', { name: t.touch.back, exact: true }));
   await composer.fill('half a thought');
   await phone.tap(take);
   await page.locator('[data-build=next]').waitFor();
@@ -211,6 +213,7 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   await take.waitFor();
   await phone.app.saveScreenshots('browser-not-loaded');
   await phone.tap(failure.getByRole('button', { name: t.common.close }));
+  await phone.tap(page.getByRole('button', { name: t.touch.back, exact: true }));
   await composer.fill('a whole thought');
   await openDialog();
   await phone.tap(failure.getByRole('button', { name: t.cards.notLoaded.again }));

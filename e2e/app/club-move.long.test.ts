@@ -111,7 +111,7 @@ async function foundClub(server, [ada, ben, cleo]) {
     .poll(() => ada.app.page.locator('.tick').last().getAttribute('data-tick'), { timeout: 90_000 })
     .toMatch(/delivered|read/);
   await press(ben, t.common.more);
-  await ben.tap(ben.app.page.getByRole('menuitem', { name: t.people.title, exact: true }));
+  await ben.tap(ben.app.page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }));
   await ben.app.page.getByText(t.club.readsAlong).waitFor();
   await ben.app.saveScreenshots('club-people');
   await press(ben, 'Ada');

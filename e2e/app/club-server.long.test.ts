@@ -191,7 +191,7 @@ async function talkInClub({ ada, ben, cleo, dan }) {
 
 async function chatInTwos({ ada, ben }) {
   await ben.press(t.common.more);
-  await ben.tap(ben.page.getByRole('menuitem', { name: t.people.title, exact: true }));
+  await ben.tap(ben.page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }));
   await ben.press('Ada');
   await ben.press(t.direct.write('Ada'));
   await ben.page.getByRole('heading', { name: t.direct.empty.title('Ada') }).waitFor();

@@ -22,7 +22,7 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
   const ben = phone.app;
 
   await phone.tap(button(ben, t.common.more));
-  await phone.tap(ben.page.getByRole('menuitem', { name: t.people.title, exact: true }));
+  await phone.tap(ben.page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }));
   await phone.tap(button(ben, 'Ada'));
   await ben.page.getByRole('button', { name: t.direct.write('Ada'), disabled: false }).waitFor();
   await ben.saveScreenshots('direct-card');

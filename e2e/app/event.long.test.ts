@@ -204,7 +204,7 @@ test.runIf(has('Linux'))(
     await ben.reads(`${SEAT_IS_YOURS} ${TITLE}`);
     await ben.reads(t.events.notices.moved(`${inTokyo} · ${PLACE}`));
     await ben.look('event-moved');
-    await choose(ben, t.common.more, t.lists.title);
+    await choose(ben, t.common.more, t.groupInfo.title);
     await expect
       .poll(() => ben.textsOf('.open-list'))
       .toEqual([`${TITLE} ${inTokyo} · ${t.events.going(1)}`]);

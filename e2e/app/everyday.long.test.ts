@@ -226,7 +226,8 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await page.goto(lake.url);
   await phone.join('Cleo');
   await conversation.getByText('The key to the boat').waitFor();
-  await tapItems(t.gallery.title);
+  await tapItems(t.groupInfo.title);
+  await phone.tap(button(app, t.gallery.title));
   await phone.tap(page.getByRole('tab', { name: t.linkGallery.title }));
   await page
     .getByRole('dialog')
@@ -234,6 +235,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
     .waitFor();
   await photograph(app, 'phone-links');
   await phone.tap(button(app, t.common.close));
+  await phone.tap(button(app, t.touch.back));
   await tapItems(t.muting.mute, t.muting.durations.day);
   await phone.tap(button(app, t.groups.title));
   await app.group('Lake').click({ button: 'right' });

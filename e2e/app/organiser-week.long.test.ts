@@ -105,7 +105,7 @@ async function killDuringUpload(phone, caption) {
 
 async function openChatWith(phone, name) {
   await button(phone, t.common.more).click();
-  await phone.app.page.getByRole('menuitem', { name: t.people.title, exact: true }).click();
+  await phone.app.page.getByRole('menuitem', { name: t.groupInfo.title, exact: true }).click();
   await button(phone, name).click();
   await button(phone, t.direct.write(name)).click();
   await phone.app.page.getByRole('heading', { name: t.direct.empty.title(name) }).waitFor();

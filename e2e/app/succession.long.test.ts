@@ -159,7 +159,7 @@ test.runIf(has('Linux'))(
     await agreeOn(['Ben', 'Cleo'], [ben, cleo, dev]);
     await look(ben, '2-successor');
 
-    await chooseInMenu(ben, t.people.title);
+    await chooseInMenu(ben, t.groupInfo.title);
     await press(ben, 'Cleo', t.person.appoint);
     await reads(ben, t.person.dismiss);
     await open(ben);

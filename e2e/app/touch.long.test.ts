@@ -67,7 +67,7 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
   await depth().toBe(1);
 
   await tap(t.common.more);
-  await tap(t.people.title, 'menuitem');
+  await tap(t.groupInfo.title, 'menuitem');
   await phone.page.locator('.person-name').last().click();
   await goBack(3);
   await isShown('dialog').toBe(false);

@@ -360,7 +360,12 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   'touch-people': () => ({
     ...sceneOf('belonging'),
-    clicks: { names: [t.common.more, t.people.title] },
+    clicks: { names: [t.common.more, t.groupInfo.title] },
+  }),
+  'touch-group-info': () => ({
+    ...showing(eventRows()),
+    app: appView({ groups: [groupCard({ description: 'We row on Tuesdays and Saturdays.' })] }),
+    clicks: { names: [t.common.more, t.groupInfo.title] },
   }),
   'touch-learner': () => {
     const members = status().members.map((one) =>
@@ -369,13 +374,13 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const learning = status({ members, voters: [2, 3], voterSets: [[2, 3]] });
     return {
       ...talk(14, { status: learning }),
-      clicks: { names: [t.common.more, t.people.title] },
+      clicks: { names: [t.common.more, t.groupInfo.title] },
     };
   },
   'touch-hood': () => ({
     ...talk(14),
     app: appView({ settings: { ...appView().settings, showsProtocol: true } }),
-    clicks: { names: [t.common.more, t.people.title, t.protocolPanel.title] },
+    clicks: { names: [t.common.more, t.groupInfo.title, t.protocolPanel.title] },
   }),
   'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),
   'touch-search': () => ({ ...talk(14), clicks: { names: [t.common.search] } }),

@@ -24,15 +24,9 @@ export interface SidebarState {
   readonly toggle: () => void;
 }
 
-export type DetailsTab = 'people' | 'lists';
-
 export interface Sidebars {
   readonly groups: SidebarState;
-  readonly details: SidebarState & {
-    /** The tab with which the panel opens. */
-    readonly firstTab: DetailsTab;
-    readonly toggleLists: () => void;
-  };
+  readonly details: SidebarState;
   /** The details panel is above the conversation: a lab tile shows it at any width. */
   readonly isStacked: boolean;
   /** Another screen hides the conversation, so its messages are not being read. */
@@ -80,9 +74,7 @@ export function useSidebars(): Sidebars {
     if (event.key === 'Escape' && !hasDialog) setOverlay(null);
   });
 
-  const [firstTab, setFirstTab] = useState<DetailsTab>('people');
-  function toggleDetails(tab: DetailsTab): void {
-    setFirstTab(tab);
+  function toggleDetails(): void {
     if (detailsFit) changeSettings({ statusPanel: !settings.statusPanel });
     else setOverlay(overlay === 'details' ? null : 'details');
   }
@@ -99,9 +91,7 @@ export function useSidebars(): Sidebars {
     details: {
       shown: detailsFit ? settings.statusPanel : overlay === 'details',
       isOverlay: !detailsFit,
-      firstTab,
-      toggle: () => toggleDetails('people'),
-      toggleLists: () => toggleDetails('lists'),
+      toggle: toggleDetails,
     },
   };
 }

@@ -15,6 +15,7 @@ import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from './avatars.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { InternetJoinToggle } from './internet-join-toggle.tsx';
@@ -28,6 +29,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const group = useChat(({ app }) => selectedGroup(app));
   const status = useChat((state) => state.status);
   const { problem, run: change } = useCommand();
+  const isTouch = useIsTouch();
   const { listens } = useCapabilities();
   if (group === undefined || status === null) return null;
   const { description, infoRestricted = false, picture } = status;
@@ -36,7 +38,10 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const isDirect = status.direct !== undefined;
 
   return (
-    <Dialog title={t.groupInfo.title} onClose={onClose}>
+    <Dialog
+      title={isTouch && !isDirect ? t.groupInfo.settings : t.groupInfo.title}
+      onClose={onClose}
+    >
       <div className="portrait">
         <GroupAvatar group={group} size="huge" />
         <bdi className="portrait-name">{sanitizeLine(group.name)}</bdi>

@@ -62,11 +62,13 @@ export function GroupMenuItems(props: {
   const { openDialog } = useActions();
   const { notifies } = useCapabilities();
   const isSelected = useChat((state) => state.app.selected === group.ref);
+  // In touch mode `GroupOverview` leads to the group's settings and media.
+  const hasOverview = useIsTouch() && group.isDirect !== true;
   // A group that is being joined has no stored settings yet.
   const hasSettings = group.phase !== 'joining';
   return (
     <>
-      {isSelected && group.phase === 'open' && (
+      {isSelected && group.phase === 'open' && !hasOverview && (
         <Menu.Group className="menu-group">
           {group.isDirect !== true && (
             <MenuItem

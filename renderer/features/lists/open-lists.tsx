@@ -36,25 +36,30 @@ export function useOpenLists() {
   return { open, isLoaded: final !== null };
 }
 
-export function OpenLists() {
-  const { goTo, goToMessage, run } = useActions();
-  const { isLoaded, open } = useOpenLists();
+export function ListLinks({ lists }: { readonly lists: ReturnType<typeof useOpenLists>['open'] }) {
+  const { goTo, goToMessage } = useActions();
   const show = ({ id, seq }: ShownText): void => (seq === null ? goToMessage(id) : goTo(seq));
+  return (
+    <ul className="open-lists">
+      {lists.map(({ list, row }) => (
+        <li key={row.id}>
+          <button type="button" className="open-list" onClick={() => show(row)}>
+            <PreviewLine className="open-list-question truncate" text={row.content.text} />{' '}
+            <span>{describeList(list)}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function OpenLists() {
+  const { run } = useActions();
+  const { isLoaded, open } = useOpenLists();
   return (
     <>
       {isLoaded && open.length === 0 && <p className="open-lists-none">{t.lists.none}</p>}
-      {open.length > 0 && (
-        <ul className="open-lists">
-          {open.map(({ list, row }) => (
-            <li key={row.id}>
-              <button type="button" className="open-list" onClick={() => show(row)}>
-                <PreviewLine className="open-list-question truncate" text={row.content.text} />{' '}
-                <span>{describeList(list)}</span>
-              </button>
-            </li>
-          ))}
-        </ul>
-      )}
+      {open.length > 0 && <ListLinks lists={open} />}
       <Button look="soft" onClick={() => run('event')}>
         {t.commands.event}
       </Button>

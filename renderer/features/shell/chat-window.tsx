@@ -116,12 +116,7 @@ export function ChatWindow(props: {
         </main>
       </div>
       {details.shown && (details.isOverlay || !isSearching) && (
-        <DetailsPanel
-          firstTab={details.firstTab}
-          over={details.isOverlay}
-          health={health}
-          onClose={closeOverlay}
-        />
+        <DetailsPanel over={details.isOverlay} health={health} onClose={closeOverlay} />
       )}
     </div>
   );

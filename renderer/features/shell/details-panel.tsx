@@ -10,7 +10,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import type { DetailsTab } from '../../ui/use-sidebars.ts';
+import { GroupOverview } from '../group-info/group-overview.tsx';
 import { OpenLists } from '../lists/open-lists.tsx';
 import { PartnerTab } from '../people/partner-tab.tsx';
 import { PeopleTab } from '../people/people.tsx';
@@ -20,7 +20,6 @@ import { BackButton } from '../../ui/touch/back-button.tsx';
 import './details-panel.css';
 
 export function DetailsPanel(props: {
-  readonly firstTab: DetailsTab;
   readonly over: boolean;
   readonly health: GroupHealth | null;
   readonly onClose: () => void;
@@ -32,6 +31,10 @@ export function DetailsPanel(props: {
   const isPlain = isTouch || isDirect;
   const hasProtocolTab = useChat(({ app }) => !isPlain || app.settings.showsProtocol);
   const ownStatus = props.health !== null && <OwnStatus health={props.health} />;
+  const title = useChat((state) =>
+    state.status?.direct === undefined ? t.groupInfo.title : groupTitle(state),
+  );
+  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -49,7 +52,8 @@ export function DetailsPanel(props: {
           </h1>
         </div>
       )}
-      <Tabs.Root className="details-root" defaultValue={props.firstTab}>
+      {isTouch && <GroupOverview />}
+      <Tabs.Root className="details-root" defaultValue="people">
         <Tabs.List className="tabs" aria-label={t.common.details} activateOnFocus>
           <Tabs.Tab className="tab" value="people">
             {isDirect ? t.direct.partner : t.people.title}

@@ -1,6 +1,6 @@
 /** The conversation header in touch mode: back, the group with who is online, search, and the group's menu. */
 import { Menu } from '@base-ui/react/menu';
-import { EllipsisVertical, ListChecks, Search, UserPlus, Users } from 'lucide-react';
+import { EllipsisVertical, Info, Search, UserPlus } from 'lucide-react';
 import { createContext, type ReactNode, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -56,15 +56,8 @@ export function TouchHeader(props: {
           {canInvite && (
             <MenuItem Icon={UserPlus} label={t.invite.title} onClick={() => run('invite')} />
           )}
-          {!sides.details.shown && (
-            <>
-              <MenuItem Icon={Users} label={t.people.title} onClick={sides.details.toggle} />
-              <MenuItem
-                Icon={ListChecks}
-                label={t.lists.title}
-                onClick={sides.details.toggleLists}
-              />
-            </>
+          {!sides.details.shown && group?.isDirect !== true && (
+            <MenuItem Icon={Info} label={t.groupInfo.title} onClick={sides.details.toggle} />
           )}
           {hostItems}
         </Menu.Group>

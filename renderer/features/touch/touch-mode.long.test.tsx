@@ -285,8 +285,19 @@ describe('a browser', () => {
 
   async function openPeople(): Promise<void> {
     await userEvent.click(await button(t.common.more));
-    await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
+    await userEvent.click(await screen.findByRole('menuitem', { name: t.groupInfo.title }));
   }
+
+  test('shows members, media and coming events in the group’s info', async () => {
+    onTouchScreen(BROWSER_CAPABILITIES, sceneOf('touch-group-info'));
+    await openPeople();
+    const info = within(screen.getByRole('complementary', { name: t.common.details }));
+    await info.findByRole('button', { name: member(2).name });
+    const events = await info.findByRole('heading', { name: t.groupInfo.events });
+    expect(within(events.nextElementSibling).getAllByRole('button').length).toBeGreaterThan(0);
+    await userEvent.click(info.getByRole('button', { name: t.gallery.title }));
+    await screen.findByRole('dialog', { name: t.gallery.title });
+  });
 
   test('has no tab “Under the hood” until the settings switch it on', async () => {
     const requests = onTouchScreen();

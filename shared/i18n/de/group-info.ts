@@ -7,6 +7,8 @@ const { and } = grammarOf('de');
 export const groupInfo: typeof english = {
   groupInfo: {
     title: 'Gruppeninfo',
+    settings: 'Beschreibung und Einstellungen',
+    events: 'Nächste Termine',
     description: 'Beschreibung',
     descriptionHint: 'Steht für alle über der Unterhaltung, auch für die, die später dazukommen.',
     addDescription: 'Beschreibung hinzufügen',

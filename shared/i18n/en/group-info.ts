@@ -6,6 +6,8 @@ const { and } = grammarOf('en-GB');
 export const groupInfo = {
   groupInfo: {
     title: 'Group info',
+    settings: 'Description and settings',
+    events: 'Coming events',
     description: 'Description',
     descriptionHint: 'Stays above the conversation for everybody, also for those who join later.',
     addDescription: 'Add a description',
