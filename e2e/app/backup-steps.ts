@@ -59,8 +59,12 @@ export async function submitBackup(phone: Phone, { file, words }: BackupFile): P
 }
 
 /** From the page's first screen, with or without an invitation, into the restored conversation. */
-export async function restorePage(phone: Phone, backup: BackupFile): Promise<void> {
-  await button(phone, t.backup.restore.title).click();
+export async function restorePage(
+  phone: Phone,
+  backup: BackupFile,
+  door = t.backup.restore.title,
+): Promise<void> {
+  await button(phone, door).click();
   await submitBackup(phone, backup);
   const restart = button(phone, t.backup.restore.restart);
   const refusal = phone.app.page.getByRole('dialog').getByRole('alert').filter({ hasText: /./ });

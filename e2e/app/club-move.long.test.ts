@@ -198,7 +198,7 @@ test('a club moves to another address by backups', async () => {
   await move(ada, second);
   for (const at of [1, 2]) {
     await phones[at].app.page.goto(await second.inviteUrl());
-    await restorePage(phones[at], backups[at]);
+    await restorePage(phones[at], backups[at], t.club.move.restore);
   }
   await expectWhole(phones, second, standing, 'New address');
 

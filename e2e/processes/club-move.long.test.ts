@@ -1,8 +1,9 @@
 /** A club moves to a new `--serve`. Its members are apps in this process, which reach the servers only by mail. */
 import { expect, test } from 'vitest';
+import { peerIn } from '../../main/groups/direct/testing/chats.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { CLUB, hasFinal, inviteBy, joinAs, newServer } from './fixtures/club-move.ts';
+import { CLUB, hasFinal, inviteBy, joinAs, moveClub, newServer } from './fixtures/club-move.ts';
 
 test('an interrupted move goes on, and members with less or more history follow', async () => {
   const [old, fresh] = await Promise.all([newServer(), newServer()]);
@@ -59,3 +60,37 @@ test('an interrupted move goes on, and members with less or more history follow'
   await server.until('the history', () => server.texts().includes('Ada lacks this'));
   expect(await fresh.put({ adminLink: fresh.link })).toBe(409);
 }, 240_000);
+
+test('a further group is offered to follow its club, and only then is a link that of a moved club', async () => {
+  const [old, fresh] = await Promise.all([newServer(), newServer()]);
+  const ada = await joinAs('Ada', old.link);
+  const isMoved = async () =>
+    valueOf(ada.session.startScreen.readInvite({ link: await inviteBy(ada) })).isMovedClub;
+  const offered = () =>
+    ada.session.view().groups.flatMap(({ relayToFollow }) => relayToFollow ?? []);
+  const choose = async (customUrls) =>
+    valueOf(await ada.group('Committee').mailboxSetup.chooseRelays({ customUrls }));
+  await ada.startGroup('Committee');
+  await until(() => expect(ada.session.view().clubRelays).toHaveLength(1));
+  await choose(ada.session.view().clubRelays[0]);
+  expect(await isMoved()).toBeUndefined();
+  await old.peer.kill();
+  await until(() => expect(ada.card(CLUB).clubMove).toBe('possible'));
+  expect(offered()).toEqual([]);
+
+  await moveClub(ada, fresh);
+  expect(await isMoved()).toBe(true);
+  await until(() => expect(offered()).toEqual([ada.status(CLUB).mailbox.relays[0].url]));
+  await choose(offered()[0]);
+  await until(() =>
+    expect(ada.status('Committee').mailbox).toMatchObject({
+      relays: [{ state: 'ok' }],
+      fileServers: [fresh.origin],
+    }),
+  );
+  expect(offered()).toEqual([]);
+  const { link } = valueOf(
+    await peerIn(ada, 'Committee').membership.makeInvite({ uses: 1, until: 0 }),
+  );
+  expect(valueOf(ada.session.startScreen.readInvite({ link })).isMovedClub).toBeUndefined();
+}, 120_000);

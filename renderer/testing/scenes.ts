@@ -576,6 +576,24 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       existingGroup: null,
     }),
   }),
+  'invited-moved-club': () => ({
+    app: firstView({ inviteLink: inviteView().link ?? '' }),
+    invite: ok({
+      groupId: 'c0ffee',
+      groupName: 'Rowing club',
+      inviterName: 'Ben',
+      seeds: [FAR],
+      existingGroup: null,
+      isMovedClub: true,
+    }),
+  }),
+  'left-behind': () => {
+    const relayToFollow = 'wss://chat.example.org/relay/0123456789abcdef0123456789abcdef';
+    return {
+      ...talk(14),
+      app: appView({ groups: [groupCard({ name: 'Committee', relayToFollow })] }),
+    };
+  },
   nearby: () => ({ app: { ...firstView(), nearby: NEAR } }),
   'nearby-asked': () => {
     const outgoingRequest = {

@@ -120,6 +120,8 @@ export interface GroupCard {
   readonly sentAhead?: readonly MessageId[];
   /** The user's move of this club to a new server. One that was `refused` can begin again. */
   readonly clubMove?: 'possible' | 'running' | 'refused';
+  /** The group's club server is lost, and its club has moved to this relay. Set for an admin, who can follow. */
+  readonly relayToFollow?: string;
   /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */
   readonly readAsGuestUntil?: number;
   /** One short sentence when something is wrong. */
@@ -318,6 +320,8 @@ export interface InviteLinkInfo {
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
   readonly usesClubServer?: true;
+  /** The club has moved to this server, so the invitee may be a member already. */
+  readonly isMovedClub?: true;
   /** The name of the club server whose first admin's link this may be. */
   readonly newServer?: string;
   /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */

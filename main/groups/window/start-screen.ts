@@ -137,6 +137,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
     const { groupId, groupName, people, relays, seeds } = parsed.value;
+    const { inviterName = '', groupId, groupName, origin, people, relays, seeds } = parsed.value;
     const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
@@ -147,6 +148,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
       ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
+      ...(areClubRelays(relays ?? []) && origin && { isMovedClub: true }),
       ...(isLinkByServer(parsed.value) && !people && { newServer: relayName(relays?.[0] ?? '') }),
     });
   }

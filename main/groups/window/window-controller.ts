@@ -27,7 +27,7 @@ import { MessageListings } from '../overview/message-listings.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import { EventBatcher } from './event-batcher.ts';
-import { knownClubRelays } from '../mailbox/club-relays.ts';
+import { knownClubRelays, relayToFollowOf } from '../mailbox/club-relays.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 import type { WindowListener } from '../user/windows.ts';
 
@@ -129,7 +129,11 @@ export class WindowController
     return {
       groups: manager
         .list()
-        .map((session) => ({ ...session.card(), ...this.drafts.cardFieldsOf(session) })),
+        .map((session) => ({
+          ...session.card(),
+          ...this.drafts.cardFieldsOf(session),
+          ...relayToFollowOf(settingsStore, session.lastStatus),
+        })),
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: settingsStore.settings(),

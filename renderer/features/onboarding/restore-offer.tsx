@@ -1,8 +1,32 @@
-/** Offers a restore beside an invitation that has ended, which a member who has lost their data tends to try first. */
+/** Offers a restore to a member without their data, who tends to try an invitation first. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 
+/** Comes before the form of a moved club's invitation, because joining makes a new person. */
+export function MovedClubQuestion({ onNew }: { readonly onNew: () => void }) {
+  const { openDialog } = useActions();
+  const texts = t.club.move;
+  return (
+    <section className="start-form">
+      <p className="start-found">
+        <span>
+          <strong>{texts.wasMember}</strong> {texts.asBefore}
+        </span>
+      </p>
+      <Button
+        look="primary"
+        className="start-go"
+        onClick={() => openDialog({ kind: 'restore-backup' })}
+      >
+        {texts.restore}
+      </Button>
+      <Button onClick={onNew}>{texts.asNew}</Button>
+    </section>
+  );
+}
+
+/** Beside an invitation that has ended. */
 export function RestoreOffer() {
   const { openDialog } = useActions();
   return (

@@ -26,7 +26,7 @@ import { NearbyGroups } from '../invite/nearby.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
 import { InvitationField, LocalPageHint, ReachHint, useParsedInvite } from './invitation-field.tsx';
 import { InvitedHead } from './invited-head.tsx';
-import { RestoreOffer } from './restore-offer.tsx';
+import { MovedClubQuestion, RestoreOffer } from './restore-offer.tsx';
 import { StartChoice } from './start-choice.tsx';
 import {
   bindField,
@@ -73,9 +73,11 @@ export function StartCard(props: StartCardProps) {
     mode === 'invite' && isUntouched && parsed?.ok !== false && error?.field !== 'inviteLink';
   const head = headOf(start, mode, isPrefilled);
   const groupName = sanitizeLine(invite?.groupName ?? '');
+  const [isNewcomer, setNewcomer] = useState(false);
+  const asksIfMember = invite?.isMovedClub === true && invite.existingGroup === null && !isNewcomer;
   const isSummaryInHeading =
     isPrefilled && !listens && groupName !== '' && invite?.existingGroup === null;
-  const root = useCardFocus(`${mode} ${isPrefilled}`, error);
+  const root = useCardFocus(`${mode} ${isPrefilled} ${asksIfMember}`, error);
 
   const fields: FieldsProps = {
     form,
@@ -92,7 +94,11 @@ export function StartCard(props: StartCardProps) {
   return (
     <main className="start" ref={root}>
       <div className="start-card">
-        {isSummaryInHeading ? <InvitedHead invite={invite} /> : <StartHead {...head} />}
+        {isSummaryInHeading || asksIfMember ? (
+          <InvitedHead invite={invite} />
+        ) : (
+          <StartHead {...head} />
+        )}
         {error !== null && error.field === null && (
           <div className="field-error" role="alert">
             {error.message}
@@ -101,9 +107,9 @@ export function StartCard(props: StartCardProps) {
         {invite?.newServer !== undefined && (
           <MoveOffer link={form.inviteLink.trim()} server={invite.newServer} />
         )}
-        {mode === null ? (
-          <StartChoice {...fields} onRefuse={attempt.refuse} />
-        ) : (
+        {asksIfMember && <MovedClubQuestion onNew={() => setNewcomer(true)} />}
+        {mode === null && <StartChoice {...fields} onRefuse={attempt.refuse} />}
+        {mode !== null && !asksIfMember && (
           <form className="start-form" noValidate onSubmit={(event) => attempt.submit(event, form)}>
             {mode === 'invite' && !isPrefilled && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
@@ -123,11 +129,13 @@ export function StartCard(props: StartCardProps) {
           </form>
         )}
       </div>
-      <OtherModes
-        mode={mode}
-        onChoose={(other) => fields.change({ mode: other })}
-        onAnother={isPrefilled ? () => setRevealedInvite(start.inviteLink) : null}
-      />
+      {!(asksIfMember && isPrefilled) && (
+        <OtherModes
+          mode={mode}
+          onChoose={(other) => fields.change({ mode: other })}
+          onAnother={isPrefilled ? () => setRevealedInvite(start.inviteLink) : null}
+        />
+      )}
     </main>
   );
 }

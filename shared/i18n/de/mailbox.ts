@@ -35,6 +35,13 @@ export const mailbox = {
       orNew: 'Oder fang mit einer leeren Gruppe neu an:',
       running:
         'Die Gruppe zieht um. Lass Lockstep offen und schick danach allen eine neue Einladung.',
+      wasMember: 'Warst du schon in dieser Gruppe?',
+      asBefore: 'Sie ist umgezogen. Mit deinem Backup bist du dieselbe Person wie vorher.',
+      restore: 'Ja, Backup wiederherstellen',
+      asNew: 'Als neue Person beitreten',
+      leftBehind: (group: string, server: string) =>
+        `„${group}“ ist noch auf dem alten Server. Zieh damit zu ${server} um und schick dann allen darin eine neue Einladung.`,
+      follow: (group: string) => `Auch mit „${group}“ umziehen`,
       notPossible:
         'Nur ein Admin kann mit einer Gruppe umziehen, und nur, solange ihr Server weg ist.',
       refused:

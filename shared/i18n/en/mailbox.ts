@@ -33,6 +33,13 @@ export const mailbox = {
       confirm: 'Move the group',
       orNew: 'Or start anew, with an empty group:',
       running: 'The group is moving. Keep Lockstep open, then send everybody a new invitation.',
+      wasMember: 'Were you in this club?',
+      asBefore: 'It has moved. With your backup you are the same person as before.',
+      restore: 'Yes, restore my backup',
+      asNew: 'Join as a new person',
+      leftBehind: (group: string, server: string) =>
+        `“${group}” is still on the old server. Move it to ${server}, then send its members a new invitation.`,
+      follow: (group: string) => `Move “${group}” too`,
       notPossible: 'Only an admin can move a group, and only while its server is gone.',
       refused:
         'The new server is in use already, or its link has run out. Ask whoever runs it for a new link.',
