@@ -1060,9 +1060,9 @@ describe('groups', () => {
 test('settings apply immediately and are saved', async () => {
   const fake = show({ snapshot: conversation() });
   await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
-  await userEvent.click(screen.getByRole('radio', { name: 'Dark' }));
+  await choose('Theme', 'Dark');
   expect(document.documentElement.dataset['theme']).toBe('dark');
-  await userEvent.click(screen.getByRole('radio', { name: 'Mentions and replies' }));
+  await choose('Notify me of', 'Mentions and replies');
   expect(asked(fake, 'saveSettings')).toEqual([
     settings({ theme: 'dark' }),
     settings({ theme: 'dark', notifications: 'calls' }),

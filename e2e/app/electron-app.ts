@@ -438,7 +438,8 @@ export class AppDriver {
   async chooseTheme(name: 'light' | 'dark' | 'Light' | 'Dark'): Promise<void> {
     const theme = name.toLowerCase() as Lowercase<typeof name>;
     await this.openSettings('general');
-    await this.page.getByRole('radio', { name: t.settings.themes[theme] }).check();
+    await this.choose(t.settings.theme, t.settings.themes[theme]);
+    await this.page.getByRole('listbox').waitFor({ state: 'hidden' });
     await this.page.keyboard.press('Escape');
   }
 

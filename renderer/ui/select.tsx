@@ -20,7 +20,7 @@ export function Select<Choice extends string | number>(props: {
   // Portal container: the popup must be inside its modal dialog, since everything outside is inert.
   const container = useRef<HTMLSpanElement>(null);
   const [isOpen, setOpen] = useState(false);
-  return (
+  const select = (
     // The CSP forbids inline style elements.
     <CSPProvider disableStyleElements>
       <Parts.Root
@@ -67,4 +67,5 @@ export function Select<Choice extends string | number>(props: {
       </Parts.Root>
     </CSPProvider>
   );
+  return isInSentence ? select : <div className="settings-choice">{select}</div>;
 }

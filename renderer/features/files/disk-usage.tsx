@@ -18,15 +18,14 @@ export function DiskUsageSection() {
   const texts = t.settings.files;
   return (
     <Section title={texts.title}>
-      <div className="settings-choice">
-        <Select
-          label={texts.room}
-          chosen={settings.diskQuotaGb}
-          choices={FILE_QUOTAS_GB}
-          describe={(size) => t.files.size(size * 1e9)}
-          onChoose={(diskQuotaGb) => choose({ diskQuotaGb })}
-        />
-      </div>
+      <Select
+        label={texts.room}
+        chosen={settings.diskQuotaGb}
+        choices={FILE_QUOTAS_GB}
+        describe={(size) => t.files.size(size * 1e9)}
+        onChoose={(diskQuotaGb) => choose({ diskQuotaGb })}
+      />
+
       {usage !== null && (
         <p className="field-hint" role="status">
           {usage.isFull ? texts.full(usage.bytes) : texts.taken(usage.bytes)}

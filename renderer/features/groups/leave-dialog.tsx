@@ -74,15 +74,13 @@ export function LeaveDialog(props: { readonly group: GroupCard; readonly onClose
     >
       <p>{othersPresence === 'none' ? t.leaving.last : texts.body}</p>
       {successor !== undefined && (
-        <div className="settings-choice">
-          <Select
-            label={t.leaving.successor}
-            chosen={successor}
-            choices={candidates}
-            describe={(who) => authorName(status, who)}
-            onChoose={setChosen}
-          />
-        </div>
+        <Select
+          label={t.leaving.successor}
+          chosen={successor}
+          choices={candidates}
+          describe={(who) => authorName(status, who)}
+          onChoose={setChosen}
+        />
       )}
       {othersPresence !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {isUnheard && <p>{t.leaving.unheard}</p>}

@@ -119,35 +119,32 @@ function GeneralPage() {
   return (
     <>
       <Section title={t.settings.appearance}>
-        <Segments
-          name="theme"
+        <Select
+          label={t.settings.theme}
           choices={THEMES}
-          labels={t.settings.themes}
+          describe={(theme) => t.settings.themes[theme]}
           chosen={settings.theme}
           onChoose={(theme) => choose({ theme })}
         />
         {capabilities.setsSpellingAndZoom && (
-          <div className="settings-choice">
-            <Select
-              label={t.settings.textSize}
-              chosen={settings.textSize}
-              choices={TEXT_SIZES}
-              describe={(size) => `${size} %`}
-              onChoose={(textSize) => choose({ textSize })}
-            />
-          </div>
-        )}
-        <div className="settings-choice">
           <Select
-            label={t.settings.language}
-            chosen={settings.language}
-            choices={LANGUAGE_CHOICES}
-            describe={(choice) =>
-              choice === 'system' ? t.settings.systemLanguage : LANGUAGES[choice]
-            }
-            onChoose={(language) => choose({ language })}
+            label={t.settings.textSize}
+            chosen={settings.textSize}
+            choices={TEXT_SIZES}
+            describe={(size) => `${size} %`}
+            onChoose={(textSize) => choose({ textSize })}
           />
-        </div>
+        )}
+
+        <Select
+          label={t.settings.language}
+          chosen={settings.language}
+          choices={LANGUAGE_CHOICES}
+          describe={(choice) =>
+            choice === 'system' ? t.settings.systemLanguage : LANGUAGES[choice]
+          }
+          onChoose={(language) => choose({ language })}
+        />
       </Section>
       {capabilities.notifies && (
         <Section title={t.settings.notifications}>
@@ -245,10 +242,10 @@ function NotificationChoices() {
   }
   return (
     <>
-      <Segments
-        name="notifications"
+      <Select
+        label={t.settings.notifyOf}
         choices={NOTIFICATIONS}
-        labels={t.settings.notify}
+        describe={(level) => t.settings.notify[level]}
         chosen={settings.notifications}
         onChoose={(notifications) => choose({ notifications })}
       />
@@ -262,31 +259,5 @@ function NotificationChoices() {
         <p className="field-hint">{t.settings.notificationFailed}</p>
       )}
     </>
-  );
-}
-
-/** A segmented control. */
-function Segments<Choice extends string>(props: {
-  readonly name: string;
-  readonly choices: readonly Choice[];
-  readonly labels: Readonly<Record<Choice, string>>;
-  readonly chosen: Choice;
-  readonly onChoose: (choice: Choice) => void;
-}) {
-  const { choices, chosen, name, onChoose, labels } = props;
-  return (
-    <div className="segments">
-      {choices.map((choice) => (
-        <label key={choice} className="segment">
-          <input
-            type="radio"
-            name={name}
-            checked={chosen === choice}
-            onChange={() => onChoose(choice)}
-          />
-          {labels[choice]}
-        </label>
-      ))}
-    </div>
   );
 }

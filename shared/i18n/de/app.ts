@@ -114,11 +114,13 @@ export const app = {
     },
     profile: (group: string) => `Dein Name und Bild in „${group}“`,
     appearance: 'Aussehen',
+    theme: 'Farben',
     themes: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },
     textSize: 'Schriftgröße',
     language: 'Sprache',
     systemLanguage: 'Wie das System',
     notifications: 'Benachrichtigungen',
+    notifyOf: 'Benachrichtigen',
     notify: { all: 'Alle Nachrichten', calls: 'Wenn ich gemeint bin', off: 'Keine' },
     previews: 'Text der Nachrichten zeigen',
     notificationFailed:

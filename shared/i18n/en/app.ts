@@ -109,11 +109,13 @@ export const app = {
     pages: { general: 'General', chats: 'Chats', data: 'Devices and backup', advanced: 'Advanced' },
     profile: (group: string) => `Your name and picture in “${group}”`,
     appearance: 'Appearance',
+    theme: 'Theme',
     themes: { system: 'Like the system', light: 'Light', dark: 'Dark' },
     textSize: 'Text size',
     language: 'Language',
     systemLanguage: 'Like the system',
     notifications: 'Notifications',
+    notifyOf: 'Notify me of',
     notify: { all: 'All messages', calls: 'Mentions and replies', off: 'None' },
     previews: 'Show the text of the messages',
     notificationFailed:
