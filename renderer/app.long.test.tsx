@@ -837,9 +837,13 @@ describe('the details panel', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
     await act(async () => fake.change(inviting));
     await userEvent.click(screen.getByRole('button', { name: 'Invite' }));
-    const answer = await screen.findByRole('button', { name: 'Here with me' });
-    expect(answer.getAttribute('aria-pressed')).toBe('true');
+    await screen.findByText('Here with me');
+    expect(screen.queryByText('Somewhere else')).toBeNull();
     expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
+    await userEvent.click(screen.getByRole('button', { name: 'Change' }));
+    screen.getByRole('button', { name: /^Somewhere else/ });
+    expect(screen.queryByRole('button', { name: 'Copy invitation' })).toBeNull();
+    expect(document.activeElement).toBe(screen.getByRole('dialog'));
   });
 
   test('a message that needs an offline member triggers the always-on hint once', async () => {

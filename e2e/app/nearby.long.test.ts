@@ -62,6 +62,7 @@ test('friends join from the LAN and from other networks, each with an invitation
 
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();
   await link.waitFor({ state: 'attached' });
+  await ada.page.getByRole('button', { name: t.invite.change, exact: true }).click();
   await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
   await ada.saveScreenshots('invite-elsewhere');

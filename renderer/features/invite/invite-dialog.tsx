@@ -40,9 +40,9 @@ export function InviteDialog(props: {
     useInviteLocation(self);
   const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
   const [way, setWay] = useState<InviteWay>('link');
-  const answer = (where: InviteReach, first: InviteWay = 'link'): void => {
+  const answer = (where: InviteReach | null, first: InviteWay = 'link'): void => {
     setWay(first);
-    void choose(where);
+    choose(where);
   };
   const isOnDht = useChat(({ status }) => status !== null && status.natTraversal !== 'off');
   const code = useJoinCode(isBusy ? null : `${self.host} ${isOnDht} ${problem}`);
@@ -63,14 +63,7 @@ export function InviteDialog(props: {
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <FullGroupHint />
-      {isAsked && (
-        <LocationQuestion
-          answer={reach}
-          isBusy={isBusy}
-          hasMailbox={hasMailbox}
-          onAnswer={answer}
-        />
-      )}
+      {isAsked && <LocationQuestion answer={reach} hasMailbox={hasMailbox} onAnswer={answer} />}
       {offersClubServers && <ClubServerChoices />}
       {problem !== null && <p role="alert">{problem}</p>}
       {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}

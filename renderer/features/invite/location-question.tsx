@@ -1,9 +1,10 @@
-/** Asks where the invitees are. Once answered, it shows the answer, which a click can change. */
+/** Asks where the invitees are. Once answered, it is one line with the way back to the question. */
 import { Globe, Wifi } from 'lucide-react';
-import { useState } from 'react';
+import type { MouseEvent } from 'react';
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { explainMailbox } from '../mailbox/use-mailbox.ts';
 import './location-question.css';
 
@@ -15,44 +16,39 @@ const PLACES = [
 
 export function LocationQuestion(props: {
   readonly answer: InviteReach | null;
-  readonly isBusy: boolean;
   /** Choosing “Somewhere else” will switch the mailbox on, or the mailbox is already on. */
   readonly hasMailbox: boolean;
-  readonly onAnswer: (answer: InviteReach) => void;
+  /** Null asks again. */
+  readonly onAnswer: (answer: InviteReach | null) => void;
 }) {
-  const { answer, isBusy, onAnswer } = props;
   const explained = useChat(explainMailbox);
-  // The answer when the dialog opened. If there was one, the user has seen no hints, so a changed answer is shown with its hint.
-  const [stored] = useState(answer);
-  const hintFor = (place: InviteReach): string =>
-    place === 'elsewhere' && props.hasMailbox
-      ? `${t.invite.places[place].hint} ${explained}`
-      : t.invite.places[place].hint;
+  const { places, where } = t.invite;
+  const answer = (place: InviteReach | null) => (event: MouseEvent) => {
+    // The button is about to disappear.
+    event.currentTarget.closest('dialog')?.focus();
+    props.onAnswer(place);
+  };
+  if (props.answer !== null)
+    return (
+      <p className="friends">
+        {where} <strong>{places[props.answer].name}</strong>{' '}
+        <Button look="link" onClick={answer(null)}>
+          {t.invite.change}
+        </Button>
+      </p>
+    );
   return (
-    <fieldset className="friends" data-answered={answer !== null}>
-      <legend>{t.invite.where}</legend>
-      <div className="friends-places">
-        {PLACES.map(([place, Icon]) => (
-          <button
-            key={place}
-            type="button"
-            className="friends-place"
-            aria-pressed={answer === place}
-            // Not `disabled`, so that the button keeps the focus while the group reopens.
-            aria-disabled={isBusy}
-            onClick={() => {
-              if (!isBusy && answer !== place) onAnswer(place);
-            }}
-          >
-            <Icon size={20} aria-hidden />
-            <strong>{t.invite.places[place].name}</strong>
-            {answer === null && <span className="friends-hint">{hintFor(place)}</span>}
-          </button>
-        ))}
-      </div>
-      {answer !== null && stored !== null && answer !== stored && (
-        <p className="friends-hint">{hintFor(answer)}</p>
-      )}
+    <fieldset className="friends">
+      <legend>{where}</legend>
+      {PLACES.map(([place, Icon]) => (
+        <button key={place} type="button" className="friends-place" onClick={answer(place)}>
+          <Icon size={20} aria-hidden />
+          <strong>{places[place].name}</strong>
+          <span className="friends-hint">
+            {places[place].hint} {place === 'elsewhere' && props.hasMailbox && explained}
+          </span>
+        </button>
+      ))}
     </fieldset>
   );
 }

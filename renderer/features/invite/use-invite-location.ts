@@ -16,7 +16,8 @@ export function useInviteLocation(self: PeerProfile) {
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
   const isClub = useChat(isOnClubServer);
   const mailbox = useCommand();
-  const [chosen, setChosen] = useState<InviteReach | null>(null);
+  // Null while the user is changing the answer.
+  const [chosen, setChosen] = useState<InviteReach | null>();
   const { isBusy, problem, run } = useCommand();
 
   async function applyReach(where: InviteReach) {
@@ -25,11 +26,11 @@ export function useInviteLocation(self: PeerProfile) {
     if (result.ok && where === 'here') await advertiseNearby({ isOn: true });
     if (result.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ customUrls: null }));
-    if (!result.ok) setChosen(null);
+    if (!result.ok) setChosen(undefined);
     return result;
   }
 
-  const reach = isClub ? 'elsewhere' : (chosen ?? savedReach);
+  const reach = isClub ? 'elsewhere' : chosen === undefined ? savedReach : chosen;
   return {
     /** A club server reaches everybody, without the DHT, so the user is not asked. */
     isAsked: !isClub,
@@ -37,14 +38,17 @@ export function useInviteLocation(self: PeerProfile) {
     /** Null until the user has answered. */
     reach,
     /** Choosing “Somewhere else” will switch the mailbox on, or the mailbox is already on. */
-    hasMailbox: isMailboxOn || (switchesMailboxOn && (reach === null || isBusy)),
+    hasMailbox: isMailboxOn || switchesMailboxOn,
     /** The attempt to switch the mailbox on. If it fails, the invite works without it. */
     mailbox,
     /** The group is being reopened for that location. */
     isBusy,
     /** Why reopening failed; null otherwise. */
     problem,
-    choose: (where: InviteReach) => run(() => applyReach(where)),
+    choose: (where: InviteReach | null): void => {
+      if (where !== null) void run(() => applyReach(where));
+      else if (!isBusy) setChosen(null);
+    },
   };
 }
 

@@ -12,6 +12,7 @@ export const invite = {
     create: 'Einladung erstellen',
     making: 'Die Einladung wird erstellt …',
     where: 'Wo sind die anderen?',
+    change: 'Ändern',
     how: 'Wie die anderen beitreten',
     ways: { link: 'Link', phones: 'QR-Code', address: 'Adresse', nearby: 'In der Nähe' },
     visibleNearby: 'In der Nähe sichtbar',

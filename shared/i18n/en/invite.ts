@@ -11,6 +11,7 @@ export const invite = {
     create: 'Create invitation',
     making: 'Making an invitation…',
     where: 'Where are the others?',
+    change: 'Change',
     how: 'How they join',
     ways: { link: 'Link', phones: 'QR code', address: 'Address', nearby: 'Nearby' },
     visibleNearby: 'Visible nearby',
