@@ -127,13 +127,11 @@ export class WindowController
     const clubRelays = knownClubRelays(settingsStore);
     const damage = settingsStore.damage.warnings.map(warningText);
     return {
-      groups: manager
-        .list()
-        .map((session) => ({
-          ...session.card(),
-          ...this.drafts.cardFieldsOf(session),
-          ...relayToFollowOf(settingsStore, session.lastStatus),
-        })),
+      groups: manager.list().map((session) => ({
+        ...session.card(),
+        ...this.drafts.cardFieldsOf(session),
+        ...relayToFollowOf(settingsStore, session.lastStatus),
+      })),
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: settingsStore.settings(),

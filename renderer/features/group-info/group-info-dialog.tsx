@@ -11,12 +11,12 @@ import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
-import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from './avatars.tsx';
+import { BrowsersToggle } from './browsers-toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { InternetJoinToggle } from './internet-join-toggle.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';

@@ -10,7 +10,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { GroupOverview } from '../group-info/group-overview.tsx';
+import { GroupOverview } from './group-overview.tsx';
 import { OpenLists } from '../lists/open-lists.tsx';
 import { PartnerTab } from '../people/partner-tab.tsx';
 import { PeopleTab } from '../people/people.tsx';

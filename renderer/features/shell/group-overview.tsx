@@ -7,8 +7,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { ListButton } from '../../ui/list-button.tsx';
 import { ListLinks, useOpenLists } from '../lists/open-lists.tsx';
-import { GroupAvatar } from './avatars.tsx';
-import './dialogs.css';
+import { GroupAvatar } from '../group-info/avatars.tsx';
+import '../group-info/dialogs.css';
 
 export function GroupOverview() {
   const { run } = useActions();
