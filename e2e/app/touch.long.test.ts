@@ -7,7 +7,7 @@ import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
 
 /** One scene of each layout. axe takes too long for all of them. */
 const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite|share))$/;
 
 let gallery: Gallery;
 let phone: PhoneScenes;

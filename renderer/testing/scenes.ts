@@ -588,7 +588,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
   }),
   'left-behind': () => {
-    const relayToFollow = 'wss://chat.example.org/relay/0123456789abcdef0123456789abcdef';
+    const relayToFollow = 'wss://chat.example.org/lockstep-relay/0123456789abcdef0123456789abcdef';
     return {
       ...talk(14),
       app: appView({ groups: [groupCard({ name: 'Committee', relayToFollow })] }),

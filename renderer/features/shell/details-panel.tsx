@@ -25,6 +25,7 @@ export function DetailsPanel(props: {
   readonly onClose: () => void;
 }) {
   const isTouch = useIsTouch();
+  const isGroup = useChat(({ status }) => status?.direct === undefined);
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
   const isDirect = useChat(({ status }) => status?.direct !== undefined);
@@ -48,7 +49,7 @@ export function DetailsPanel(props: {
         <div className="header details-head">
           <BackButton label={t.touch.back} onClick={props.onClose} />
           <h1 className="header-group header-title">
-            <bdi>{title}</bdi>
+            <bdi>{isGroup ? t.groupInfo.title : title}</bdi>
           </h1>
         </div>
       )}
