@@ -4,8 +4,7 @@
  */
 import { type Features, isCurrentMember, type MemberDevice, type MemberPerson } from './model.ts';
 
-/** Bit numbers, 0 to 26, by feature name. Bit 15 is free: no version has used it. */
-/** Bit numbers, 0 to 27, by feature name. */
+/** Bit numbers, 0 to 26, by feature name. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
@@ -80,10 +79,9 @@ const CONNECTION_FEATURES =
   (1 << FEATURE.recent) |
   (1 << FEATURE.compactEntries) |
   (1 << FEATURE.compactAccepts) |
+  (1 << FEATURE.storageReceipts) |
   (1 << IS_LEARNER) |
   (1 << HAS_STOPPED);
-  (1 << FEATURE.storageReceipts) |
-  (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function recordFeaturesIn(features: Features): Features {

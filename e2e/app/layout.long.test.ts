@@ -40,7 +40,7 @@ const PHONES = [
 
 /** One scene of each layout. axe takes too long for all of them. */
 const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite|share))$/;
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
 
 let gallery: Gallery;
 let page: Page;

@@ -5,10 +5,6 @@ import { type Gallery, openGallery } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
 import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
 
-/** One scene of each layout. axe takes too long for all of them. */
-const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings|invite|share))$/;
-
 let gallery: Gallery;
 let phone: PhoneScenes;
 

@@ -308,19 +308,6 @@ export function awaitedVoters(status: PeerStatus): string {
   return t.or([...names].toSorted(t.compare));
 }
 
-/** Whom a restored copy waits for: “Ben, Cleo and 3 more”. Empty if any member will do. */
-export function awaitedWitnesses(status: PeerStatus | null): string {
-  return someNames(status, status?.awaited);
-}
-
-/** The names of the members that go on with another order; empty if there is no conflict. */
-export function rivalNames(status: PeerStatus | null): string {
-  return someNames(status, status?.conflictWith);
-}
-
-function someNames(status: PeerStatus | null, devices: readonly PeerKey[] = []): string {
-  if (status === null) return '';
-  const names = [...new Set(devices.map((key) => deviceOwnerLabel(status, key)))];
 /** The owners of these devices: “Ben, Cleo and 3 more”. */
 export function deviceOwnersText(
   status: PeerStatus,
@@ -335,6 +322,11 @@ export function deviceOwnersText(
 /** Whom a restored copy waits for. Empty if any member will do. */
 export function awaitedWitnesses(status: PeerStatus | null): string {
   return status === null ? '' : deviceOwnersText(status, status.awaited ?? []);
+}
+
+/** The members that go on with another order; empty if there is no conflict. */
+export function rivalNames(status: PeerStatus | null): string {
+  return status === null ? '' : deviceOwnersText(status, status.conflictWith ?? []);
 }
 
 /** The device whose fork the user is asked to follow; null if there is none, or if its owner has been removed since. */

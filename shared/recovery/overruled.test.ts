@@ -37,6 +37,6 @@ test.each([
 });
 
 test('neither an ancient decision nor one from the future is repeated', () => {
-  expect(dueAfter([NEW, OLD], NOW + 60 * DAY_MS)).toEqual([]);
+  expect(dueAfter([NEW, OLD], NOW + 365 * DAY_MS)).toEqual([]);
   expect(dueAfter([NEW, OLD], NOW - 2 * DAY_MS)).toEqual([]);
 });

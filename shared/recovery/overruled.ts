@@ -21,7 +21,7 @@ export interface Decision {
 export const SIMULTANEOUS_MS = 5 * 60_000;
 
 /** An older decision is not repeated: the group has lived with the outcome. */
-export const REPEAT_AGE_MAX_MS = 60 * DAY_MS;
+export const REPEAT_AGE_MAX_MS = 365 * DAY_MS;
 
 interface SubjectState {
   /** The decision that should hold. */

@@ -136,8 +136,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = hasLink(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { groupId, groupName, people, relays, seeds } = parsed.value;
-    const { inviterName = '', groupId, groupName, origin, people, relays, seeds } = parsed.value;
+    const { groupId, groupName, origin, people, relays, seeds } = parsed.value;
     const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),

@@ -61,7 +61,6 @@ import { RefusalHandler } from '../services/refusal-handler.ts';
 import { Testimony } from '../services/testimony.ts';
 import { VoidErasures } from '../services/void-erasures.ts';
 import { StorageReceipts } from '../services/storage-receipts.ts';
-import { Witnesses } from '../services/witnesses.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { StanceKeeper } from '../succession/stance-keeper.ts';
 import { Succession } from '../succession/succession.ts';
@@ -228,7 +227,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     testimony: new Testimony(groupParts),
     voidErasures: new VoidErasures({ ...groupParts, files }),
     storageReceipts: new StorageReceipts(groupParts),
-    witnesses: new Witnesses(groupParts),
   };
 
   // commands/ and the features

@@ -134,7 +134,6 @@ export function assembleMail(
       transfers.onLetter(letter, isNewest);
       if (isNewest) deps.testimony.onLetter(letter);
       if (isNewest) deps.storageReceipts.onLetter(letter);
-      if (isNewest) deps.witnesses.onLetter(letter);
     },
     onExclusionNotice: (notice, postedAt) => admission.exclusionNotices.track(notice, postedAt),
   });

@@ -14,7 +14,6 @@ import type { RefusalHandler } from './refusal-handler.ts';
 import type { Testimony } from './testimony.ts';
 import type { VoidErasures } from './void-erasures.ts';
 import type { StorageReceipts } from './storage-receipts.ts';
-import type { Witnesses } from './witnesses.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
@@ -32,5 +31,4 @@ export interface ServiceParts extends GroupParts {
   readonly testimony: Testimony;
   readonly voidErasures: VoidErasures;
   readonly storageReceipts: StorageReceipts;
-  readonly witnesses: Witnesses;
 }

@@ -25,17 +25,12 @@ export function DetailsPanel(props: {
   readonly onClose: () => void;
 }) {
   const isTouch = useIsTouch();
-  const isGroup = useChat(({ status }) => status?.direct === undefined);
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
   const isDirect = useChat(({ status }) => status?.direct !== undefined);
   const isPlain = isTouch || isDirect;
   const hasProtocolTab = useChat(({ app }) => !isPlain || app.settings.showsProtocol);
   const ownStatus = props.health !== null && <OwnStatus health={props.health} />;
-  const title = useChat((state) =>
-    state.status?.direct === undefined ? t.groupInfo.title : groupTitle(state),
-  );
-  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.showsProtocol);
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -49,7 +44,7 @@ export function DetailsPanel(props: {
         <div className="header details-head">
           <BackButton label={t.touch.back} onClick={props.onClose} />
           <h1 className="header-group header-title">
-            <bdi>{isGroup ? t.groupInfo.title : title}</bdi>
+            <bdi>{isDirect ? title : t.groupInfo.title}</bdi>
           </h1>
         </div>
       )}

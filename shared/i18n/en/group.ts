@@ -105,10 +105,9 @@ export const group = {
       apart: (names: string) =>
         `Seats and the order of messages become final once you and ${names} have Lockstep open at the same time.`,
       unconfirmed:
-        'Seats and the order of messages aren’t final: this device was off for weeks, and waits to hear from the others.',
+        'Seats and the order of messages aren’t final: this device waits to hear from the others, who may have newer messages.',
       nobody:
         'Seats and the order of messages aren’t final: nobody has put them in order for a week.',
-        'Seats and the order of messages aren’t final: this device waits to hear from the others, who may have newer messages.',
       noAdmin: 'There has been no sign of an admin for a month.',
       goOn: 'Go on…',
     },
