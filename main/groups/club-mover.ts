@@ -196,7 +196,7 @@ export class ClubMover {
 
 /** By the log: the status lists no relay until the mailbox runs. */
 function usesServerOf({ server }: ClubMove, { peer }: ActiveMembership): boolean {
-  return peer.mailbox.topology.relays.includes(relayUrlOf(server));
+  return peer.mailbox.servers.relays.includes(relayUrlOf(server));
 }
 
 /** Completes a move that an older version has stored. That one chose the servers before it forked or invited. */

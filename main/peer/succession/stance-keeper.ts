@@ -1,5 +1,4 @@
 /** Gathers the observations for shared/recovery/stance.ts, and carries its stance out. Nothing else holds the vote, or asks the host for a fork. */
-import { runtime } from '#platform/runtime';
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
@@ -13,7 +12,7 @@ import {
 import { reactionToRefusal, type Stance, stanceOf } from '../../../shared/recovery/stance.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
-import { wallNow } from '../../util/clock.ts';
+import { wallNow, yieldToEventLoop } from '../../util/clock.ts';
 import { promiseAfterRefusal } from '../data-folder/rejoin.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
@@ -190,7 +189,7 @@ export class StanceKeeper implements StatusExtension {
     guard(async () => {
       do {
         await outbox.whenDrained();
-        await new Promise<void>((resolve) => void runtime.setImmediate(resolve));
+        await yieldToEventLoop();
       } while (outbox.notYetDurableCount > 0 && !this.#deps.lifecycle.rejectsCommands);
       this.#act();
     });

@@ -25,7 +25,7 @@ export const recovery = {
       unfinished:
         'Das wöchentliche Backup wurde nicht fertig. Lass Lockstep ein paar Minuten offen.',
       notRestored:
-        'Wöchentliche Backups sind auf diesem Computer aus. Du kannst sie in den Einstellungen unter „Backup“ einschalten.',
+        'Wöchentliche Backups sind auf diesem Computer aus. Du kannst sie in den Einstellungen unter „Geräte und Backup“ einschalten.',
     },
     saving: 'Backup wird erstellt …',
     saved: 'Dein Backup ist gespeichert',

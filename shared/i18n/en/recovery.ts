@@ -23,7 +23,7 @@ export const recovery = {
         `Your earlier backups are not in ${folder}. Is its drive plugged in? If you have moved them, set up the weekly backup again.`,
       unfinished: 'The weekly backup was not finished. Keep Lockstep open for a few minutes.',
       notRestored:
-        'Weekly backups are off on this computer. You can turn them on in the settings, under “Backup”.',
+        'Weekly backups are off on this computer. You can turn them on in the settings, under “Devices and backup”.',
     },
     saving: 'Backing up…',
     saved: 'Your backup is saved',

@@ -263,8 +263,15 @@ export class Device {
     });
     const waitingSince = Math.min(...pending.map(({ sentAt }) => sentAt));
     const status: Partial<PeerStatus> = {
-      ...{ id, key: this.key, members, peers, commit: log.length, progress: null },
-      ...{ established: leader !== null, leader: leader?.disk.id ?? null, diverged: this.differs },
+      id,
+      key: this.key,
+      members,
+      peers,
+      commit: log.length,
+      progress: null,
+      established: leader !== null,
+      leader: leader?.disk.id ?? null,
+      diverged: this.differs,
       voterSets: voters.length === 0 ? [] : [voters.map((voter) => voter.id)],
       succession: {
         isInformed: true,
@@ -305,8 +312,12 @@ export class Device {
       lastMessageSeq: endOf(log).lastMessageSeq,
       isCaughtUp: this.#isCaughtUp,
       isExcludedBySelf: () => false,
-      ...{ hasTypedIds: false, hasForkFailed: false, hasHandedOver: false, handover: null },
-      ...{ withoutQuorumSince: null, takesOver: 'if-named' },
+      hasTypedIds: false,
+      hasForkFailed: false,
+      hasHandedOver: false,
+      handover: null,
+      withoutQuorumSince: null,
+      takesOver: 'if-named',
     };
   }
 
@@ -330,7 +341,12 @@ export class Device {
       const isRival = own.base !== null && !descends(fork, own);
       const isDismissed = by !== this.key && roster.values.get(by) === 'member';
       return {
-        ...{ by, from, since: 0, heardAt: 0, partedAt: null, reported: null },
+        by,
+        from,
+        since: 0,
+        heardAt: 0,
+        partedAt: null,
+        reported: null,
         sharedTo,
         rivalry: isRival ? rivalry : null,
         hasMembers: followers.some((key) => isMemberIn(roster, key)),

@@ -156,7 +156,10 @@ class Schedule implements World {
     device.disk = disk;
     device.isErased = false;
     const restore = {
-      ...{ device, at: this.now, madeAt: disk.lastContactAt, activeAt: disk.activeAt },
+      device,
+      at: this.now,
+      madeAt: disk.lastContactAt,
+      activeAt: disk.activeAt,
       isKnown: disk.stale === 'backup',
     };
     device.answered.clear();
