@@ -100,6 +100,6 @@ test.each([
     return { ...one, name: 'root', nameSeq: order.indexOf(one.id) };
   });
   await openClub(status({ members }));
-  await within(screen.getByRole('region', { name: 'Status' })).findByText('root (id 3)');
+  await within(screen.getByRole('region', { name: 'Status' })).findByText('root (id 3) leads');
   expect(document.body.textContent).not.toMatch(/root \(\d/);
 });
