@@ -1,4 +1,5 @@
 /** What the window says about the statuses of real peers. They are recorded first, and replayed on a fake clock. */
+/* oxlint-disable no-restricted-imports -- Only real peers and the simulator have real statuses. No bundle contains this file. */
 import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
 import { markAsBackup } from '../../../main/backup/mark-as-backup.ts';

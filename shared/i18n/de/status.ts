@@ -54,7 +54,6 @@ export const status = {
       new: (who: string | null, time: string) =>
         `${who === null ? 'bist aber neu und übernimmst' : 'ist aber neu und übernimmt'} um ${time}`,
       'catching-up': (who: string | null) => `${who === null ? 'holst' : 'holt'} aber noch auf`,
-      'no-vote': (_who: string | null) => 'aber keine Stimme',
       'no-vote': (who: string | null) => `${who === null ? 'hast' : 'hat'} aber keine Stimme`,
       unexplained: (who: string | null) => `${who === null ? 'leitest' : 'leitet'} aber noch nicht`,
       waits: (names: string, isChoice: boolean) =>
