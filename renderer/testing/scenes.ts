@@ -469,6 +469,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       status: status({ established: false, leader: null, voters: [], commit: 0, peers: [] }),
     }),
   }),
+  conflict: () =>
+    showing(fileRows().slice(0, 1), { conflict: true, conflictWith: [keyOf(2), keyOf(3)] }),
   'no-quorum': () =>
     talk(1234, {
       status: status(alone),
