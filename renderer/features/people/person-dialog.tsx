@@ -17,7 +17,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { ListButton } from '../../ui/list-button.tsx';
+import { ListButton } from '../../ui/menu/list-button.tsx';
 import { DirectChatButton } from '../direct/direct-chat-button.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OwnCardActions } from '../group-info/own-card-actions.tsx';

@@ -13,7 +13,7 @@ import { authorName, groupTitle } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { ListButton } from '../../ui/list-button.tsx';
+import { ListButton } from '../../ui/menu/list-button.tsx';
 import { Section } from '../../ui/section.tsx';
 import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';

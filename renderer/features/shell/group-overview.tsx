@@ -5,7 +5,7 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
-import { ListButton } from '../../ui/list-button.tsx';
+import { ListButton } from '../../ui/menu/list-button.tsx';
 import { ListLinks, useOpenLists } from '../lists/open-lists.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import '../group-info/dialogs.css';

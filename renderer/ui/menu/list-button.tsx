@@ -1,7 +1,7 @@
 /** A row in a list of actions. It looks like a menu item, with an icon or its children before the label. */
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps } from 'react';
-import './menu/menu.css';
+import './menu.css';
 
 interface ListButtonProps extends ComponentProps<'button'> {
   readonly Icon?: LucideIcon;
