@@ -136,7 +136,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = hasLink(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'inviteLink', code: 'BAD_INVITE', message });
     }
-    const { groupId, groupName, origin, people, relays, seeds } = parsed.value;
+    const { groupId, groupName, people, relays, seeds } = parsed.value;
     const existingGroup = this.#groupOf(parsed.value)?.ref ?? null;
     return ok({
       groupId: hexOf(groupId),
@@ -147,7 +147,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       ...(people && { people }),
       ...(relays && { usesMailbox: true }),
       ...(areClubRelays(relays ?? []) && { usesClubServer: true }),
-      ...(areClubRelays(relays ?? []) && origin && { isMovedClub: true }),
+      ...(areClubRelays(relays ?? []) && parsed.value.origin && { isMovedClub: true }),
       ...(isLinkByServer(parsed.value) && !people && { newServer: relayName(relays?.[0] ?? '') }),
     });
   }
