@@ -28,6 +28,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0008-notes.ts': 'a042f4c177ad33c2b18b93829b1d03001dbea2ecce9500e808928b78655b4f54',
   '0009-reduced-pictures.ts': '9321d3be995afaa910fe79131b4683dc44796d98835fb25cfde36198e86bb6d7',
   '0010-schedules.ts': 'c018e21120e14d32cfd7ceeff4482a41f97c88a7f61fe90b63b35fb25d739b6e',
+  '0011-recovery.ts': 'f8cb4f69a833e546ef97ffa666f377174658f3c12cf785ce3d2794847872db5c',
 };
 
 const files = repositoryFiles();

@@ -23,7 +23,7 @@ const EPOCHS_MAX = 2 ** 32;
  * An untrusted peer may name epochs up to this number, or up to the highest one known here. The remaining range is
  * reserved for later elections.
  */
-const UNTRUSTED_EPOCH_MAX = 2 ** 31;
+export const UNTRUSTED_EPOCH_MAX = 2 ** 31;
 /** 2026-01-01, milliseconds since 1970. */
 const YEAR_2026 = 1_767_225_600_000;
 

@@ -56,7 +56,7 @@ export interface Repair {
   /** How often the log has been cut since, and after which seq it has last ended. */
   readonly cuts: number;
   readonly after: Seq;
-  /** Set if other devices have brought back what was cut before. */
+  /** Set if other devices would bring back what was cut: they have done so before, or no quorum has stopped them. */
   readonly wanted?: Pick<Conflict, 'by' | 'seq'>;
 }
 
@@ -200,7 +200,8 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
       const last = runningRepairOf(state, now);
       const repair = { askedAt: last?.askedAt ?? now, cuts: (last?.cuts ?? 0) + 1, after };
       const isRepeated = last !== null && last.cuts > 0 && after >= last.after;
-      const wanted = (isRepeated || last?.wanted !== undefined) && state.conflict;
+      const isContested = isRepeated || state.conflict?.differs === false;
+      const wanted = (isContested || last?.wanted !== undefined) && state.conflict;
       return { ...state, conflict: null, repair: wanted ? { ...repair, wanted } : repair };
     }
     default:
@@ -270,14 +271,16 @@ function withoutRival(state: Recovery, key: PeerKey): Recovery {
 }
 
 function onFollowed(state: Recovery, { askedAt, by, differs, keptTo }: Following): Recovery {
-  const { doubt } = state;
+  const { doubt, repair } = state;
+  // The fork decides the order now, and not the devices that a repair has waited for.
+  const running = repair && { askedAt: repair.askedAt, cuts: repair.cuts, after: repair.after };
   return {
     ...state,
     // Answers about another fork count for nothing.
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.
-    repair: askedAt === null ? state.repair : { askedAt, cuts: 0, after: keptTo },
+    repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo },
   };
 }
 

@@ -205,10 +205,10 @@ function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
 
 /** A descendant prevails, then an admin's fork, then the lower id. */
 function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerStatus): boolean {
-  if (rivalry === null || rivalry.hasOwnAuthor) return true;
-  const { hasLowerId, isByAdmin, isOwnByAdmin } = rivalry;
+  if (rivalry === null) return true;
+  const { hasLowerId, hasOwnAuthor, isByAdmin, isOwnByAdmin } = rivalry;
   // A shorter log may lack the appointment of either author.
-  if (commit < sharedTo) return hasLowerId && (isEntitled || !isOwnByAdmin);
+  if (commit < sharedTo) return hasOwnAuthor || (hasLowerId && (isEntitled || !isOwnByAdmin));
   return isByAdmin === isOwnByAdmin ? hasLowerId : isByAdmin;
 }
 

@@ -3,6 +3,7 @@
  * record of, so its vote must not count as before. It goes on as a known old copy (M8 in shared/protocol/README.md), or becomes a voter
  * again under a new id (S11). It keeps its key, and so its name, rights and messages.
  */
+import { UNTRUSTED_EPOCH_MAX } from '../../../shared/protocol/trust.ts';
 import { compareEpochs, type Epoch } from '../../../shared/protocol/types.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { MetadataStore } from './folder-metadata.ts';
@@ -30,6 +31,8 @@ export async function rejoin(
 ): Promise<void> {
   // This comes first, so that a crash can't pair the old vote with the new promise.
   await metadata.update(keepsId ? { stale: 'restored' } : { selfId: randomJoinerId() });
-  const epoch = promiseAfterRefusal(ownPromise, promised);
+  // Any member can tell an old copy what it is, but only a voter can cost a peer its id.
+  const isPlausible = !keepsId || (promised?.number ?? 0) <= UNTRUSTED_EPOCH_MAX;
+  const epoch = promiseAfterRefusal(ownPromise, isPlausible ? promised : null);
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

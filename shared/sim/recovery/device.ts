@@ -116,7 +116,7 @@ export class Device {
   /** Who has answered since the last restore. */
   readonly answered = new Set<PeerKey>();
   /** Called when the peer learns that its disk is an old copy. */
-  onRefused: () => void = () => undefined;
+  onRefused: (by: PeerKey) => void = () => undefined;
   readonly #world: World;
   #hasRelay = false;
   /** The decisions of the log in which overruled ones were last looked for. */
@@ -425,7 +425,7 @@ export class Device {
       this.save({ stale: 'restored' });
     }
     if (reaction !== 'promise-again') this.start();
-    this.onRefused();
+    this.onRefused(by.key);
   }
 
   #cut(after: number): void {

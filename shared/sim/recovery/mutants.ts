@@ -56,8 +56,8 @@ export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
   'following-is-no-consent': mutant(
     'taps',
     REDUCER,
-    'askedAt === null ? state.repair :',
-    'askedAt !== 0 ? state.repair :',
+    'askedAt === null ? running :',
+    'askedAt !== 0 ? running :',
   ),
   'stopped-peer-stays-a-rival': mutant(
     'taps',

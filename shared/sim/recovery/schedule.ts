@@ -163,9 +163,11 @@ class Schedule implements World {
       isKnown: disk.stale === 'backup',
     };
     device.answered.clear();
-    // A snapshot from within an earlier doubt takes a refusal for part of that one.
-    device.onRefused = (): void =>
-      void (restore.isKnown ||= disk.stale === null && device.disk.log === disk.log);
+    // A snapshot from an earlier doubt, or from before it met that doubt's witness, can't tell the two restores apart.
+    device.onRefused = (by): void => {
+      const isExpected = disk.stale !== null || disk.recovery.unmet.includes(by);
+      restore.isKnown ||= !isExpected && device.disk.log === disk.log;
+    };
     this.restores.push(restore);
     // Whoever restores opens the app, and meets one member after the other.
     for (let left = this.#random.between(0, 3); left > 0; left--) {

@@ -6,6 +6,7 @@ import { openLocalStore } from '../../../main/peer/storage/testing/local-store.t
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { FILE, TEXT } from '../../../shared/record/record-types.ts';
+import { HEALTHY } from '../../../shared/recovery/recovery.ts';
 import { crypto } from '../platform/crypto.ts';
 import type { TreeNode } from '../platform/storage/file-tree.ts';
 import { withMembershipBackup } from './membership-store.ts';
@@ -88,7 +89,12 @@ test('restores the key, the promise, own files, and own messages that are not fi
 test('restores the key of a browser that still waits for its admission', async () => {
   const { load, store } = await browser({ isAdmitted: false });
   await store.close();
-  expect((await load()).stored).toEqual({ metadata: METADATA, group: null, durable: null });
+  expect((await load()).stored).toEqual({
+    metadata: METADATA,
+    group: null,
+    durable: null,
+    recovery: HEALTHY,
+  });
 });
 
 test('the metadata keep the keys that released versions have stored', async () => {

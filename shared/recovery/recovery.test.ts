@@ -1,0 +1,26 @@
+/** Ada's log has 100 final entries. Ben has another hash at 90, and Cleo has Ada's. */
+import { avoids, HEALTHY, reduce } from './recovery.ts';
+import { expect, test } from 'vitest';
+
+const NOW = 1_000;
+const cut = { kind: 'cut', after: 50, now: NOW };
+const conflicting = (differs) => ({ ...HEALTHY, conflict: { seq: 90, by: ['ben'], differs } });
+const avoided = (state, commit = 50) =>
+  ['ben', 'cleo'].filter((key) => avoids(state, key, commit, NOW));
+
+test('an admin who chooses their order does not fetch her own again', () => {
+  const state = reduce(conflicting(false), cut);
+  expect([avoided(state), avoided(state, 90)]).toEqual([['cleo'], []]);
+});
+
+test("a repair towards the quorum's order fetches from anybody, until a cut gets no further", () => {
+  const first = reduce(conflicting(true), cut);
+  const second = reduce({ ...first, conflict: conflicting(true).conflict }, cut);
+  expect([avoided(first), avoided(second)]).toEqual([[], ['cleo']]);
+});
+
+test('a repair that has followed a fork keeps away from nobody', () => {
+  const followed = { kind: 'followed', by: 'cleo', keptTo: 50, differs: false, askedAt: null };
+  const state = reduce(reduce(conflicting(false), cut), followed);
+  expect([avoided(state), state.repair?.cuts]).toEqual([[], 1]);
+});
