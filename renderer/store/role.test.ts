@@ -20,6 +20,7 @@ test('a change has its time, or its day once that is over', () => {
 test('neither a first leader nor an outdated change is shown', () => {
   expect(describeLeaderChange(status(), { ...change, from: null }, at)).toBe('');
   expect(describeLeaderChange(status({ leader: 2 }), change, at)).toBe('');
+  expect(describeLeaderChange(status({ leader: 1, established: false }), change, at)).toBe('');
 });
 
 test('a person does not take over from themselves', () => {
@@ -63,17 +64,17 @@ test.each([
     // Its connections have closed, and it is about to step down.
     { leader: 1, peers: [peer(2, gone), peer(3, gone)] },
     'You lead for now',
-    'Numbers wait for Ben Okafor or Chiara.',
+    'Message numbers wait for Ben Okafor or Chiara.',
   ],
   [
     { established: false, leader: null, voters: [1, 2, 3, 4, 5], peers: [] },
     'Nobody leads',
-    'Numbers wait for some of Ben Okafor and Chiara.',
+    'Message numbers wait for some of Ben Okafor and Chiara.',
   ],
   [
     { established: false, isNetworkSlow: true, peers: [peer(2), peer(3, { suspected: true })] },
     'Chiara leads for now',
-    'Numbers wait for Chiara.',
+    'Message numbers wait for Chiara.',
   ],
 ])('headline and reason %#', (part, ...words) => {
   const health = describeGroupHealth(status(part));

@@ -84,7 +84,7 @@ export function describeQuorum(state: PanelState): string {
   return `${answer}, ${t.status.voters(state.votes.connected, state.votes.all)}`;
 }
 
-/** “Ben took over from Ada, 14:02”. Empty if no change is known, or if the view lags behind a later one. */
+/** “Ben took over from Ada, 14:02”. Empty if no change is known, or if somebody else leads by now. */
 export function describeLeaderChange(
   status: PeerStatus,
   change: LeaderChange | undefined,
@@ -92,8 +92,8 @@ export function describeLeaderChange(
 ): string {
   if (change === undefined || change.from === null) return '';
   const { at, from, to } = change;
-  const { established, leader, members } = status;
-  if (established && !members.some(({ id, key }) => id === leader && key === to)) return '';
+  const { leader, members } = status;
+  if (leader !== null && !members.some(({ id, key }) => id === leader && key === to)) return '';
   const when = formatSince(at, now);
   return personOf(from, members) === personOf(to, members)
     ? t.status.changedDevice(authorName(status, to), when)

@@ -111,7 +111,7 @@ test('beside a restored voter whose vote is held, both say that numbers wait, an
   for (const status of statuses) {
     const text = await panelText(status);
     expect(fact(t.protocolPanel.quorum)).toBe('No');
-    expect(text).toMatch(/leads? for now Numbers wait for Ada\./);
+    expect(text).toMatch(/leads? for now Message numbers wait for Ada\./);
     expect(text).not.toMatch(/choosing/i);
   }
 });

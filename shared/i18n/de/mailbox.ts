@@ -36,7 +36,8 @@ export const mailbox = {
       running:
         'Die Gruppe zieht um. Lass Lockstep offen und schick danach allen eine neue Einladung.',
       wasMember: 'Warst du schon in dieser Gruppe?',
-      asBefore: 'Sie ist umgezogen. Mit deinem Backup bist du dieselbe Person wie vorher.',
+      asBefore:
+        'Sie ist auf einen neuen Server umgezogen. Mit deinem Backup bist du dieselbe Person wie vorher.',
       restore: 'Ja, Backup wiederherstellen',
       asNew: 'Als neue Person beitreten',
       leftBehind: (group: string, server: string) =>

@@ -7,13 +7,13 @@ export const recovery = {
   backup: {
     title: 'Backup',
     about:
-      'Ein Backup ist eine Datei mit all deinen Gruppen, Dateien und Einstellungen, geschützt durch sechs Wörter.',
+      'Ein Backup ist eine Datei mit all deinen Nachrichten, Dateien und Einstellungen, geschützt durch sechs Wörter.',
     where: 'Verwahre die Datei nicht auf diesem Computer, sondern etwa auf einem USB-Stick.',
     withFiles: 'Mit Fotos und Dateien',
     never: 'Hier wurde noch kein Backup erstellt.',
     last: (day: string) => `Letztes Backup: ${day}`,
     orRecovery:
-      'Eine Rettungsdatei enthält keine Nachrichten: Sie bringt dich in deine Gruppen zurück, und die anderen schicken dir den Rest.',
+      'Anders als ein Backup enthält eine Rettungsdatei keine Nachrichten: Sie bringt dich in deine Gruppen zurück, und die anderen schicken dir den Rest.',
     weekly: {
       offer: 'Jede Woche wiederholen',
       hint: 'In einen Ordner deiner Wahl, mit denselben Wörtern. Die letzten drei bleiben.',

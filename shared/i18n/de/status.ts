@@ -57,7 +57,7 @@ export const status = {
       'no-vote': (who: string | null) => `${who === null ? 'hast' : 'hat'} aber keine Stimme`,
       unexplained: (who: string | null) => `${who === null ? 'leitest' : 'leitet'} aber noch nicht`,
       waits: (names: string, isChoice: boolean) =>
-        `Die Nummern warten${names && ` auf ${isChoice ? 'einige von ' : ''}${names}`}.`,
+        `Die Nachrichtennummern warten${names && ` auf ${isChoice ? 'einige von ' : ''}${names}`}.`,
     },
   },
 

@@ -157,7 +157,7 @@ export const group = {
     uninvited: (name: string) =>
       `Nobody in the group has invited ${name}. They can read everything that is said here. Ask the others, and let an admin remove them.`,
     appoint: 'Make admin',
-    dismiss: 'No longer an admin',
+    dismiss: 'Remove admin rights',
     remove: 'Remove…',
     freedSeats: 'These seats become free, or go to the next in line:',
     replacing: {

@@ -34,7 +34,7 @@ export const mailbox = {
       orNew: 'Or start anew, with an empty group:',
       running: 'The group is moving. Keep Lockstep open, then send everybody a new invitation.',
       wasMember: 'Were you in this club?',
-      asBefore: 'It has moved. With your backup you are the same person as before.',
+      asBefore: 'It has moved to a new server. With your backup you are the same person as before.',
       restore: 'Yes, restore my backup',
       asNew: 'Join as a new person',
       leftBehind: (group: string, server: string) =>

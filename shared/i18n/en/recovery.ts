@@ -6,13 +6,13 @@ const { and } = grammarOf('en-GB');
 export const recovery = {
   backup: {
     title: 'Backup',
-    about: 'A backup is one file with all your groups, files and settings, locked by six words.',
+    about: 'A backup is one file with all your messages, files and settings, locked by six words.',
     where: 'Keep the file away from this computer, such as on a USB stick.',
     withFiles: 'Include photos and files',
     never: 'No backup was made here yet.',
     last: (day: string) => `Last backup: ${day}`,
     orRecovery:
-      'A recovery file holds no messages: it brings you back into your groups, and the others send you the rest.',
+      'Unlike a backup, a recovery file holds no messages: it brings you back into your groups, and the others send you the rest.',
     weekly: {
       offer: 'Repeat every week',
       hint: 'Into a folder that you choose, with the same words. The last three are kept.',

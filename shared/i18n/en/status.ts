@@ -60,7 +60,7 @@ export const status = {
       unexplained: (who: string | null) => `${who === null ? 'don’t' : 'doesn’t'} lead yet`,
       /** `names` is empty if they are unknown. */
       waits: (names: string, isChoice: boolean) =>
-        `Numbers wait${names && ` for ${isChoice ? 'some of ' : ''}${names}`}.`,
+        `Message numbers wait${names && ` for ${isChoice ? 'some of ' : ''}${names}`}.`,
     },
   },
 
