@@ -239,7 +239,8 @@ test.runIf(has('Linux'))(
     await ada.reads('Hello from Dev');
     await ben.open();
     await ben.reads('Yes, tulips');
-    await ben.hasTick('read');
+    // An answer is no receipt, and Cleo can send none before Ben's phone has admitted her.
+    await ben.hasTick('sent');
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();

@@ -11,6 +11,7 @@ import type {
 } from '../../../shared/protocol/types.ts';
 import { chainHashWith, encodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
+import { HEALTHY } from '../../../shared/recovery/recovery.ts';
 import { sha256 } from '../keys/identity.ts';
 import { stored, testGroup } from '../keys/testing/groups.ts';
 import type {
@@ -162,7 +163,7 @@ async function reopen(
 export function describeLogStoreContract(fresh: () => OpenStore): void {
   test('a fresh folder holds nothing', async () => {
     const { store } = await drive(fresh());
-    expect(store.stored).toEqual({ metadata: null, group: null, durable: null });
+    expect(store.stored).toEqual({ metadata: null, group: null, durable: null, recovery: HEALTHY });
     await store.close();
   });
 
@@ -171,12 +172,18 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     const first = await drive(open);
     await first.store.saveMetadata(metadata);
     const second = await reopen(open, first);
-    expect(second.store.stored).toEqual({ metadata, group: null, durable: null });
+    expect(second.store.stored).toEqual({
+      metadata,
+      group: null,
+      durable: null,
+      recovery: HEALTHY,
+    });
     await second.store.saveGroup(group, null);
     const third = await reopen(open, second);
     expect(third.store.stored).toEqual({
       metadata,
       group,
+      recovery: HEALTHY,
       durable: {
         promised: { number: 0, leader: 0 },
         commitIndex: 0,

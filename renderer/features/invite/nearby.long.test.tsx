@@ -92,7 +92,7 @@ test('under the pointer the requests stand still, and “Let all in” takes tho
   await screen.findByText('Show 1 more');
   expect(list.textContent).toMatch(/4711<b>1.*4712.*4713(?!.*4714)/);
   await pressWhenArmed('Let all in');
-  await pressWhenArmed('Show 1 more');
+  fireEvent.click(screen.getByRole('button', { name: 'Show 1 more' }));
   await pressWhenArmed('Decline', within(list).getAllByRole('listitem')[2]);
   expect(asked(fake, 'answerInviteRequests')).toEqual([
     { requests: [2, 3], isAccepted: true },

@@ -533,7 +533,9 @@ describe('reading', () => {
         await pass(100);
       }
     }
-    expect(new Set(await within(5 * MINUTE, lookups))).toEqual(new Set([false]));
+    expect(await within(5 * MINUTE, lookups)).toEqual(
+      Array.from({ length: 200 }, (_, n) => [hexKey(n)]),
+    );
     expect(relays[0].counters.excessFrames).toBe(0);
   });
 
