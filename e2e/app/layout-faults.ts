@@ -198,7 +198,11 @@ function scrollsBy(element: Element, axis: Axis, [before, after]: Span): boolean
   if (axis === 'x') return element.matches('pre') || isRow;
   // A conversation that offers no jump to its end claims to be there.
   const claimsEnd = element.matches('[role=log]:not(:has(~ .list-jump))');
-  return before <= element.scrollTop && (after <= 0 || !claimsEnd);
+  // A reversed column counts from its end.
+  const { clientHeight, scrollHeight, scrollTop } = element;
+  const isReversed = getComputedStyle(element).flexDirection === 'column-reverse';
+  const above = isReversed ? scrollHeight - clientHeight + scrollTop : scrollTop;
+  return before <= above && (after <= 0 || !claimsEnd);
 }
 
 /** Selects what the user opens over the page, and closes again. */

@@ -87,6 +87,10 @@ test('the checker finds each kind of fault, and none in what is deliberate', asy
     [`<p style="${line};overflow:auto">${words}`, ['cut']],
     [`<p style="height:8px;overflow:hidden">${words}`, ['cut']],
     [`<p style="height:8px;overflow:auto">${words}`, []],
+    [
+      `<div style="height:8px;overflow:auto;display:flex;flex-direction:column-reverse"><p>${words}`,
+      [],
+    ],
     [`<p style="height:8px;overflow:auto" role="log">${words}`, ['cut']],
     [`<input style="position:fixed;left:-20px">`, ['cut']],
     [`<p style="${line};background:red"><input size="40">`, ['outside']],

@@ -81,12 +81,13 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
 });
 
 test('the back gesture leads from a page of the settings to their list, and from there out', async () => {
-  await phone.show('dialog-settings');
+  await phone.show('touch-groups');
+  await tap(t.settings.title);
   await tap(t.settings.pages.chats);
   await phone.page.getByText(t.settings.readReceipts).waitFor();
-  await goBack(3);
-  await phone.page.getByRole('dialog', { name: t.settings.title }).waitFor();
   await goBack(2);
+  await phone.page.getByRole('dialog', { name: t.settings.title }).waitFor();
+  await goBack(1);
   await isShown('dialog').toBe(false);
 });
 
