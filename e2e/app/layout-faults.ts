@@ -207,7 +207,7 @@ function scrollsBy(element: Element, axis: Axis, [before, after]: Span): boolean
 
 /** Selects what the user opens over the page, and closes again. */
 function layers(): string {
-  return 'dialog, [data-base-ui-portal], [role=menu], [role=listbox], [data-over=true]';
+  return 'dialog, [data-base-ui-portal], [role=menu], [role=listbox], [data-over=true], .menu-place';
 }
 
 /** Hit-tests the start, the middle and the end of what is on screen of a part. */
@@ -224,6 +224,7 @@ function coverOf(part: Part, { x, y }: Box, chain: readonly Element[]): Element 
       (it) =>
         !it.contains(element) &&
         !element.contains(it) &&
+        !(it instanceof HTMLLabelElement && it.control === element) &&
         it.closest(layers()) === element.closest(layers()) &&
         // Anything keeps a click from a control, but a text shows through what paints nothing.
         (text === null ? !isInsetIn(it, element) : paintsAt(it, left, top)) &&
@@ -246,9 +247,12 @@ function isInsetIn(cover: Element, control: Element): boolean {
 
 function paintsAt(element: Element, left: number, top: number): boolean {
   if (!isShown(element)) return false;
-  if (element.matches('img, svg') || styleOf(element).isPainted) return true;
+  const { box, isPainted } = styleOf(element);
+  // A touch target reaches beyond what its element paints.
+  const painted = element.matches('img, svg') || isPainted ? [box] : [];
   return [...element.childNodes]
     .flatMap((node) => (node instanceof Text ? linesOf(node, element) : []))
+    .concat(painted)
     .some(({ x, y }) => x[0] < left && left < x[1] && y[0] < top && top < y[1]);
 }
 
