@@ -33,6 +33,8 @@ export interface Rivalry {
   readonly isOwnByAdmin: boolean;
   /** The author of this peer's fork has followed it. This log may be too short to show why. */
   readonly hasOwnAuthor: boolean;
+  /** An admin has gone on to a fork that descends from it. Only that one is compared, or three forks could each prevail over the next. */
+  readonly isOutlived: boolean;
 }
 
 /** A fork that a member has announced. */
@@ -206,6 +208,7 @@ function awaitedIn(situation: Situation, doubt: Doubt): readonly PeerKey[] {
 /** A descendant prevails, then an admin's fork, then the lower id. */
 function prevails({ isEntitled, rivalry, sharedTo }: SeenFork, { commit }: PeerStatus): boolean {
   if (rivalry === null) return true;
+  if (rivalry.isOutlived) return false;
   const { hasLowerId, hasOwnAuthor, isByAdmin, isOwnByAdmin } = rivalry;
   // A shorter log may lack the appointment of either author.
   if (commit < sharedTo) return hasOwnAuthor || (hasLowerId && (isEntitled || !isOwnByAdmin));

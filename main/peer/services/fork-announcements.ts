@@ -162,6 +162,12 @@ export class ForkAnnouncements {
       isByAdmin: roster.wasAdminAt(by, sharedTo),
       isOwnByAdmin: roster.wasAdminAt(own, sharedTo),
       hasOwnAuthor: own !== by && followers.has(own),
+      isOutlived: [...this.#claims.values()].some(
+        (heir) =>
+          !hasHadId(fork, heir.fork.id) &&
+          hasHadId(heir.fork, fork.id) &&
+          [heir.by, ...heir.followers].some((key) => roster.mayChooseServers(key)),
+      ),
     };
   }
 }

@@ -337,6 +337,9 @@ export class Device {
         isByAdmin: isAdminIn(shared, by),
         isOwnByAdmin: isAdminIn(shared, own.by),
         hasOwnAuthor: own.by !== by && followers.includes(own.by),
+        isOutlived: [...this.running.claims].some(
+          ([heir, keys]) => descends(heir, fork) && [...keys].some((key) => isAdminIn(roster, key)),
+        ),
       };
       const isRival = own.base !== null && !descends(fork, own);
       const isDismissed = by !== this.key && roster.values.get(by) === 'member';

@@ -2,6 +2,10 @@
 import { runRecoverySchedule } from './schedule.ts';
 import { expect, test } from 'vitest';
 
+test.for([5_226, 14_037, 18_165])('no device goes round between forks, with seed %i', (seed) => {
+  expect(runRecoverySchedule(seed).failure).toBeNull();
+});
+
 test('200 schedules end in one history, and need each kind of tap', () => {
   const outcomes = Array.from({ length: 200 }, (_, i) => ({
     seed: i + 1,
