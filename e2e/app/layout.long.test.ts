@@ -139,7 +139,7 @@ test('a request to join is near by keyboard, and a second one moves neither the 
   expect(await faultsAt(WINDOWS, page, 'second-request')).toEqual([]);
   expect(await hasFocus()).toBe(true);
   await ask();
-  await page.locator('.composer-field:focus').waitFor();
+  await page.locator('.composer:focus-within').waitFor();
 });
 
 test('a conversation stays whole while messages are sent and read', async () => {
