@@ -101,11 +101,6 @@ export function asStopped(features: Features): Features {
   return (features | (1 << HAS_STOPPED)) >>> 0;
 }
 
-/** An older app doesn't say that it has stopped. The flag came with the storage receipts. */
-export function knowsStoppedFlag(features: Features): boolean {
-  return hasFeature(features, FEATURE.storageReceipts);
-}
-
 export function hasStoppedFlag(features: Features): boolean {
   return hasFeature(features, HAS_STOPPED);
 }

@@ -1,11 +1,5 @@
 /** The policy of the handshake: which peers may connect, why the others are refused, and which credentials this peer presents. */
-import {
-  FEATURE,
-  hasFeature,
-  hasLearnerFlag,
-  hasStoppedFlag,
-  knowsStoppedFlag,
-} from '../../../shared/features.ts';
+import { FEATURE, hasFeature, hasLearnerFlag, hasStoppedFlag } from '../../../shared/features.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
@@ -61,10 +55,8 @@ export class ConnectionAuthoriser {
     const { features = 0, peer } = remote;
     const control = this.#deps.group.admissionControl;
     this.#trackOutdated(peer.key, features);
-    if (knowsStoppedFlag(features)) {
-      const hasYielded = hasStoppedFlag(features);
-      this.#deps.recovery.dispatch({ kind: 'heard', by: peer.key, hasYielded });
-    }
+    const hasYielded = hasStoppedFlag(features);
+    this.#deps.recovery.dispatch({ kind: 'heard', by: peer.key, hasYielded });
     const ban = hasLearnerFlag(features) ? this.refusalIfBrowsersForbidden(peer.key) : null;
     if (ban !== null) return Promise.resolve(control?.refusalIfExcluded(peer.key) ?? ban);
     return (
