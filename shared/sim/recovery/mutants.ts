@@ -17,18 +17,27 @@ function mutant(breaks: string, file: string, find: string, replace: string): Re
 }
 
 export const RECOVERY_MUTANTS: Readonly<Record<string, RecoveryMutant>> = {
-  'copy-without-a-vote-awaits-nobody': mutant(
-    'waiting',
-    STANCE,
-    'if (!needsChallenge(kind) || isQuorumOfEach(',
-    'if (!needsChallenge(kind) || !voterIds.includes(status.id) || isQuorumOfEach(',
-  ),
-  'one-recovery-explains-every-refusal': mutant(
-    'waiting',
-    STANCE,
-    "doubt === null ? unmet.includes(by) : doubt.kind === 'restored'",
-    "unmet.length > 0 || doubt?.kind === 'restored'",
-  ),
+  'copy-without-a-vote-awaits-nobody': {
+    ...mutant(
+      'waiting',
+      STANCE,
+      'if (!needsChallenge(kind) || isQuorumOfEach(',
+      'if (!needsChallenge(kind) || !voterIds.includes(status.id) || isQuorumOfEach(',
+    ),
+    seed: 1_101,
+  },
+  'one-recovery-explains-every-refusal': {
+    breaks: 'waiting',
+    seed: 9_761,
+    edits: [
+      {
+        file: REDUCER,
+        find: "'restored' ? event.unmet : unmet",
+        replace: "'restored' ? [''] : unmet",
+      },
+      { file: STANCE, find: 'unmet.includes(by)', replace: 'unmet.length > 0' },
+    ],
+  },
   'conflict-offers-nothing': mutant(
     'history',
     REDUCER,
