@@ -84,7 +84,7 @@ export function describeQuorum(state: PanelState): string {
   return `${answer}, ${t.status.voters(state.votes.connected, state.votes.all)}`;
 }
 
-/** “Ben took over from Ada, 14:02”. Empty if no change is known, or if somebody else leads by now. */
+/** “Ben took over from Ada, 14:02”. Empty if no change is known, or if the leader has changed since. */
 export function describeLeaderChange(
   status: PeerStatus,
   change: LeaderChange | undefined,

@@ -7,7 +7,7 @@ import { READINGS, type Readings } from './readings.ts';
 
 /** Each returns the readings to check, and may change the product for the rest of the process. */
 export const MUTANTS: Readonly<Record<MutantName, () => Readings>> = {
-  /** A message that a leader has ordered is taken to be with whoever seems connected. */
+  /** A message that the leader has ordered counts as delivered to every member that seems connected. */
   'guessed-tick': () => ({
     ...READINGS,
     tickOf(screen, row) {

@@ -70,7 +70,7 @@ export async function takeSeatNews(
     const list = row?.kind === 'text' ? row.list : undefined;
     const option = list?.options.find((one) => one.number === number);
     if (row?.kind !== 'text' || list === undefined || option === undefined) return [];
-    // Somebody who is not on an open list at all has withdrawn.
+    // If an open list lacks the user altogether, the user has withdrawn.
     const hasWithdrawn = !list.isClosed && !option.by.includes(selfPerson);
     if (hasWithdrawn || seatedIn(option).includes(selfPerson) === isSeated) return [];
     const label = list.event === undefined ? option.label : '';

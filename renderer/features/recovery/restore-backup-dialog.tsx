@@ -91,7 +91,7 @@ export function RestoreBackupDialog({ onClose }: { readonly onClose: () => void 
   );
 }
 
-/** A restore never begins weekly backups: whoever made the file knows its words. */
+/** A restore never begins weekly backups: the file’s author knows its passphrase. */
 function WeeklyHint() {
   const status = useAsyncValue(useActions().getBackupStatus);
   const { host } = useCapabilities();

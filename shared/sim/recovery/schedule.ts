@@ -169,7 +169,7 @@ class Schedule implements World {
       restore.isKnown ||= !isExpected && device.disk.log === disk.log;
     };
     this.restores.push(restore);
-    // Whoever restores opens the app, and meets one member after the other.
+    // The restored device starts, and meets one member after the other.
     for (let left = this.#random.between(0, 3); left > 0; left--) {
       this.now += HOUR_MS;
       this.#session([...new Set([device, this.#random.pick(this.#all)])]);
