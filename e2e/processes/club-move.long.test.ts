@@ -88,7 +88,7 @@ test('a further group is offered to follow its club, and only then is a link tha
       fileServers: [fresh.origin],
     }),
   );
-  expect(offered()).toEqual([]);
+  await until(() => expect(offered()).toEqual([]));
   const { link } = valueOf(
     await peerIn(ada, 'Committee').membership.makeInvite({ uses: 1, until: 0 }),
   );
