@@ -81,6 +81,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['draft-manager/', 'overview/', 'user/', 'forward-file.ts', 'joins.ts'],
     ['devices/'],
     ['direct/', 'recovery/', 'club-mover.ts'],
+    ['people/'],
     ['user-services.ts'],
     ['window/', 'assemble.ts'],
   ],

@@ -47,6 +47,8 @@ export const FEATURE = {
   succession: 18,
   /** Tells an author which messages are on its disk (main/peer/services/storage-receipts.ts). */
   storageReceipts: 15,
+  /** Answers invitations to a group, and lets an heir have a removed person's seats (main/groups/people/). Older apps would free them. */
+  people: 19,
 } as const;
 
 /** The features of this build. */

@@ -185,7 +185,9 @@ export interface MemberDevice extends PeerInfo {
   readonly isHeardOnlyByOthers?: true;
   /** The device has left the group. It may return. */
   readonly departed?: true;
-  /** The avatar's colour, by the order of admission; absent until this peer has read the admission. */
+  /** The same in each group in which the device has proven it (record/device-proof.ts). */
+  readonly deviceId?: string;
+  /** The avatar's colour (group-info/member-colours.ts); absent until this peer has read the admission. */
   readonly colour?: number;
   readonly picture?: PictureView;
   /** Its person can remove others and appoint admins. */
@@ -196,6 +198,10 @@ export interface MemberDevice extends PeerInfo {
   readonly excludedBy?: PersonKey;
   /** The admin who removed its person has confirmed that they have joined again as this person. */
   readonly replacedBy?: PersonKey;
+  /** `replacedBy` has inherited its person's name and seats. */
+  readonly isInherited?: true;
+  /** Its person says, by a final record, that they are this earlier person. */
+  readonly claimsToBe?: PersonKey;
   /** The log has no admission for this device. A malicious peer may have added it to the voter set. */
   readonly uninvited?: true;
   /** Features of the device's app (features.ts); absent if it has none. */
@@ -219,7 +225,7 @@ export interface MemberDevice extends PeerInfo {
 /** A person in a group: the entries of their devices, merged by `personsOf`. */
 export interface MemberPerson extends Omit<
   MemberDevice,
-  'key' | 'linkedAt' | 'linkedBy' | 'person' | 'retired'
+  'deviceId' | 'key' | 'linkedAt' | 'linkedBy' | 'person' | 'retired'
 > {
   readonly key: PersonKey;
 }

@@ -2,13 +2,14 @@
 import {
   APP_FOUNDER_ID,
   type DeviceOrPersonKey,
+  firstDeviceOf,
   isFormerMember,
   type PeerInfo,
   type MemberDevice,
   type MemberPerson,
   type PersonKey,
 } from './model.ts';
-import { personsOf } from './persons.ts';
+import { personKeyOf, personsOf } from './persons.ts';
 import { skeletonOf } from './util/confusables.ts';
 import { sanitizeLine } from './util/sanitize-line.ts';
 
@@ -101,23 +102,39 @@ function namesAfterRemovals(members: readonly MemberDevice[]): DisplayNames {
   });
 }
 
-/** Assigns each person a unique name, starting with the one who has held their name longest. `freeName` must return a name that is not taken. */
+/**
+ * Assigns each person a unique name, starting with the one who has held their name longest. A person with an heir has the heir's name.
+ * `freeName` must return a name that is not taken.
+ */
 function uniqueNames(
   members: readonly MemberDevice[],
   freeName: (member: MemberPerson, isTaken: (name: string) => boolean) => string,
 ): DisplayNames {
   const nameSeqOf = ({ nameSeq }: MemberPerson): number => nameSeq ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberPerson): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
+  const heirs = new Map(
+    members.flatMap((member) =>
+      member.isInherited && member.replacedBy ? [[personKeyOf(member), member.replacedBy]] : [],
+    ),
+  );
   const bySeniority = personsOf(members).toSorted(
     (a, b) => nameSeqOf(a) - nameSeqOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
   );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
   const names = new Map<DeviceOrPersonKey, string>();
-  for (const member of bySeniority) {
+  for (const member of bySeniority.filter(({ key }) => !heirs.has(key))) {
     const name = freeName(member, (wanted) => taken.has(skeletonOf(wanted)));
     taken.add(skeletonOf(name));
     names.set(member.key, name);
+  }
+  for (const [key, firstHeir] of heirs) {
+    let heir = firstHeir;
+    for (let next = heirs.get(heir); next !== undefined; next = heirs.get(heir)) heir = next;
+    names.set(
+      key,
+      names.get(heir) ?? members.find((one) => one.key === firstDeviceOf(key))?.name ?? '',
+    );
   }
   for (const { key, person } of members) {
     if (person !== undefined) names.set(key, names.get(person) ?? '');

@@ -60,7 +60,7 @@ export async function copyApp(
     }
     fsyncPath(join(to, GROUPS_FOLDER));
   }
-  // The JSON files beside the groups' folders: the state of the user's other devices, direct chats and recovery file.
+  // The JSON files beside the groups' folders: the state of the user's other devices, direct chats, people and recovery file.
   for (const { name } of await entriesIn(join(root, GROUPS_FOLDER))) {
     const path = join(GROUPS_FOLDER, name);
     if (name.endsWith('.json')) await copyIfExists(join(root, path), join(to, path));

@@ -151,11 +151,20 @@ export class Notifier {
 
   /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
   onChatInvitation(ref: GroupRef, name: string): void {
+    this.#showInvitation(ref, name, t.direct.wantsToWrite);
+  }
+
+  /** Like {@link onChatInvitation}, for an invitation to a group. */
+  onGroupInvitation(ref: GroupRef, name: string): void {
+    this.#showInvitation(ref, name, t.contacts.invites);
+  }
+
+  #showInvitation(ref: GroupRef, name: string, textFor: (name: string) => string): void {
     if (this.#deps.isFocused()) return;
     const shownName = this.#deps.settings().notificationPreviews
       ? sanitizeLine(name)
       : t.common.somebody;
-    this.#showNotice(ref, 'Lockstep', t.direct.wantsToWrite(shownName));
+    this.#showNotice(ref, 'Lockstep', textFor(shownName));
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */

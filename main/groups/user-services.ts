@@ -1,5 +1,5 @@
 /**
- * The user's state across groups: their devices (multi-device sync), direct chats and recovery file. Each is a service
+ * The user's state across groups: their devices (multi-device sync), direct chats, people and recovery file. Each is a service
  * built on user/. This class loads the services lazily, and triggers their reconciliation.
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
@@ -16,6 +16,8 @@ import type { DirectServiceDeps } from './direct/direct-service.ts';
 import { LazyDirectService } from './direct/lazy-direct-service.ts';
 import { forwardFile } from './forward-file.ts';
 import type { GroupListener } from './group-manager.ts';
+import { LazyPeopleService } from './people/lazy-people-service.ts';
+import type { PeopleServiceDeps } from './people/people-context.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
 import { forward, type LazyHandlers, LazyService } from './user/lazy-service.ts';
@@ -31,12 +33,14 @@ const LEAVE_NOTES_TIMEOUT_MS = 5_000;
 
 export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'> &
   ClubMoverDeps &
+  Pick<PeopleServiceDeps, 'notifier'> &
   Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
 
 export class UserServices implements GroupListener, DraftListener {
   readonly windows = new OpenWindows();
   readonly devices: LazyDeviceService;
   readonly direct: LazyDirectService['requests'];
+  readonly people: LazyPeopleService;
   readonly recovery: LazyHandlers<typeof RECOVERY_REQUESTS>;
   readonly #logger: UserServicesDeps['logger'];
   readonly #manager: UserServicesDeps['manager'];
@@ -64,6 +68,13 @@ export class UserServices implements GroupListener, DraftListener {
       windows: this.windows,
       afterFirstScreen: this.#afterFirstScreen,
     });
+    this.people = new LazyPeopleService({
+      ...deps,
+      devices,
+      direct: this.#direct,
+      windows: this.windows,
+      afterFirstScreen: this.#afterFirstScreen,
+    });
     this.#recovery = new LazyService(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
       return new RecoveryService({ manager, settingsStore, devices, logger });
@@ -78,14 +89,16 @@ export class UserServices implements GroupListener, DraftListener {
     this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
   }
 
-  view(): Pick<AppView, 'devices' | 'direct' | 'recovery' | 'servedGroups'> {
+  view(): Pick<AppView, 'devices' | 'direct' | 'people' | 'recovery' | 'servedGroups'> {
     const direct = this.#direct.view();
+    const people = this.people.view();
     const recovery = this.#recovery.loaded?.view;
     const refs = this.#manager.list().map(({ ref }) => ref);
     const servedGroups = refs.filter((ref) => this.#pages?.isServing(ref) === true);
     return {
       devices: this.devices.view(),
       ...(direct && { direct }),
+      ...(people && { people }),
       ...(recovery && { recovery }),
       ...(servedGroups.length > 0 && { servedGroups }),
     };
@@ -128,6 +141,7 @@ export class UserServices implements GroupListener, DraftListener {
     this.#summaries.set(peer, summary);
     void this.#reconcileRecovery();
     void this.#direct.onMembersChanged(peer, event.payload, before === undefined);
+    void this.people.onMembersChanged(peer, before === undefined);
   }
 
   async #reconcileRecovery(): Promise<void> {
@@ -138,6 +152,7 @@ export class UserServices implements GroupListener, DraftListener {
   /** The services are level-triggered: one that waits for something, such as a catch-up, checks again after every change. */
   onStateChanged(): void {
     this.devices.scheduleReconcile();
+    this.people.onStateChanged();
     for (const { loaded } of [this.#direct, this.#recovery])
       if (loaded?.needsReconcile) loaded.reconcile();
   }
@@ -154,7 +169,7 @@ export class UserServices implements GroupListener, DraftListener {
 
   onRemoved(ref: GroupRef): void {
     this.devices.loaded?.forget(ref);
-    for (const { loaded } of [this.#direct, this.#recovery]) loaded?.reconcile();
+    for (const { loaded } of [this.#direct, this.people, this.#recovery]) loaded?.reconcile();
   }
 
   beforeShutdown(): Promise<void> | undefined {
@@ -162,20 +177,24 @@ export class UserServices implements GroupListener, DraftListener {
   }
 }
 
+const SUMMARY_FIELDS = [
+  'key',
+  'name',
+  'person',
+  'picture',
+  'colour',
+  'features',
+  'deviceId',
+  'admin',
+  'departed',
+  'excluded',
+  'replacedBy',
+  'claimsToBe',
+] as const;
+
 function summaryOf(status: PeerStatus): string {
   const { direct, mailbox, members, progress } = status;
-  const people = members.map(
-    ({ departed, features, key, name, person, picture, excluded, replacedBy }) => [
-      key,
-      name,
-      person,
-      picture,
-      features,
-      departed,
-      excluded,
-      replacedBy,
-    ],
-  );
+  const people = members.map((member) => SUMMARY_FIELDS.map((field) => member[field]));
   const relays = [relayUrlsOf(status), isClubServerLost(status)];
   return JSON.stringify([direct, mailbox?.state, relays, progress === null, people]);
 }

@@ -3,11 +3,11 @@
  * is recomputed from its steps on every read, because an author can delete an added option, which is then treated as never added.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { PersonKey, Seq } from '../../shared/model.ts';
+import type { Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { LIST } from '../../shared/record/record-types.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
-import type { ListChange, ListEvent } from '../../shared/view/seats.ts';
+import type { ListChange, ListEvent, MemberLeftEvent } from '../../shared/view/seats.ts';
 import { AUTHOR, hasType, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */
@@ -49,9 +49,12 @@ export class ListsTable {
   }
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
-  trackMemberLeft(author: PersonKey, seq: Seq): readonly RowIndex[] {
-    this.#sql.addDeparture.run(seq, JSON.stringify({ kind: STORED_DEPARTURE, author }));
-    return this.#sql.listsWith.all(keyBytes(author)) as RowIndex[];
+  trackMemberLeft(event: MemberLeftEvent, seq: Seq): readonly RowIndex[] {
+    this.#sql.addDeparture.run(seq, JSON.stringify({ ...event, kind: STORED_DEPARTURE }));
+    // An heir is on lists without a step of their own.
+    return this.#sql.inheritanceOf.get(event.author) === undefined
+      ? (this.#sql.listsWith.all(keyBytes(event.author)) as RowIndex[])
+      : this.rowIndexes();
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
@@ -60,8 +63,8 @@ export class ListsTable {
     return steps.map((text) => {
       const step = JSON.parse(text) as
         | ListChange
-        | { kind: typeof STORED_DEPARTURE; author: PersonKey };
-      return step.kind === STORED_DEPARTURE ? { kind: 'member-left', author: step.author } : step;
+        | (Omit<MemberLeftEvent, 'kind'> & { kind: typeof STORED_DEPARTURE });
+      return step.kind === STORED_DEPARTURE ? { ...step, kind: 'member-left' } : step;
     });
   }
 
@@ -94,6 +97,7 @@ function prepare(db: SqlDatabase) {
        SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND ${hasType(LIST)}`,
     ),
     addDeparture: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
+    inheritanceOf: db.prepare(`SELECT seq FROM gone WHERE step ->> 'heir' = ?`),
     listsWith: db
       .prepare('SELECT place FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
       .pluck(),

@@ -5,7 +5,7 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
 import type { FoldUpdate } from '../../shared/view/fold.ts';
 import { type ArrivalInfo, finalArrival } from '../../shared/view/late-arrival.ts';
-import { formerMemberIn, type RowIndex, type Row } from '../../shared/view/row.ts';
+import { memberLeftIn, type RowIndex, type Row } from '../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../shared/view/written-at.ts';
 import type { RowTimes, TimesLookup } from './carried-times.ts';
 import type { ChangesTable } from './changes-table.ts';
@@ -100,7 +100,7 @@ export class RowWriter {
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
-    const leaver = formerMemberIn(row);
+    const leaver = memberLeftIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
   }
 

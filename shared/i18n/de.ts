@@ -30,6 +30,7 @@ import { listsAndTopics } from './de/lists-and-topics.ts';
 import { mailbox } from './de/mailbox.ts';
 import { onboarding } from './de/onboarding.ts';
 import { overview } from './de/overview.ts';
+import { people } from './de/people.ts';
 import { recovery } from './de/recovery.ts';
 import { status } from './de/status.ts';
 import { touch } from './de/touch.ts';
@@ -55,6 +56,7 @@ export const german = {
   ...devices,
   ...direct,
   ...events,
+  ...people,
   ...recovery,
   ...formatting,
   ...groupInfo,

@@ -20,6 +20,7 @@ import { listsAndTopics } from './en/lists-and-topics.ts';
 import { mailbox } from './en/mailbox.ts';
 import { onboarding } from './en/onboarding.ts';
 import { overview } from './en/overview.ts';
+import { people } from './en/people.ts';
 import { recovery } from './en/recovery.ts';
 import { status } from './en/status.ts';
 import { touch } from './en/touch.ts';
@@ -44,6 +45,7 @@ export const english = {
   ...devices,
   ...direct,
   ...events,
+  ...people,
   ...recovery,
   ...formatting,
   ...groupInfo,

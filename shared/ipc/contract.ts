@@ -26,6 +26,7 @@ import type { ListNotice, SkippedRows, Unread } from '../view/query-results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
+import type { PeopleView } from './people.ts';
 import type { RecoveryView } from './recovery.ts';
 import type { draftTarget, joinForm, requestedProfile, settings, startForm } from './schemas.ts';
 import type { LeaderChange } from '../view/leader-change.ts';
@@ -245,6 +246,8 @@ export interface AppView {
   readonly devices?: DevicesView;
   /** Absent if there is no direct chat, no unanswered invitation and no blocked person. */
   readonly direct?: DirectView;
+  /** Absent if there is no invitation to a group, received or sent, and no warning. */
+  readonly people?: PeopleView;
   /** The groups whose page this computer serves to phones. Absent if there is none. */
   readonly servedGroups?: readonly GroupRef[];
   /** The id of the direct chat whose invitation is on screen. No group is selected then. */

@@ -41,6 +41,12 @@ import { PAIRING_MEDIA } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
 import {
+  type ContactView,
+  PEOPLE_PER_REQUEST_MAX,
+  type ProfileView,
+  type StandingView,
+} from './people.ts';
+import {
   type BackupStatus,
   type NewRecoveryFile,
   RECOVERY_FILE_BYTES_MAX,
@@ -206,6 +212,46 @@ export const DIRECT_REQUESTS = {
     orError<null>,
   ),
   unblock: groupRequest({ who: key }, orError<null>),
+};
+
+const personInGroup = v.strictObject({ group, who: key });
+const people = listOf(personInGroup, PEOPLE_PER_REQUEST_MAX);
+
+/** People across groups; handled by main/groups/people/people-service.ts. What is under way shows in `AppView.people`. */
+export const PEOPLE_REQUESTS = {
+  getProfile: appRequest({}, orNull<ProfileView>),
+  /** These two resolve once each open group has stored the change. The others get it when they open. */
+  setProfileName: appRequest({ name: shortString }, orError<null>),
+  setProfilePicture: appRequest({ bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) }, orError<null>),
+  /** Gives the user a name of their own in this group. Null, or the profile's name, makes the group follow the profile again. */
+  setNameInGroup: groupRequest({ name: v.nullable(shortString) }, orError<null>),
+  /** Everybody with whom the user shares a group, each once, by name. `adding` is about the group `to`, or for null about a new one. */
+  getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
+  /** Invites contacts to this group. */
+  addPeople: groupRequest({ people }, orError<null>),
+  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. */
+  startGroupWith: appRequest({ groupName: shortString, people }, orError<null>),
+  /** Takes back one of `PeopleView.sent`. */
+  withdrawInvitation: appRequest({ id: shortString }, orError<null>),
+  /** Answers one of `PeopleView.invitations`. Its sender gets no reply, and only sees whether the user joins. */
+  answerGroupInvitation: appRequest(
+    { id: shortString, answer: v.picklist(['accept', 'ignore', 'block']) },
+    orError<null>,
+  ),
+  /** This member in each of the user's open groups, this group first. */
+  getStandings: groupRequest({ who: key }, orEmpty<StandingView>),
+  /** `removeMember` in several groups. The error names those that have refused. */
+  removePeople: appRequest({ people, revokesInvites: v.boolean() }, orError<null>),
+  /**
+   * Retires all devices of a person who has lost them, in these groups, and tells the admins of the person's other groups. With `heir`, the
+   * person's new device, it invites that to those groups. Once it has accepted, it has the person's name and seats there.
+   */
+  lockOut: appRequest(
+    { people, heir: v.nullable(personInGroup), passesRights: v.boolean() },
+    orError<null>,
+  ),
+  /** Dismisses one of `PeopleView.warnings`. */
+  dismissLostWarning: appRequest({ id: shortString }, noResult),
 };
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
@@ -672,6 +718,7 @@ export const REQUESTS = {
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
   ...DIRECT_REQUESTS,
+  ...PEOPLE_REQUESTS,
   ...RECOVERY_REQUESTS,
   ...MAILBOX_REQUESTS,
   ...MESSAGE_REQUESTS,

@@ -77,9 +77,12 @@ export function directPush(
   const { direct, navigate, notice, previews } = subscription;
   // The addressee of an invitation has no chat to open yet.
   const address =
-    news.kind === 'invited' ? navigate : navigate.replace(/#group=.*$/, `#group=${news.chat}`);
-  const [words, text] =
-    news.kind === 'answered' ? [notice, news.text] : [direct?.[news.kind] ?? notice, ''];
+    news.kind === 'invited' || news.kind === 'added'
+      ? navigate
+      : navigate.replace(/#group=.*$/, `#group=${news.chat}`);
+  const words =
+    news.kind === 'invited' || news.kind === 'accepted' ? (direct?.[news.kind] ?? notice) : notice;
+  const text = news.kind === 'answered' ? news.text : '';
   return declarativePush(
     { ...subscription, navigate: address, tag: news.chat, notice: previews ? words : notice },
     { groupName: '', author: previews ? author : '', text, isDirect: true },

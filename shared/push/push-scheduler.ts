@@ -47,6 +47,8 @@ const SKEW_MS = 2_000;
  */
 export type DirectNews = { readonly chat: string } & (
   | { readonly kind: 'invited' | 'accepted' }
+  /** An invitation to the group `chat`, which is no direct chat. */
+  | { readonly kind: 'added' }
   | { readonly kind: 'answered'; readonly text: string }
 );
 

@@ -326,7 +326,8 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
         ? UNKNOWN
         : { kind: type === types.REMOVAL ? 'removal' : 'retirement', who };
     }
-    case types.REPLACEMENT: {
+    case types.REPLACEMENT:
+    case types.INHERITANCE: {
       const who = decodeKey(content);
       return who === null ? UNKNOWN : { kind: 'replacement', who };
     }

@@ -167,3 +167,9 @@ export const ADMIN_SCHEDULE = define(100, 'admin');
 export const SEAT_NOTICE = define(101, 'custom', ['bookkeeping']);
 /** The author's next record, a removal, ends the earlier membership of the person with this key. It grants nothing: the removal reads differently, and closes direct chats. */
 export const REPLACEMENT = define(102, 'admin');
+/** Links the author's device to its keys in other groups (device-proof.ts). */
+export const DEVICE_PROOF = define(103, 'member', ['bookkeeping']);
+/** The author says that they are the person with this key, who has lost their devices. Alone it has no effect (roster/inheritances.ts). */
+export const HEIR_CLAIM = define(104, 'custom');
+/** Like {@link REPLACEMENT}. The person with this key also inherits the name and the seats, if they have claimed them. */
+export const INHERITANCE = define(105, 'admin');

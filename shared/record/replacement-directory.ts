@@ -2,7 +2,7 @@
 import { type PersonKey, personKeyFrom } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeKey } from './membership.ts';
-import { REPLACEMENT } from './record-types.ts';
+import { INHERITANCE, REPLACEMENT } from './record-types.ts';
 import { decodeRecord, recordTypeOf } from './record.ts';
 import type { Roster } from './roster/roster.ts';
 
@@ -26,7 +26,8 @@ export class ReplacementDirectory {
 
   applyPending(message: Message, roster: Roster): boolean {
     const { author, body, id } = message;
-    const content = recordTypeOf(body) === REPLACEMENT ? decodeRecord(body)?.content : undefined;
+    const isReplacement = recordTypeOf(body) === REPLACEMENT || recordTypeOf(body) === INHERITANCE;
+    const content = isReplacement ? decodeRecord(body)?.content : undefined;
     const who = content === undefined ? null : decodeKey(content);
     if (who === null || !roster.permits(message) || !this.#hasValidSignature(message)) return false;
     this.#persons.set(`${author} ${id}`, personKeyFrom(who));

@@ -101,6 +101,7 @@ type BatchState = { -readonly [Key in keyof FoldState]: FoldState[Key] } & {
 export const NO_VERDICTS: Verdicts = {
   forks: [],
   removals: [],
+  heirs: new Map(),
   adminRecordSeqs: new Set(),
   members: new Map(),
   devices: new Map(),
@@ -266,10 +267,12 @@ function foldExclusion(
   if (!isShown) return null;
   const replacement = state.replacements?.[entry.author];
   const isReplaced = payload.kind === 'removal' && replacement?.id === entry.after;
+  const heir = payload.kind === 'removal' ? verdicts.heirs.get(who) : undefined;
   return addRow(state, entry, {
     ...payload,
     who,
     ...(isReplaced && { replacedBy: replacement.who }),
+    ...(heir !== undefined && { replacedBy: heir, isInherited: true as const }),
   });
 }
 

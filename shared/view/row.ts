@@ -5,6 +5,7 @@
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
+import type { MemberLeftEvent } from './seats.ts';
 
 /** A row's 1-based index in the conversation. */
 export type RowIndex = number;
@@ -44,8 +45,8 @@ export type RowContent =
   | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'seat-notice'>
   /** The author made this person an admin. */
   | { readonly kind: 'appointment'; readonly who: PersonKey }
-  /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person. */
-  | (PayloadOfKind<'removal'> & { readonly replacedBy?: PersonKey })
+  /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person; with `isInherited`, that person has their seats. */
+  | (PayloadOfKind<'removal'> & { readonly replacedBy?: PersonKey; readonly isInherited?: true })
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `previousName` is empty if no earlier name was known. */
@@ -83,10 +84,12 @@ export function isErasedOrHidden({ kind }: Pick<Row, 'kind'>): boolean {
   return kind === 'erased' || kind === 'hidden';
 }
 
-/** The person who leaves the group or is removed with this row; null for other rows. */
-export function formerMemberIn(row: Row): PersonKey | null {
-  if (row.kind === 'removal') return row.who;
-  return row.kind === 'departure' ? row.author : null;
+/** What a row about a departure or a removal means for lists; null for other rows. */
+export function memberLeftIn(row: Row): MemberLeftEvent | null {
+  if (row.kind === 'departure') return { kind: 'member-left', author: row.author };
+  if (row.kind !== 'removal') return null;
+  const heir = row.isInherited && row.replacedBy;
+  return { kind: 'member-left', author: row.who, ...(heir !== undefined && { heir }) };
 }
 
 /** One emoji, and the people who reacted with it. */

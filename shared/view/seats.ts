@@ -15,6 +15,8 @@ export type ListChange = { readonly author: PersonKey } & PayloadOfKind<
 export interface MemberLeftEvent {
   readonly kind: 'member-left';
   readonly author: PersonKey;
+  /** The person who takes their places. */
+  readonly heir?: PersonKey;
 }
 
 export type ListEvent = ListChange | MemberLeftEvent;
@@ -26,6 +28,8 @@ export type ListEvent = ListChange | MemberLeftEvent;
  * - A person is on an option at most once. In a single-choice list, a new pick replaces the old one.
  * - Only the owner adds options, and an option keeps its number.
  * - A member who leaves the group is removed from all options.
+ * - An heir takes the member's places. Of two places on one option the better one stays. In a single-choice list, the heir's own pick of
+ *   another option stands.
  * - The owner or an admin closes the list. Nothing changes it after that.
  */
 export function listAfter(list: List, owner: PersonKey, steps: readonly ListEvent[]): List {
@@ -35,11 +39,20 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListEven
     list.options.map((option) => [option.number, { ...option, by: new Set(option.by) }]),
   );
   const clearPicksOf = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
+  const passPicks = (from: PersonKey, heir: PersonKey): void => {
+    const hasChosen = list.isSingle && [...options.values()].some(({ by }) => by.has(heir));
+    for (const option of options.values()) {
+      if (option.by.has(from) && (!hasChosen || option.by.has(heir)))
+        option.by = new Set(Array.from(option.by, (who) => (who === from ? heir : who)));
+    }
+  };
   let isClosed = false;
   for (const step of steps) {
     const { author } = step;
-    if (step.kind === 'member-left') clearPicksOf(author);
-    else if (step.kind === 'closing') isClosed = step.asAdmin || author === owner;
+    if (step.kind === 'member-left') {
+      if (step.heir !== undefined) passPicks(author, step.heir);
+      clearPicksOf(author);
+    } else if (step.kind === 'closing') isClosed = step.asAdmin || author === owner;
     else if (step.kind === 'option') {
       const { label, option: number, seats } = step;
       if (author !== owner || options.has(number)) continue;

@@ -4,13 +4,13 @@
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { deviceProofSignedBytes } from '../../../shared/record/device-proof.ts';
 import {
   createIdentity,
   identityFromPrivateKey,
   verifySignature,
 } from '../../peer/keys/identity.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { DeviceProof } from './device-note.ts';
 
 /** `secret` is the Ed25519 private key, hex. */
@@ -26,7 +26,7 @@ export function createDeviceKey(): DeviceKey {
 
 /** `origin` is `GroupSettings.origin`. */
 function signedBytes(origin: string, key: PeerKey): Uint8Array {
-  return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + origin));
+  return deviceProofSignedBytes(bytesOfHex(origin), key);
 }
 
 export function signDeviceProof(secret: string, origin: string, key: PeerKey): DeviceProof {

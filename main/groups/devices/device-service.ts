@@ -99,6 +99,10 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return !this.offeredBy(ref).every(this.#deps.syncedGroups.trust().trusts);
   }
 
+  isWithheld(ref: GroupRef): boolean {
+    return !this.#deps.syncedGroups.isShared(ref);
+  }
+
   /** See `GroupOffer.offeredBy`. */
   offeredBy(ref: GroupRef): readonly DeviceId[] {
     return this.#deviceStore.state.groups[ref]?.offeredBy ?? [];

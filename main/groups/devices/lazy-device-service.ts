@@ -2,7 +2,6 @@
  * The user's devices across all groups (docs/devices.md): the part that is always loaded. Most users have one
  * device, so the code behind it (device-service.ts) is loaded only when it is needed, such as to link a second one.
  */
-import { files } from '#platform/files';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView } from '../../../shared/ipc/devices.ts';
 import { DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
@@ -10,6 +9,7 @@ import { wallNow } from '../../util/clock.ts';
 import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { documentExists } from '../user/document-exists.ts';
 import { forward, type LazyHandlers, LazyService } from '../user/lazy-service.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
@@ -38,7 +38,7 @@ export class LazyDeviceService {
       const { DeviceService } = await import('./device-service.ts');
       return new DeviceService(options);
     });
-    if (documentExists(files.join(settingsStore.folder, DEVICES_FILE))) void this.#load();
+    if (documentExists(settingsStore, DEVICES_FILE)) void this.#load();
   }
 
   /** Null until the multi-device code is loaded. */
@@ -90,6 +90,11 @@ export class LazyDeviceService {
     return this.loaded?.isUntrusted(ref) ?? false;
   }
 
+  /** Whether the user had this group before the device was linked, and has not agreed to share it. */
+  isWithheld(ref: GroupRef): boolean {
+    return this.loaded?.isWithheld(ref) ?? false;
+  }
+
   /** Excludes this device's current groups from device sync. Returns false if the device is linked already. */
   async withholdGroups(): Promise<boolean> {
     return (await this.#load()).linking.withholdGroups();
@@ -134,14 +139,5 @@ export class LazyDeviceService {
     const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
     if (this.loaded !== null) this.loaded.sync.scheduleReconcile();
     else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
-  }
-}
-
-function documentExists(path: string): boolean {
-  try {
-    return files.documents.read(path) !== null;
-  } catch {
-    // Treat an unreadable file as present, so that `DeviceStore` is loaded and reports the error.
-    return true;
   }
 }

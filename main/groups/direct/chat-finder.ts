@@ -4,7 +4,6 @@ import {
   firstDeviceOf,
   isFormerMember,
   type PeerKey,
-  type PersonKey,
   personKeyFrom,
 } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
@@ -21,13 +20,8 @@ import {
   rankedForDelivery,
   type ActiveMembership,
 } from '../user/active-membership.ts';
+import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
-
-/** A person in a group that the user is also in. That group is the `carrier`: it carries the notes about their direct chats. */
-export interface Contact {
-  readonly carrier: ActiveMembership;
-  readonly person: PersonKey;
-}
 
 /** An invitation with its sender. */
 export interface ReceivedInvitation extends Contact {
@@ -270,11 +264,6 @@ export function isOrphan(chat: ActiveMembership): boolean {
     (member) => personKeyFrom(member.key) === direct?.founder && !isFormerMember(member),
   );
   return chatStageOf(chat) === 'inviting' && !hasFounderDevice;
-}
-
-/** The keys of a contact's current devices. */
-export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
-  return currentDevicesOf(person, carrier.status).map(({ key }) => key);
 }
 
 function contactsIn(groups: readonly ActiveMembership[]): readonly Contact[] {

@@ -3,18 +3,14 @@
  * invitation nor admit the addressee, so it gets a push notification through its subscription in the group that both people are in.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
-import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { type ChatFinder, isOpeningOrJoining, chatStageOf } from './chat-finder.ts';
-
-/** Minimum interval between two notifications about one person's invitations. */
-export const NOTIFY_INTERVAL_MS = 3_600_000;
+import { InvitationThrottle } from './invitation-throttle.ts';
 
 export class DirectPushes {
   readonly #settingsStore: Pick<SettingsStore, 'earlyMessages'>;
-  /** When each device was last sent an invitation push. Pushes are throttled, because a sender is not told about being blocked. */
-  readonly #invitedAt = new Map<PeerKey, number>();
+  readonly #throttle = new InvitationThrottle();
 
   constructor(settingsStore: Pick<SettingsStore, 'earlyMessages'>) {
     this.#settingsStore = settingsStore;
@@ -31,9 +27,7 @@ export class DirectPushes {
       return now !== null && chatStageOf(now) === 'inviting';
     };
     for (const device of devices) {
-      if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_INTERVAL_MS)
-        continue;
-      this.#invitedAt.set(device, monotonicNow());
+      if (!this.#throttle.tryTake(device)) continue;
       carrier.peer.pushSender.notifyDirect(device, {
         news: { kind: 'invited', chat: chat.origin },
         note,

@@ -14,7 +14,6 @@ import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
-import { monotonicNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { notReady } from '../error-text.ts';
@@ -25,23 +24,23 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
 import { Reconciler } from '../user/reconciler.ts';
+import { type Contact, deviceKeysOf, personNameOf } from '../user/through-carrier.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,
-  type Contact,
-  deviceKeysOf,
   isOrphan,
   type ReceivedInvitation,
   chatStageOf,
 } from './chat-finder.ts';
-import { createDirectChat, followClub, joinChat, personNameOf } from './chat-opener.ts';
+import { createDirectChat, followClub, joinChat } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
-import { DirectPushes, NOTIFY_INTERVAL_MS } from './direct-pushes.ts';
+import { DirectPushes } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
+import { InvitationThrottle } from './invitation-throttle.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../draft-manager/draft-manager.ts';
 import type { OpenWindows } from '../user/windows.ts';
@@ -72,8 +71,7 @@ export class DirectService {
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   /** The chats whose invitations need no notification: already shown, or present at startup. */
   readonly #notifiedChats: Set<string>;
-  /** When each (group, person) last caused a notification. These notifications are throttled, because mutes don't apply to invitations. */
-  readonly #notifiedAt = new Map<string, number>();
+  readonly #notifications = new InvitationThrottle();
   readonly #reconciler: Reconciler;
   #isMerging = false;
 
@@ -143,6 +141,21 @@ export class DirectService {
       }
       return ok(null);
     });
+  }
+
+  /** Blocks a person in each of these groups. */
+  block(contacts: readonly Contact[]): Promise<Outcome> {
+    return this.#command(() => {
+      for (const { carrier, person } of contacts) this.#inbox.setBlocked(carrier, person, true);
+      return ok(null);
+    });
+  }
+
+  isAnyBlocked(contacts: readonly Contact[]): boolean {
+    const inboxes = Object.values(this.#directStore.data.inboxes);
+    if (inboxes.every(({ blocks }) => blocks.length === 0)) return false;
+    const finder = this.#finder();
+    return contacts.some((contact) => finder.blocksOn(contact).length > 0);
   }
 
   /** Call when a group has been opened or removed, or its members have changed. */
@@ -413,10 +426,7 @@ export class DirectService {
   #notifyOfInvitation({ invitation, person, carrier }: ReceivedInvitation): void {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
-    const sender = `${carrier.origin} ${person}`;
-    const now = monotonicNow();
-    if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_INTERVAL_MS) return;
-    this.#notifiedAt.set(sender, now);
+    if (!this.#notifications.tryTake(`${carrier.origin} ${person}`)) return;
     this.#deps.notifier.onChatInvitation(carrier.session.ref, personNameOf(person, carrier.status));
   }
 

@@ -1,8 +1,8 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
-import type { ChatProfile, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
-import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import type { ChatFinder, Contact, ReceivedInvitation } from './chat-finder.ts';
-import { personNameOf } from './chat-opener.ts';
+import type { DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import { appearanceOf, type Contact } from '../user/through-carrier.ts';
+import type { ChatFinder, ReceivedInvitation } from './chat-finder.ts';
 
 export function directViewOf(finder: ChatFinder): DirectView {
   const chats = new Map<string, DirectChatView>();
@@ -34,15 +34,6 @@ function withTexts(received: ReceivedInvitation): DirectChatView {
 
 function viewOf(chat: string, contact: Contact): DirectChatView {
   const { carrier } = contact;
-  const own = chatProfileOf({ carrier, person: personKeyOf(carrier.status) });
-  return { ...chatProfileOf(contact), chat, group: carrier.session.ref, own, texts: [] };
-}
-
-function chatProfileOf({ person, carrier: { status } }: Contact): ChatProfile {
-  const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
-  return {
-    name: personNameOf(person, status),
-    colour,
-    ...(picture?.isDownloaded === true && { picture: picture.message }),
-  };
+  const own = appearanceOf({ carrier, person: personKeyOf(carrier.status) });
+  return { ...appearanceOf(contact), chat, group: carrier.session.ref, own, texts: [] };
 }

@@ -28,6 +28,11 @@ export class LazyDirectService {
     return this.#service.loaded;
   }
 
+  /** Null if the code can't be fetched. */
+  load(): Promise<DirectService | null> {
+    return this.#service.tryLoad(this.#deps.logger);
+  }
+
   /** Null if there is nothing to show. */
   view(): DirectView | null {
     const view = this.loaded?.view ?? null;
@@ -37,7 +42,7 @@ export class LazyDirectService {
   /** Tells the partner that the user is leaving, if the group is a direct chat. */
   async announceLeaving(session: GroupSession): Promise<void> {
     if (!session.directChat.isDirect) return;
-    await (await this.#service.tryLoad(this.#deps.logger))?.announceLeaving(session);
+    await (await this.load())?.announceLeaving(session);
   }
 
   onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {

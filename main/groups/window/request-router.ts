@@ -40,6 +40,7 @@ const ROUTES = [
   toApp(ipc.USER_REQUESTS, (handlers) => handlers.user),
   toApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices.requests),
   toApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
+  toApp(ipc.PEOPLE_REQUESTS, (handlers) => handlers.user.people.requests),
   toApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
   toApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
   toApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),

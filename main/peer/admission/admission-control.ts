@@ -3,9 +3,10 @@
  * quorum a peer is accepted once its admission commits, so a single-use invite admits exactly one peer. Without a quorum it is
  * accepted provisionally, and the admission is validated again when it commits.
  */
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { hasLearnerFlag } from '../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
-import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { type Features, isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -93,8 +94,14 @@ export class AdmissionControl {
     this.#roster = deps.roster;
   }
 
-  /** Whether the group has a linked device or a usable device invite. Apps without multi-device support then can't join. */
-  get requiresMultiDevice(): boolean {
+  /** Whether an app with these features would show other members or other seats than the others. It can't join then. */
+  isTooOld(features: Features): boolean {
+    if (!hasFeature(features, FEATURE.devices) && this.#requiresMultiDevice) return true;
+    return !hasFeature(features, FEATURE.people) && this.#roster.heirs.size > 0;
+  }
+
+  /** Whether the group has a linked device or a usable device invite. */
+  get #requiresMultiDevice(): boolean {
     if (this.#roster.hasLinkedDevices) return true;
     const invites = [...this.#roster.invites.values()];
     return invites.some(

@@ -8,6 +8,7 @@ import { InviteCredentials } from '../admission/invite-credentials.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { DeviceCommands } from '../commands/device-commands.ts';
 import { DeviceDeletions } from '../commands/device-deletions.ts';
+import { PersonCommands } from '../commands/person-commands.ts';
 import { DirectCommands } from '../commands/direct-commands.ts';
 import { Greetings } from '../commands/greetings.ts';
 import { ListCommands } from '../commands/list-commands.ts';
@@ -242,6 +243,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const greetings = new Greetings(services);
   const topics = new TopicCommands(services);
   const membership = new MembershipCommands(services);
+  const devices = new DeviceCommands({ ...services, membership });
   const reducedPictures = new ReducedPictures({
     ...services,
     cascadingDeletion,
@@ -285,7 +287,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     succession,
     topics,
     deviceDeletions: new DeviceDeletions(services),
-    devices: new DeviceCommands({ ...services, membership }),
+    devices,
+    persons: new PersonCommands({ ...services, devices, membership }),
     direct: new DirectCommands({ ...services, membership }),
     info: new InfoCommands({ ...services, info: infoIndex.info }),
     lists: new ListCommands({ ...services, cascadingDeletion, listIndex, topics }),

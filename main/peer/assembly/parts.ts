@@ -1,6 +1,7 @@
 /** The top layer of a peer, above services/. */
 import type { DeviceCommands } from '../commands/device-commands.ts';
 import type { DeviceDeletions } from '../commands/device-deletions.ts';
+import type { PersonCommands } from '../commands/person-commands.ts';
 import type { DirectCommands } from '../commands/direct-commands.ts';
 import type { Greetings } from '../commands/greetings.ts';
 import type { ListCommands } from '../commands/list-commands.ts';
@@ -27,6 +28,7 @@ export interface TopLayerParts extends ServiceParts {
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;
   readonly direct: DirectCommands;
+  readonly persons: PersonCommands;
   readonly greetings: Greetings;
   readonly info: InfoCommands;
   readonly infoIndex: InfoIndex;

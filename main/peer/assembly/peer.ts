@@ -102,7 +102,15 @@ type Only<Part extends keyof AssembledPeer, Members extends keyof AssembledPeer[
 /** The command classes in full, and the subset of each other component that the app or the CLI may call. */
 interface PublicParts extends Pick<
   AssembledPeer,
-  'devices' | 'direct' | 'info' | 'lists' | 'membership' | 'messages' | 'notes' | 'topics'
+  | 'devices'
+  | 'direct'
+  | 'info'
+  | 'lists'
+  | 'membership'
+  | 'messages'
+  | 'notes'
+  | 'persons'
+  | 'topics'
 > {
   readonly greetings: Only<'greetings', 'whenStored'>;
   readonly history: Only<
@@ -170,6 +178,7 @@ function publicApiOf(parts: AssembledPeer) {
     ownSubscription: parts.ownSubscription,
     notes: parts.notes,
     direct: parts.direct,
+    persons: parts.persons,
     files: parts.files,
   };
   return {

@@ -25,7 +25,7 @@ import {
 } from '../../../shared/view/changes.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../shared/view/fold.ts';
-import { formerMemberIn } from '../../../shared/view/row.ts';
+import { memberLeftIn } from '../../../shared/view/row.ts';
 import { type MemberLeftEvent, owedSeatNotices } from '../../../shared/view/seats.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
@@ -217,8 +217,8 @@ export class ListIndex implements MessageListener {
     const { updates } = foldEntries(view, entries, history.hasValidSignature, verdicts);
     return updates.flatMap((change): readonly IndexedListChange[] => {
       if (change.kind !== 'added') return [change];
-      const author = formerMemberIn(change.row);
-      return author === null ? [] : [{ kind: 'member-left', author }];
+      const left = memberLeftIn(change.row);
+      return left === null ? [] : [left];
     });
   }
 }

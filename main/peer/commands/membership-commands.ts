@@ -1,4 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
@@ -20,7 +21,7 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { defaultNameOf, seniorNamesakeOf } from '../../../shared/names.ts';
-import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import { personKeyOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
   type Appointment,
@@ -31,6 +32,7 @@ import {
 import {
   APPOINTMENT,
   BROWSER_POLICY,
+  INHERITANCE,
   INVITE,
   REMOVAL,
   REPLACEMENT,
@@ -91,7 +93,7 @@ export type MembershipCommandsDeps = Pick<
 interface Removal {
   readonly who: DeviceOrPersonKey;
   readonly revokesInvites?: boolean | undefined;
-  /** The namesake as whom the member has joined again. */
+  /** As whom the member has joined again: a namesake, or somebody who claims to be them. That one inherits, if all apps support it. */
   readonly replacedBy?: PersonKey | undefined;
 }
 
@@ -202,7 +204,9 @@ export class MembershipCommands {
     if (!group.roster.isPersonAuthorised(person))
       return badCommand('unknown-member', 'there is no such member');
     if (!group.roster.mayRemoveOrDemote(group.self, person)) return EARLIER_ADMIN_REJECTION;
-    if (replacedBy !== undefined && !canReplace(status.current().members, replacedBy, person))
+    const { members } = status.current();
+    const isClaimed = replacedBy !== undefined && group.roster.claimOf(replacedBy) === person;
+    if (replacedBy !== undefined && !isClaimed && !canReplace(members, replacedBy, person))
       return badCommand('unknown-member', 'only a later member of the same name can replace them');
     const devices = group.roster.unretiredDevicesOf(person);
     // By mail the other members learn of the takeover that follows.
@@ -217,7 +221,9 @@ export class MembershipCommands {
       );
     }
     this.#revokeInvitesOf(person, revokesInvites);
-    if (replacedBy !== undefined) void outbox.sendWithoutEvent(REPLACEMENT, encodeKey(replacedBy));
+    const older = membersWithout(FEATURE.people, members).map(personKeyOf);
+    const type = isClaimed && older.every((who) => who === person) ? INHERITANCE : REPLACEMENT;
+    if (replacedBy !== undefined) void outbox.sendWithoutEvent(type, encodeKey(replacedBy));
     return outbox.send(REMOVAL, encodeKey(person));
   }
 

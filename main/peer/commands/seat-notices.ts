@@ -46,6 +46,9 @@ export class SeatNotices implements MessageListener {
     const payload = payloadOf(body);
     const who = this.#deps.group.personOf(payload.kind === 'removal' ? payload.who : author);
     const lists = this.#listsOf.get(who) ?? new Set<MessageId>();
+    const heir = payload.kind === 'removal' ? this.#deps.group.roster.heirs.get(who) : undefined;
+    if (heir !== undefined)
+      this.#listsOf.set(heir, new Set([...lists, ...(this.#listsOf.get(heir) ?? [])]));
     if (payload.kind === 'pick' && !lists.has(payload.message))
       this.#listsOf.set(who, lists.add(payload.message));
     else if (!isReplay || sentAt > wallNow() - RECHECK_MS)

@@ -2,12 +2,7 @@
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
-import {
-  type MessageId,
-  type PeerError,
-  type SendOutcome,
-  isCurrentMember,
-} from '../../../shared/model.ts';
+import { type MessageId, type PeerError, type SendOutcome } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   DESCRIPTION_LENGTH_MAX,
@@ -32,6 +27,7 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
+import { wouldShowPlaceholder } from '../group/first-release.ts';
 import { nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
@@ -173,26 +169,7 @@ export class InfoCommands {
   }
 
   async #send(type: number, content: Uint8Array): Promise<SendOutcome> {
-    return this.#wouldShowPlaceholder() ? FIRST_RELEASE : this.#deps.outbox.send(type, content);
-  }
-
-  /**
-   * Whether a new record would appear as a placeholder row on some member's screen. The first release shows such a row for each pending
-   * record of an unknown type, and without a quorum records stay pending. That release is recognised by announcing no features. A newer app
-   * that has never seen a quorum has announced none either, so non-voters and members with mail keys are assumed to be newer.
-   */
-  #wouldShowPlaceholder(): boolean {
-    const { directories, onlinePeers, status } = this.#deps;
-    const { established, members: all } = status.current();
-    if (established) return false;
-    const connected = new Set(onlinePeers.connected.values());
-    return all
-      .filter(isCurrentMember)
-      .filter(
-        ({ features, key, learner }) =>
-          features === undefined && !learner && directories.mail.deviceOf(key) === null,
-      )
-      .some(({ joinSeq, key }) => joinSeq !== undefined || connected.has(key));
+    return wouldShowPlaceholder(this.#deps) ? FIRST_RELEASE : this.#deps.outbox.send(type, content);
   }
 
   #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {

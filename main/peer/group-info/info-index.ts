@@ -8,7 +8,10 @@ import type { StatusExtension } from '../group/status-reporter.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
-export interface InfoIndexDeps extends Pick<ServiceParts, 'files' | 'group' | 'status'> {
+export interface InfoIndexDeps extends Pick<
+  ServiceParts,
+  'directories' | 'files' | 'group' | 'status'
+> {
   readonly repeater: Pick<GroupInfo, 'picturesToKeep'>;
 }
 
@@ -71,7 +74,10 @@ export class InfoIndex implements MessageListener, StatusExtension {
     const { roster } = this.#deps.group;
     const person = roster.personOf(member.key);
     if (this.#colours?.has(person) !== true && roster.admittedDevices.has(member.key))
-      this.#colours = memberColoursOf(roster);
+      this.#colours = memberColoursOf(
+        roster,
+        (key) => this.#deps.directories.deviceProofs.of(key)?.colour,
+      );
     const colour = this.#colours?.get(person);
     const picture = this.#pictureOwners.has(person) ? this.info.pictureOf(person) : null;
     return {

@@ -1,5 +1,5 @@
 /** The policy of the handshake: which peers may connect, why the others are refused, and which credentials this peer presents. */
-import { FEATURE, hasFeature, hasLearnerFlag, hasStoppedFlag } from '../../../shared/features.ts';
+import { hasLearnerFlag, hasStoppedFlag } from '../../../shared/features.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
@@ -21,9 +21,9 @@ export interface ConnectionAuthoriserDeps extends Pick<
 
 const OUTDATED_MAX = 1_000;
 
-const LACKS_MULTI_DEVICE: Refusal = {
+const LACKS_FEATURE: Refusal = {
   code: 'TOO_OLD',
-  message: 'people in this group have several devices, which this app does not know',
+  message: 'people in this group have several devices or a new one, which this app does not know',
 };
 
 export class ConnectionAuthoriser {
@@ -66,7 +66,7 @@ export class ConnectionAuthoriser {
 
   /** The last check of a handshake: refuses an app that is too old, a device that a repair avoids, a taken id, and a promise that was rolled back. */
   refusalAfterHandshake(peer: ConnectedPeer): Refusal | null {
-    if (this.#outdatedPeers.has(peer.key)) return LACKS_MULTI_DEVICE;
+    if (this.#outdatedPeers.has(peer.key)) return LACKS_FEATURE;
     const { group, recovery, runner } = this.#deps;
     if (avoids(recovery.current, peer.key, runner.commitIndex, wallNow())) return WAIT;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
@@ -82,8 +82,7 @@ export class ConnectionAuthoriser {
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const { admissionControl, roster } = this.#deps.group;
-    const isOld = !hasFeature(features, FEATURE.devices) && !roster.isAuthorised(key);
-    if (!isOld || admissionControl?.requiresMultiDevice !== true) {
+    if (roster.isAuthorised(key) || admissionControl?.isTooOld(features) !== true) {
       this.#outdatedPeers.delete(key);
       return;
     }

@@ -6,6 +6,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
+import { DeviceProofDirectory } from '../../../shared/record/device-proof.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
@@ -35,6 +36,7 @@ export class Directories {
   readonly handovers: HandoverDirectory;
   readonly voters: VoterDirectory;
   readonly replacements: ReplacementDirectory;
+  readonly deviceProofs: DeviceProofDirectory;
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
   readonly #group: GroupState;
@@ -50,10 +52,16 @@ export class Directories {
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
     this.voters = new VoterDirectory(hasValidSignature);
     this.replacements = new ReplacementDirectory(hasValidSignature);
+    this.deviceProofs = new DeviceProofDirectory({
+      hasValidSignature,
+      verify: verifySignature,
+      origin: () => group.knownGroup?.origin,
+    });
     const { aliases, blobPointers, handovers, mail, profiles, push, topics, voters } = this;
     this.#all = [
       aliases,
       blobPointers,
+      this.deviceProofs,
       group.learners,
       handovers,
       mail,

@@ -16,7 +16,7 @@ import type { GroupState } from './group-state.ts';
 import type { OnlinePeers } from './online-peers.ts';
 
 export interface MemberDescriberDeps extends Pick<RuntimeParts, 'checkedOptions'> {
-  readonly directories: Pick<Directories, 'mail' | 'profiles' | 'replacements'>;
+  readonly directories: Pick<Directories, 'deviceProofs' | 'mail' | 'profiles' | 'replacements'>;
   readonly group: GroupState;
   readonly onlinePeers: OnlinePeers;
 }
@@ -74,7 +74,7 @@ export class MemberDescriber {
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
     const announced = key === group.self ? checkedOptions.features : onlinePeers.featuresOf(key);
     if (announced !== undefined) return recordFeaturesIn(announced);
-    // A member writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
+    // An older app writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
     // status imply `FEATURES_OF_MAIL_APPS`.
     const isMailCapable = directories.mail.hasKeys(key) || this.isLearner(key);
     return directories.profiles.featuresOf(key) || (isMailCapable ? FEATURES_OF_MAIL_APPS : 0);
@@ -94,7 +94,11 @@ export class MemberDescriber {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
     const removal = roster.excluded.get(key);
-    const replacedBy = removal && this.#deps.directories.replacements.replacementFor(removal);
+    const heir = roster.heirs.get(roster.personOf(key));
+    const replacedBy =
+      heir ?? (removal && this.#deps.directories.replacements.replacementFor(removal));
+    const claimsToBe = roster.claimOf(roster.personOf(key));
+    const deviceId = this.#deps.directories.deviceProofs.of(key)?.id;
     const maker = roster.admittedDevices.get(firstDeviceOf(roster.personOf(key)))?.admission?.invite
       .maker;
     // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
@@ -105,6 +109,9 @@ export class MemberDescriber {
       ...(removal !== undefined && { excluded: true, excludedBy: roster.personOf(removal.author) }),
       ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
       ...(replacedBy !== undefined && { replacedBy }),
+      ...(heir !== undefined && { isInherited: true }),
+      ...(claimsToBe !== undefined && { claimsToBe }),
+      ...(deviceId !== undefined && { deviceId }),
       ...(isUninvited && { uninvited: true }),
       ...(maker !== undefined && { invitedBy: roster.personOf(maker) }),
       ...(device?.admission && { invitedWith: device.admission.invite.key }),

@@ -3,11 +3,12 @@ import { recordFeaturesIn } from '../../../shared/features.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { encodeFeatures } from '../../../shared/record/contents.ts';
 import { FEATURES } from '../../../shared/record/record-types.ts';
+import { wouldShowPlaceholder } from '../group/first-release.ts';
 import type { GroupParts } from '../group/parts.ts';
 
 export type FeatureAnnouncerDeps = Pick<
   GroupParts,
-  'checkedOptions' | 'directories' | 'group' | 'outbox'
+  'checkedOptions' | 'directories' | 'group' | 'onlinePeers' | 'outbox' | 'status'
 >;
 
 export class FeatureAnnouncer {
@@ -18,13 +19,21 @@ export class FeatureAnnouncer {
     this.#deps = deps;
   }
 
-  /** Waits for a quorum, because the first release shows a placeholder row for a pending record of an unknown type. */
   afterTurn({ status }: Ready): void {
-    if (status?.established !== true || status.progress !== null) return;
+    if (status === null || status.progress !== null) return;
     const { checkedOptions, directories, group, outbox } = this.#deps;
     const own = recordFeaturesIn(checkedOptions.features);
     if (this.#hasAnnounced || directories.profiles.featuresOf(group.self) === own) return;
+    if (!status.established && !this.#announcesByMail()) return;
     this.#hasAnnounced = true;
     void outbox.sendWithoutEvent(FEATURES, encodeFeatures(own));
+  }
+
+  /** A phone may never see a quorum. In a direct chat nothing depends on a later feature than those that mail implies. */
+  #announcesByMail(): boolean {
+    const { directories, group } = this.#deps;
+    const { roster } = group;
+    if (roster.direct !== null || !roster.isAuthorised(group.self)) return false;
+    return directories.mail.relays(roster).length > 0 && !wouldShowPlaceholder(this.#deps);
   }
 }

@@ -22,6 +22,10 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
     'Prüfe die Einstellungen der Gruppe: Dieses Gerät nutzt ihren Briefkasten jetzt vielleicht nicht.',
   'pages.json':
     'Handys, die die Seite dieses Computers nutzen, brauchen seinen QR-Code noch einmal.',
+  'people.json':
+    'Ignorierte Einladungen können wieder erscheinen, und deine eigenen werden nicht mehr aufgeführt.',
+  'profile.json':
+    'Deine Gruppen behalten deinen Namen und dein Bild. Für neue Gruppen lege beides in den Einstellungen wieder fest.',
   'recovery.json': 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
 };
 

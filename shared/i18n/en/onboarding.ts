@@ -17,6 +17,10 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'lockstep.json': 'Check your settings: some may be switched off now, to protect your privacy.',
   'mailbox.json': 'Check the group’s settings: this device may stay out of its mailbox now.',
   'pages.json': 'Phones that use this computer’s page need its QR code again.',
+  'people.json':
+    'Invitations that you had ignored may show again, and those that you sent are no longer listed.',
+  'profile.json':
+    'Your groups keep your name and picture. Set them again in the settings for new groups.',
   'recovery.json': 'Your recovery file won’t learn of new groups. Make a new one.',
 };
 

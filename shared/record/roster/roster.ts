@@ -18,6 +18,7 @@ import {
 import type { Message, MessageId } from '../../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import { Departures } from './departures.ts';
+import { Inheritances, isInheritanceRecord } from './inheritances.ts';
 import type { DirectTerms } from '../direct.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from '../membership.ts';
 import { type SignatureCheck, payloadOf } from '../payload.ts';
@@ -69,6 +70,7 @@ export class Roster {
   readonly #deviceOnlyDepartures = new Set<Seq>();
   /** The devices that have left: `final` by the final records alone, `current` by all records in arrival order. */
   readonly #departures: { readonly final: Departures; readonly current: Departures };
+  readonly #inheritances = new Inheritances();
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
@@ -118,6 +120,10 @@ export class Roster {
     if (needsAdmin(message.body)) this.#applyAdminRecord(message);
     if (this.#departures.final.apply(message) === 'left') this.#trackDeviceOnlyDeparture(message);
     if (this.#departures.current.apply(message) !== null) return true;
+    if (isInheritanceRecord(message.body) && this.#checks.hasValidSignature(message)) {
+      this.#inheritances.apply(message, this.#final);
+      return true;
+    }
     if (!this.#isMembershipRecord(message)) return false;
     const adminCount = (): number => this.#final.adminRights.all(message.seq).size;
     const adminsBefore = recordTypeOf(message.body) === APPOINTMENT ? adminCount() : null;
@@ -132,7 +138,8 @@ export class Roster {
     return true;
   }
 
-  #applyMembershipSpan({ body, id, seq }: Message & { readonly seq: Seq }): void {
+  #applyMembershipSpan(message: Message & { readonly seq: Seq }): void {
+    const { body, id, seq } = message;
     const payload = payloadOf(body);
     if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
       return;
@@ -144,16 +151,44 @@ export class Roster {
     const { person } = admitted;
     const from = admitted.seq ?? seq;
     if (payload.kind === 'retirement') this.#devices.set(device, { person, from, until: seq });
-    else if (payload.kind === 'removal')
+    else if (payload.kind === 'removal') {
       this.#membershipSpans.set(person, [this.#membershipSpans.get(person)?.[0] ?? from, seq]);
-    else if (firstDeviceOf(person) === device) this.#membershipSpans.set(person, [from, Infinity]);
+      const isMember = (who: PersonKey): boolean => this.#hasFinalDevice(who);
+      this.#inheritances.applyRemoval(message, person, isMember, this.#final);
+    } else if (firstDeviceOf(person) === device)
+      this.#membershipSpans.set(person, [from, Infinity]);
     else this.#devices.set(device, { person, from, until: Infinity });
   }
 
   #trackDeviceOnlyDeparture({ author, seq }: Message & { readonly seq: Seq }): void {
-    const devices = this.#final.unretiredDevicesOf(this.#final.personOf(author));
+    if (this.#hasFinalDevice(this.#final.personOf(author))) this.#deviceOnlyDepartures.add(seq);
+  }
+
+  /** Whether the final log gives the person a device that is neither excluded nor has left. */
+  #hasFinalDevice(person: PersonKey): boolean {
     const { keys } = this.#departures.final;
-    if (devices.some((device) => !keys.has(device))) this.#deviceOnlyDepartures.add(seq);
+    return this.#final.unretiredDevicesOf(person).some((device) => !keys.has(device));
+  }
+
+  /** Who has inherited each removed person's name and seats. */
+  get heirs(): ReadonlyMap<PersonKey, PersonKey> {
+    return this.#inheritances.heirs;
+  }
+
+  /** The earlier person who this one says that they are, by a final record. */
+  claimOf(person: PersonKey): PersonKey | undefined {
+    return this.#inheritances.claims.get(person);
+  }
+
+  /** The person who has last made this one an admin. */
+  appointerOf(person: PersonKey): PersonKey | undefined {
+    const author = this.#current.evidence.get(person)?.author;
+    return author === undefined ? undefined : this.personOf(author);
+  }
+
+  /** Whether the person has admin rights, even if all their devices are retired. Pending records count. */
+  isAdminPerson(person: PersonKey): boolean {
+    return this.#current.adminRights.isAdmin(person, PENDING_SEQ);
   }
 
   /** Whether a member is an admin at `seq`, which must be the latest final seq. */
@@ -243,6 +278,7 @@ export class Roster {
     return {
       forks: this.#forks.all,
       removals,
+      heirs: this.heirs,
       adminRecordSeqs: new Set(this.#adminRecordSeqs.slice(before)),
       members: this.#membershipSpans,
       devices: this.#devices,

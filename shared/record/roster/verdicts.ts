@@ -20,6 +20,8 @@ export interface Verdicts {
   readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
+  /** Who has inherited each removed person's seats (inheritances.ts). */
+  readonly heirs: ReadonlyMap<PersonKey, PersonKey>;
   /** The seqs of admin-only records whose author was an admin, and of the appointments that made a new admin. */
   readonly adminRecordSeqs: ReadonlySet<Seq>;
   /** Every person ever admitted: the seq of the admission, and that of the removal or Infinity. */

@@ -6,7 +6,7 @@ import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';
 import { foldEntries, foldStateAfter } from '../../view/fold.ts';
-import { formerMemberIn, type Row } from '../../view/row.ts';
+import { memberLeftIn, type Row } from '../../view/row.ts';
 import type { MemberLeftEvent } from '../../view/seats.ts';
 import { verify } from './intents.ts';
 
@@ -56,10 +56,8 @@ export class Observer {
         this.#rows.get(change.message)?.changes.push(change);
         continue;
       }
-      const author = formerMemberIn(change.row);
-      if (author !== null)
-        for (const earlier of this.#rows.values())
-          earlier.changes.push({ kind: 'member-left', author });
+      const left = memberLeftIn(change.row);
+      if (left !== null) for (const earlier of this.#rows.values()) earlier.changes.push(left);
       this.#rows.set(change.row.id, { row: change.row, changes: [] });
     }
   }

@@ -3,10 +3,10 @@
  * the members and the holders of the link both know.
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
- *                   signed subscriptions · pushed at 8 · padding)
+ *                   signed subscriptions · pushed at 8 · features 4 · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
-import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
+import type { Features, InviteKey, PeerKey } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
@@ -44,6 +44,7 @@ import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 /** A longer subscription is left out. */
 const SUBSCRIPTION_BYTES_MAX = 2_048;
 const TIME_BYTES = 8;
+const FEATURES_BYTES = 4;
 /** All requests have one size. */
 const REQUEST_BYTES = 768 + SUBSCRIPTION_BYTES_MAX + GREETINGS_BYTES_MAX;
 
@@ -59,6 +60,8 @@ export interface JoinRequest {
   readonly greetings: readonly Message[];
   /** When a push service accepted the joining peer's join push, by that peer's clock; 0 if none has. Older apps have padding here. */
   readonly pushedAt?: number | undefined;
+  /** Those of the joining peer's app. Older apps have padding here too. */
+  readonly features?: Features | undefined;
 }
 
 /** Where an invite's join requests are posted, and the key that encrypts them. */
@@ -110,7 +113,16 @@ export function banTagOf(groupId: Uint8Array): string {
 
 /** Encodes, pads and encrypts a request with its rendezvous's key. */
 export function sealJoinRequest(
-  { admission, greetings, isLearner, keys, pushedAt = 0, signed, subscription }: JoinRequest,
+  {
+    admission,
+    features = 0,
+    greetings,
+    isLearner,
+    keys,
+    pushedAt = 0,
+    signed,
+    subscription,
+  }: JoinRequest,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
@@ -123,9 +135,12 @@ export function sealJoinRequest(
   if (subscriptionFits) w.bytes(encoded);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
-  const room = REQUEST_BYTES - w.length - 1 - TIME_BYTES;
+  const room = REQUEST_BYTES - w.length - 1 - TIME_BYTES - FEATURES_BYTES;
   writeSubscriptions(w, subscriptionsWithin(room, signed ? [signed] : []));
-  if (room >= 0) w.u53(pushedAt);
+  if (room >= 0) {
+    w.u53(pushedAt);
+    w.u32(features);
+  }
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -143,13 +158,14 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const greetings = r.flag() ? readMessages(r) : [];
   const signed = readSubscriptions(r).find(({ owner }) => owner === admission.joiner);
   const pushedAt = r.remaining < TIME_BYTES ? 0 : r.u53();
+  const features = r.remaining < FEATURES_BYTES ? 0 : r.u32();
   if (r.error !== null || keys.member.key !== admission.joiner) return null;
   if (
     greetings.some(({ author, body }) => author !== admission.joiner || recordTypeOf(body) !== TEXT)
   )
     return null;
   return verifySignature(admission.joiner, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, greetings, isLearner, keys, pushedAt, signed, subscription }
+    ? { admission, features, greetings, isLearner, keys, pushedAt, signed, subscription }
     : null;
 }
 

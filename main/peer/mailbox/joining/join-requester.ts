@@ -10,6 +10,7 @@ import type { Guard } from '../../../util/guard.ts';
 import type { Greetings } from '../../commands/greetings.ts';
 import type { PeerNetwork } from '../../group/network.ts';
 import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
+import type { CheckedOptions } from '../../peer-options.ts';
 import { type MailIdentity, signedMailKeys } from '../../sealing/mail-identity.ts';
 import type { MailStore } from '../mail-store.ts';
 import { postStamped } from '../stamped-post.ts';
@@ -24,6 +25,7 @@ const RETRY_MS = 60_000;
 
 export interface JoinRequesterDeps {
   readonly guard: Guard;
+  readonly checkedOptions: Pick<CheckedOptions, 'features'>;
   readonly admission: Admission;
   readonly groupId: Uint8Array;
   readonly origin: Uint8Array;
@@ -112,6 +114,7 @@ export class JoinRequester {
         signed,
         subscription: signed && legacySubscriptionOf(signed),
         greetings: records,
+        features: this.#deps.checkedOptions.features,
         pushedAt: mailStore.data.joining?.pushedAt,
       };
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });

@@ -1,4 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
+import { FEATURES_OF_MAIL_APPS } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS, isUsableWithinGrace } from '../../../../shared/invites/grace.ts';
 import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
@@ -176,6 +177,11 @@ export class MailAdmitter {
         onBrowserBanned();
         continue;
       }
+      // Mail has no refusal that says so. The request is repeated, and succeeds once the app is updated.
+      if (this.#isTooOld(request)) {
+        this.#requests.delete(admission.joiner);
+        continue;
+      }
       const verdict = this.#openInvites.has(admission.invite.key)
         ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
@@ -204,6 +210,13 @@ export class MailAdmitter {
     this.#deliverGreetings(admitted);
     this.#isAdmitting = false;
     return nextDueAt;
+  }
+
+  #isTooOld({ admission, features = 0 }: JoinRequest): boolean {
+    const { admissionControl, roster } = this.#deps.group;
+    const isWelcome =
+      this.#openInvites.has(admission.invite.key) && !roster.admittedDevices.has(admission.joiner);
+    return isWelcome && admissionControl?.isTooOld(features || FEATURES_OF_MAIL_APPS) === true;
   }
 
   /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */

@@ -38,7 +38,7 @@ export type JoinStage =
 
 export interface MailJoinerDeps extends Pick<
   JoinRequesterDeps,
-  'greetings' | 'guard' | 'keys' | 'network' | 'mailStore'
+  'checkedOptions' | 'greetings' | 'guard' | 'keys' | 'network' | 'mailStore'
 > {
   readonly stage: JoinStage;
   readonly joinPushes: Pick<JoinPushes, 'notifyGuests' | 'send'>;

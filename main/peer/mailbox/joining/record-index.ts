@@ -22,7 +22,7 @@ import {
 } from '../../../../shared/view/changes.ts';
 import { isCurrentList } from '../../../../shared/view/events.ts';
 import { foldEntries, foldStateAfter } from '../../../../shared/view/fold.ts';
-import { formerMemberIn } from '../../../../shared/view/row.ts';
+import { memberLeftIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberLeftEvent } from '../../../../shared/view/seats.ts';
 import { wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
@@ -233,8 +233,8 @@ export class RecordIndex {
     );
     return updates.flatMap((change): readonly RecordedChange[] => {
       if (change.kind !== 'added') return [{ ...change, record }];
-      const author = formerMemberIn(change.row);
-      return author === null ? [] : [{ kind: 'member-left', author, record }];
+      const left = memberLeftIn(change.row);
+      return left === null ? [] : [{ ...left, record }];
     });
   }
 }

@@ -1,0 +1,238 @@
+/** Ben loses his phone, which stays switched on, and comes back on a new one. */
+import { expect, test } from 'vitest';
+import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
+import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { until, valueOf } from '../../peer/testing/peers.ts';
+import { TestApp } from '../devices/testing/apps.ts';
+import { meet, peerIn } from '../direct/testing/chats.ts';
+import {
+  answerInvitation,
+  peopleViewOf,
+  placeOf,
+  requestsOf,
+  untilContacts,
+} from './testing/people.ts';
+
+const OLDER = { features: OWN_FEATURES & ~(1 << FEATURE.people) };
+const open = (...names) => Promise.all(names.map((name) => TestApp.open(name)));
+const keyIn = (app, group) => personKeyOf(app.status(group));
+const linkTo = async (app, group) =>
+  valueOf(await peerIn(app, group).membership.makeInvite({ uses: 1, until: 0 })).link;
+
+/** A list with one seat, which the first of `people` gets. The others wait in line. */
+async function signUp(host, group, ...people) {
+  const list = {
+    text: 'Boat',
+    style: 'list',
+    isSingle: true,
+    options: [{ label: 'Bow', seats: 1 }],
+  };
+  const message = valueOf(await peerIn(host, group).messages.sendList(list));
+  for (const app of people) {
+    await until(async () =>
+      expect(await peerIn(app, group).lists.resultOf(message)).not.toBeNull(),
+    );
+    valueOf(await peerIn(app, group).lists.pick({ message, option: 1, isOn: true }));
+    await untilLine(
+      host,
+      group,
+      message,
+      people.slice(0, people.indexOf(app) + 1).map((one) => keyIn(one, group)),
+    );
+  }
+  return message;
+}
+
+/** Checks the peer's result and the window's row. */
+function untilLine(app, group, message, people) {
+  return until(async () => {
+    const row = app
+      .group(group)
+      .snapshot()
+      .conversation.rows.find(({ id }) => id === message);
+    const result = await peerIn(app, group).lists.resultOf(message);
+    expect([result.list.options[0].by, row.list.options[0].by]).toEqual([people, people]);
+  });
+}
+
+async function confirm(ada, earlier, ben, passesRights = false) {
+  const standings = await requestsOf(ada).getStandings(earlier);
+  const people = standings
+    .filter(({ reach }) => reach === 'covered')
+    .map(({ group, who }) => ({ group, who }));
+  const heir = placeOf(ben, 'Club', ada);
+  valueOf(await requestsOf(ada).lockOut({ people, heir, passesRights }));
+  return standings;
+}
+
+test('one confirmation locks the lost phone out of all her groups, and gives the new one name, seat and rights', async () => {
+  const [ada, lost, cleo, ben] = await open('Ada', 'Ben', 'Cleo', 'Benjamin');
+  await meet('Club', ada, lost, cleo);
+  await meet('Committee', ada, lost, cleo);
+  await meet('Chess', cleo, lost, ada);
+  await untilContacts(ada, ['Ben 3', 'Cleo 3']);
+  const message = await signUp(ada, 'Committee', lost, cleo);
+  valueOf(
+    await peerIn(ada, 'Committee').membership.setAdmin({
+      who: keyIn(lost, 'Committee'),
+      isAdmin: true,
+    }),
+  );
+  const recovery = valueOf(
+    await peerIn(lost, 'Committee').devices.makeInvite({ kind: 'recovery' }),
+  );
+  await lost.say('Club', 'earlier');
+  await until(() => expect(ada.texts('Club')).toContain('earlier'));
+  await lost.untilSettled('Committee');
+  const earlier = { Club: keyIn(lost, 'Club'), Committee: keyIn(lost, 'Committee') };
+  const { colour } = selfMemberOf(lost.status('Club'));
+  await ben.join(await linkTo(ada, 'Club'), 'Club', 'Benjamin');
+
+  const standings = await confirm(ada, placeOf(lost, 'Club', ada), ben, true);
+  expect(standings.map(({ admins, isAdmin, reach }) => [reach, isAdmin, admins]).sort()).toEqual([
+    ['covered', false, []],
+    ['covered', true, []],
+    ['other-admins', false, ['Cleo']],
+  ]);
+  for (const group of ['Club', 'Committee']) await ada.say(group, 'secret');
+  await until(() => expect(lost.groupNames).toEqual(['Chess']));
+  const shown = lost.manager.list().map((session) => session.snapshot());
+  expect(JSON.stringify(shown)).not.toContain('secret');
+  await untilLine(ada, 'Committee', message, [earlier.Committee, keyIn(cleo, 'Committee')]);
+  const thief = await TestApp.open('Thief');
+  await thief.paste(recovery.link);
+  await until(() =>
+    expect(peopleViewOf(cleo).warnings).toMatchObject([
+      { name: 'Ben', by: 'Ada', ...placeOf(lost, 'Chess', cleo) },
+    ]),
+  );
+
+  expect(ben.groupNames).toEqual(['Club']);
+  valueOf(await answerInvitation(ben, ['Club', 'Committee']));
+  await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
+  for (const app of [ada, cleo, ben]) {
+    await untilLine(app, 'Committee', message, [keyIn(ben, 'Committee'), keyIn(cleo, 'Committee')]);
+    for (const group of ['Club', 'Committee'])
+      await until(() => {
+        const names = windowNamesOf(app.status(group).members);
+        expect([names.get(earlier[group]), names.get(keyIn(ben, group))]).toEqual(['Ben', 'Ben']);
+        expect(app.people(group)).toEqual(['Ada', 'Ben', 'Cleo']);
+      });
+  }
+  expect(selfMemberOf(ben.status('Committee'))).toMatchObject({ admin: true, colour });
+  expect(selfMemberOf(ben.status('Club')).admin).toBeUndefined();
+  expect(thief.groupNames).toEqual([]);
+  const { id } = ben
+    .group('Club')
+    .snapshot()
+    .conversation.rows.find(({ text }) => text === 'earlier');
+  expect((await peerIn(ben, 'Club').messages.deleteMessage({ message: id })).ok).toBe(false);
+
+  const [{ group, who }] = peopleViewOf(cleo).warnings;
+  valueOf(
+    await requestsOf(cleo).lockOut({ people: [{ group, who }], heir: null, passesRights: false }),
+  );
+  await until(() => expect([lost.groupNames, peopleViewOf(cleo).warnings]).toEqual([[], []]));
+
+  valueOf(await peerIn(ben, 'Committee').lists.pick({ message, option: 1, isOn: false }));
+  await untilLine(ada, 'Committee', message, [keyIn(cleo, 'Committee')]);
+  await until(() =>
+    expect(cleo.group('Committee').snapshot().conversation.rows).toContainEqual(
+      expect.objectContaining({ kind: 'seat-notice', who: keyIn(cleo, 'Committee') }),
+    ),
+  );
+  const older = await TestApp.open('Otto', OLDER);
+  const form = { id: null, name: 'Otto', host: '127.0.0.1', port: 0, seed: '', code: '' };
+  await older.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') });
+  await until(() => expect(older.session.startScreen.view.error?.code).toBe('VERSION'));
+}, 90_000);
+
+test('a member who does not accept gets nothing, and the admin can take it back', async () => {
+  const [ada, lost, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, lost, cleo);
+  const message = await signUp(ada, 'Club', lost);
+  const earlier = placeOf(lost, 'Club', ada);
+  const wrong = { people: [placeOf(lost, 'Club', cleo)], heir: null, passesRights: false };
+  expect((await requestsOf(cleo).lockOut(wrong)).ok).toBe(false);
+  await confirm(ada, earlier, cleo);
+  await until(() => expect(peopleViewOf(cleo).invitations).toMatchObject([{ earlierName: 'Ben' }]));
+  const replaced = { who: earlier.who, replacedBy: keyIn(cleo, 'Club') };
+  expect((await peerIn(ada, 'Club').membership.removeMember(replaced)).ok).toBe(false);
+
+  await ada.kill();
+  await ada.start();
+  const { id } = await until(() => peopleViewOf(ada).sent[0] ?? expect.fail('not listed'));
+  valueOf(await requestsOf(ada).withdrawInvitation({ id }));
+  await until(() => expect(peopleViewOf(cleo).invitations).toEqual([]));
+  await untilLine(ada, 'Club', message, [earlier.who]);
+  expect(selfMemberOf(cleo.status('Club')).name).toBe('Cleo');
+}, 60_000);
+
+test('beside an older app the seat is freed, as the dialog says', async () => {
+  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
+  const otto = await TestApp.open('Otto', OLDER);
+  await meet('Club', ada, lost, otto, ben);
+  const message = await signUp(ada, 'Club', lost, otto);
+  expect(await confirm(ada, placeOf(lost, 'Club', ada), ben)).toMatchObject([
+    { olderApps: ['Otto'] },
+  ]);
+  valueOf(await answerInvitation(ben, ['Club']));
+  for (const app of [ada, otto, ben]) await untilLine(app, 'Club', message, [keyIn(otto, 'Club')]);
+  expect(ada.people('Club')).toEqual(['Ada', 'Ben', 'Otto']);
+}, 60_000);
+
+test('two admins who confirm at once bring him back once', async () => {
+  const [ada, lost, cleo, ben] = await open('Ada', 'Ben', 'Cleo', 'Benjamin');
+  for (const group of ['Club', 'Committee']) {
+    await meet(group, ada, lost, cleo);
+    valueOf(
+      await peerIn(ada, group).membership.setAdmin({ who: keyIn(cleo, group), isAdmin: true }),
+    );
+  }
+  const message = await signUp(ada, 'Committee', lost, cleo);
+  await untilContacts(ada, ['Ben 2', 'Cleo 2']);
+  await untilContacts(cleo, ['Ada 2', 'Ben 2']);
+  await ben.join(await linkTo(ada, 'Club'), 'Club', 'Benjamin');
+  await untilContacts(cleo, ['Ada 2', 'Ben 2', 'Benjamin 1']);
+  const places = [ada, cleo].map((admin) => placeOf(lost, 'Club', admin));
+  await Promise.all([ada, cleo].map((admin, index) => confirm(admin, places[index], ben)));
+  await until(() =>
+    expect(peopleViewOf(ben).invitations.map(({ groupNames }) => groupNames.length)).toEqual([
+      2, 2,
+    ]),
+  );
+  valueOf(await answerInvitation(ben, ['Club', 'Committee']));
+
+  await until(() =>
+    expect([ada, cleo, ben].map(peopleViewOf)).toMatchObject(
+      Array.from({ length: 3 }, () => ({ sent: [], invitations: [] })),
+    ),
+  );
+  await untilLine(cleo, 'Committee', message, [keyIn(ben, 'Committee'), keyIn(cleo, 'Committee')]);
+  expect(cleo.people('Committee')).toEqual(['Ada', 'Ben', 'Cleo']);
+  const { rows } = cleo.group('Committee').snapshot().conversation;
+  expect(rows.filter(({ kind }) => kind === 'removal')).toMatchObject([{ isInherited: true }]);
+}, 60_000);
+
+test('a lost device that has the vote costs a fork, of which the admin is told first', async () => {
+  const [lost, ada, ben] = await open('Ben', 'Ada', 'Benjamin');
+  await meet('Club', lost, ada);
+  valueOf(
+    await peerIn(lost, 'Club').membership.setAdmin({ who: keyIn(ada, 'Club'), isAdmin: true }),
+  );
+  const message = await signUp(lost, 'Club', lost);
+  await untilLine(ada, 'Club', message, [keyIn(lost, 'Club')]);
+  const earlier = placeOf(lost, 'Club', ada);
+  await lost.kill();
+  const form = { id: null, name: 'Benjamin', host: '127.0.0.1', port: 0, seed: '', code: '' };
+  valueOf(
+    await ben.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') }),
+  );
+  await untilContacts(ada, ['Ben 1', 'Benjamin 1']);
+  await until(() => ben.status('Club'));
+  expect(await confirm(ada, earlier, ben)).toMatchObject([{ isVoteNeeded: true }]);
+  valueOf(await answerInvitation(ben, ['Club']));
+  await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
+  await untilLine(ada, 'Club', message, [keyIn(ben, 'Club')]);
+}, 60_000);

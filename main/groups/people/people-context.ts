@@ -1,0 +1,46 @@
+/** What the parts of the service for people share. */
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
+import type { DirectServiceDeps } from '../direct/direct-service.ts';
+import type { LazyDirectService } from '../direct/lazy-direct-service.ts';
+import type { Notifier } from '../notifier.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
+import { writeNote } from '../user/note-bus.ts';
+import type { AddressBook } from './address-book.ts';
+import type { PeopleNote } from './people-note.ts';
+import type { PeopleStore } from './people-store.ts';
+
+export interface PeopleServiceDeps extends Pick<
+  DirectServiceDeps,
+  'capabilities' | 'logger' | 'manager' | 'pages' | 'settingsStore' | 'windows'
+> {
+  readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld'>;
+  /** Direct chats keep the blocks. */
+  readonly direct: Pick<LazyDirectService, 'load' | 'loaded'>;
+  readonly notifier: Pick<Notifier, 'onGroupInvitation'>;
+}
+
+/** The dependencies, with a snapshot of the user's groups. */
+export interface PeopleContext extends PeopleServiceDeps {
+  readonly store: PeopleStore;
+  readonly book: AddressBook;
+  /** The groups and the direct chats that are open. */
+  readonly memberships: readonly ActiveMembership[];
+}
+
+export function sendNote(
+  { peer }: ActiveMembership,
+  note: PeopleNote,
+  devices: readonly PeerKey[],
+): Promise<MessageId | null> {
+  return writeNote(peer, 'people', note, devices);
+}
+
+/** Whether the user is in the group with this origin, open or not. */
+export function isStillMember({ manager, settingsStore }: PeopleContext, origin: string): boolean {
+  return settingsStore
+    .groups()
+    .some(
+      (group) => group.origin === origin && manager.get(group.ref)?.hasMembershipEnded === false,
+    );
+}

@@ -1,0 +1,3 @@
+/** The names of the service's files, beside the groups' folders. */
+export const PEOPLE_FILE = 'people.json';
+export const PROFILE_FILE = 'profile.json';

@@ -1,0 +1,311 @@
+/** People across the user's groups (README.md): answers the window's requests, reads the notes, and reconciles after every change. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PeopleView } from '../../../shared/ipc/people.ts';
+import type { Args, Handlers, PEOPLE_REQUESTS, ResponseTo } from '../../../shared/ipc/requests.ts';
+import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { InvitationThrottle } from '../direct/invitation-throttle.ts';
+import { notReady } from '../error-text.ts';
+import { type ActiveMembership, allActiveMemberships } from '../user/active-membership.ts';
+import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
+import { Reconciler } from '../user/reconciler.ts';
+import { type Contact, foundThrough } from '../user/through-carrier.ts';
+import { AddressBook, type LinkedContacts } from './address-book.ts';
+import { addingStateOf, contactViewsOf } from './contact-views.ts';
+import { publishDeviceProofs } from './device-proofs.ts';
+import {
+  applyLostReport,
+  dismissWarning,
+  lockOut,
+  lostWarningsOf,
+  removePeople,
+  standingViewOf,
+} from './lost-devices.ts';
+import { isStillMember, type PeopleContext, type PeopleServiceDeps } from './people-context.ts';
+import { type PeopleNote, peopleNote } from './people-note.ts';
+import { PeopleStore } from './people-store.ts';
+import { ProfileKeeper } from './profile-keeper.ts';
+import {
+  accept,
+  applyInvitation,
+  closeSettled,
+  markAnswered,
+  offersOf,
+  offerViewOf,
+  tellAnswers,
+  writeClaims,
+} from './received-invitations.ts';
+import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitations.ts';
+
+/** The queue starts the next task after this long, because a group's disk may hang. */
+const TASK_TIMEOUT_MS = 10_000;
+
+type Outcome = Result<null, PeerError>;
+
+export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
+  readonly profile: ProfileKeeper;
+  readonly #deps: PeopleServiceDeps;
+  readonly #store: PeopleStore;
+  readonly #notes: NoteBus<PeopleNote>;
+  readonly #reconciler: Reconciler;
+  readonly #pushes = new InvitationThrottle();
+  readonly #notifications = new InvitationThrottle();
+  /** The invitations that need no notification: already shown, or present at startup. */
+  readonly #notified: Set<string>;
+  #view: PeopleView = { invitations: [], sent: [], warnings: [] };
+
+  constructor(deps: PeopleServiceDeps) {
+    const { logger, settingsStore } = deps;
+    const store = (this.#store = new PeopleStore(settingsStore, logger));
+    this.#deps = deps;
+    this.profile = new ProfileKeeper(deps);
+    this.#reconciler = new Reconciler({
+      reconcile: () => this.#reconcileNow(),
+      save: () => store.save(),
+      taskTimeoutMs: TASK_TIMEOUT_MS,
+      logger,
+    });
+    this.#notes = new NoteBus({
+      channel: 'people',
+      schema: peopleNote,
+      cursorOf: ({ origin }) => store.inboxOf(origin),
+      onRead: ({ origin }, cursor) => Object.assign(store.inboxOf(origin), cursor),
+      handle: (carrier, note) => this.#onNote(carrier, note),
+      onLiveNote: () => this.reconcile(),
+      logger,
+    });
+    const stored = Object.values(store.data.inboxes).flatMap(({ invitations }) => invitations);
+    this.#notified = new Set(stored.map(({ id }) => id));
+  }
+
+  get view(): PeopleView {
+    return this.#view;
+  }
+
+  /** Call when a group has been opened or removed, or its members or the blocks have changed. */
+  reconcile(): void {
+    this.#reconciler.reconcile();
+  }
+
+  getProfile(): Promise<ResponseTo<'getProfile'>> {
+    return this.profile.view(this.#context());
+  }
+
+  setProfileName({ name }: Args<'setProfileName'>): Promise<Outcome> {
+    return this.#command((context) => this.profile.setName(context, name));
+  }
+
+  setProfilePicture({ bytes }: Args<'setProfilePicture'>): Promise<Outcome> {
+    return this.#command((context) => this.profile.setPicture(context, bytes));
+  }
+
+  setNameInGroup({ group, name }: Args<'setNameInGroup'>): Promise<Outcome> {
+    return this.#command((context) => {
+      const membership = context.memberships.find(({ session }) => session.ref === group);
+      return membership === undefined
+        ? notReady(t.errors.notOpen)
+        : this.profile.setNameIn(context, membership, name);
+    });
+  }
+
+  getContacts({ to }: Args<'getContacts'>): ResponseTo<'getContacts'> {
+    const context = this.#context();
+    const target = context.book.groups.find(({ session }) => session.ref === to) ?? null;
+    return contactViewsOf(context, target);
+  }
+
+  addPeople({ group, people }: Args<'addPeople'>): Promise<Outcome> {
+    return this.#command((context) => {
+      const target = context.book.groups.find(({ session }) => session.ref === group);
+      if (target === undefined) return notReady(t.errors.notOpen);
+      const contacts = addressees(context, people, target);
+      return contacts.ok ? this.#invite(target, contacts.value) : contacts;
+    });
+  }
+
+  startGroupWith({ groupName, people }: Args<'startGroupWith'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const contacts = addressees(context, people, null);
+      if (!contacts.ok) return contacts;
+      const carrier = bestCarrierFor(contacts.value);
+      if (carrier === undefined) return notReady(t.errors.notPossible);
+      const founded = await foundThrough(context, carrier, { groupName, name: this.profile.name });
+      if (!founded.ok) return founded;
+      context.windows.show(founded.value.session.ref);
+      return this.#invite(founded.value, contacts.value);
+    });
+  }
+
+  async #invite(target: ActiveMembership, contacts: readonly Contact[]): Promise<Outcome> {
+    const context = this.#context();
+    for (const contact of contacts) addInvitation(context, target, contact);
+    if (!this.#store.save()) return notReady(t.contacts.notSaved);
+    await advanceInvitations(context, this.#pushes);
+    return ok(null);
+  }
+
+  withdrawInvitation({ id }: Args<'withdrawInvitation'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const sent = this.#store.data.sent.find((one) => one.id === id);
+      if (sent === undefined) return notReady(t.direct.isGone);
+      sent.isWithdrawn = true;
+      await advanceInvitations(context, this.#pushes);
+      return ok(null);
+    });
+  }
+
+  answerGroupInvitation({ answer, id }: Args<'answerGroupInvitation'>): Promise<Outcome> {
+    return this.#command(async (context) => {
+      const offer = offersOf(context).find(({ invitations }) =>
+        invitations.some((one) => one.id === id),
+      );
+      if (offer === undefined) return notReady(t.direct.isGone);
+      if (answer !== 'accept') {
+        markAnswered(context, offer);
+        if (answer === 'block')
+          await context.direct.loaded?.block(context.book.everywhere(offer.sender));
+        return ok(null);
+      }
+      const joined = await accept(context, offer, this.profile.name);
+      if (!joined.ok) return joined;
+      if (offer.invitations[0].earlier === undefined) context.windows.show(joined.value);
+      return ok(null);
+    });
+  }
+
+  getStandings(place: Args<'getStandings'>): ResponseTo<'getStandings'> {
+    const { book } = this.#context();
+    const contact = book.find(place);
+    return contact === null ? [] : book.everywhere(contact).map(standingViewOf);
+  }
+
+  removePeople(args: Args<'removePeople'>): Promise<Outcome> {
+    return this.#command((context) => removePeople(context, args));
+  }
+
+  lockOut(args: Args<'lockOut'>): Promise<Outcome> {
+    return this.#command((context) => lockOut(context, args));
+  }
+
+  async dismissLostWarning({ id }: Args<'dismissLostWarning'>): Promise<null> {
+    await this.#command((context) => {
+      dismissWarning(context, id);
+      return ok(null);
+    });
+    return null;
+  }
+
+  #context(): PeopleContext {
+    const memberships = allActiveMemberships(this.#deps.manager);
+    return { ...this.#deps, store: this.#store, book: new AddressBook(memberships), memberships };
+  }
+
+  #command(work: (context: PeopleContext) => Outcome | Promise<Outcome>): Promise<Outcome> {
+    return this.#reconciler.command(async () => {
+      const outcome = await work(this.#context());
+      this.#updateView();
+      return outcome;
+    });
+  }
+
+  /** A note counts only while its author is a member. Any member can seal one for this device, so each kind checks who has written it. */
+  #onNote(
+    carrier: ActiveMembership,
+    { author: key, content: note }: ParsedNote<PeopleNote>,
+  ): 'done' | 'later' {
+    const { origin, session, status } = carrier;
+    const author = status.members.find((member) => member.key === key);
+    if (author === undefined) return 'later';
+    if (!isCurrentMember(author)) return 'done';
+    const inbox = this.#store.inboxOf(origin);
+    const { devices } = this.#deps;
+    const isOwn = personKeyOf(author) === personKeyOf(status);
+    const close = (ids: readonly string[], by?: string): void => {
+      for (const one of inbox.invitations)
+        if (ids.includes(one.id) && (by ?? one.author) === one.author) one.isOpen = false;
+    };
+    if (note.kind === 'invitation' && !isOwn) applyInvitation(inbox, carrier, key, note);
+    else if (note.kind === 'withdrawal') close([note.id], key);
+    else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
+    else if (note.kind === 'answers' && isOwn) close(note.ids);
+    else if (
+      note.kind === 'profile' &&
+      isOwn &&
+      !devices.isWithheld(session.ref) &&
+      !devices.isUntrusted(session.ref)
+    )
+      this.profile.applyNote(this.#context(), author, note);
+    return 'done';
+  }
+
+  async #reconcileNow(): Promise<void> {
+    const { direct, manager } = this.#deps;
+    if (manager.isShutDown) return;
+    await this.#notes.listen(this.#context().book.groups);
+    const inboxes = Object.values(this.#store.data.inboxes);
+    if (inboxes.some(({ invitations, lost }) => invitations.length + lost.length > 0))
+      await direct.load();
+    const context = this.#context();
+    closeSettled(context);
+    await Promise.all([
+      publishDeviceProofs(context).then(() => writeClaims(context)),
+      this.profile.reconcile(context),
+      advanceInvitations(context, this.#pushes),
+      ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
+    ]);
+    this.#forgetLeftGroups(context);
+    this.#updateView();
+  }
+
+  #forgetLeftGroups(context: PeopleContext): void {
+    const { data } = this.#store;
+    for (const origin of Object.keys(data.inboxes))
+      if (!isStillMember(context, origin)) delete data.inboxes[origin];
+    // An app without groups may pass to somebody else.
+    if (context.settingsStore.refs().length === 0)
+      Object.assign(data, { secret: undefined, dismissed: [] });
+  }
+
+  #updateView(): void {
+    const context = this.#context();
+    const before = this.#view;
+    const invitations = offersOf(context).map((offer) => offerViewOf(context, offer));
+    this.#view = { invitations, sent: sentViewsOf(context), warnings: lostWarningsOf(context) };
+    for (const { from, id } of invitations.filter((one) => !this.#notified.has(one.id))) {
+      this.#notified.add(id);
+      if (this.#notifications.tryTake(`${from.group} ${from.who}`))
+        context.notifier.onGroupInvitation(from.group, from.name);
+    }
+    if (!isDeepEqual(this.#view, before)) context.manager.notifyChanged();
+  }
+}
+
+/** The contacts to invite, each human once. Those who are members or invited already are left out; any other obstacle refuses all. */
+function addressees(
+  context: PeopleContext,
+  people: Args<'addPeople'>['people'],
+  target: ActiveMembership | null,
+): Result<readonly Contact[], PeerError> {
+  const everybody = context.book.people();
+  const chosen = new Map<LinkedContacts, Contact>();
+  for (const place of people) {
+    const contact = context.book.find(place);
+    const linked = contact && everybody.find((contacts) => contacts.includes(contact));
+    if (!linked) return notReady(t.contacts.notAddable);
+    const state = addingStateOf(context, [contact, ...linked], target);
+    if (state === 'possible' || state === 'lost') chosen.set(linked, contact);
+    else if (state !== 'member' && state !== 'invited') return notReady(t.contacts.notAddable);
+  }
+  return ok([...chosen.values()]);
+}
+
+/** The group whose servers a new one gets: one with a mailbox, if there is any, through which most of the contacts are invited. */
+function bestCarrierFor(contacts: readonly Contact[]): ActiveMembership | undefined {
+  const carriers = contacts.map(({ carrier }) => carrier);
+  const hasMailbox = ({ status }: ActiveMembership): number =>
+    Number(status.mailbox?.state === 'on');
+  const uses = (group: ActiveMembership): number => carriers.filter((one) => one === group).length;
+  return carriers.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || uses(b) - uses(a))[0];
+}

@@ -1,0 +1,84 @@
+/** `people.json`: this device's key across groups, and the invitations to groups that it has sent and received. */
+import { group, key } from '../../../shared/ipc/schemas.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import type { Logger } from '../../util/logger.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+import { PEOPLE_FILE } from './people-files.ts';
+import { hexId, invitationSchema } from './people-note.ts';
+import * as v from 'valibot';
+
+const received = v.object({
+  ...invitationSchema.entries,
+  author: key,
+  /** Neither answered nor withdrawn. */
+  isOpen: v.boolean(),
+});
+
+const inbox = v.object({
+  /** `from` and `fork` are the `NoteCursor`. */
+  from: v.number(),
+  fork: v.string(),
+  /** Oldest first. */
+  invitations: v.array(received),
+  /** The user's other devices that know which of them are answered. */
+  told: v.array(key),
+  /** The devices that `author` has reported lost. */
+  lost: v.array(v.object({ author: key, device: key })),
+});
+
+/** An invitation, from the user's tap until its addressee has joined, or until it ends otherwise. */
+const sent = v.object({
+  id: hexId,
+  /** The origins of the group that it leads to, and of the one in which the addressee is `person`. */
+  group: hexId,
+  carrier: hexId,
+  person: key,
+  until: v.number(),
+  inviteKey: v.optional(key),
+  /** The addressee's devices that have been sent the note. */
+  told: v.array(key),
+  earlier: v.optional(
+    v.object({
+      person: key,
+      name: v.string(),
+      passesRights: v.boolean(),
+      /** This device has removed the person at once, because the group could not retire a device. */
+      isRemoved: v.optional(v.boolean()),
+    }),
+  ),
+  isWithdrawn: v.optional(v.boolean()),
+});
+
+const schema = v.object({
+  /** The private half of the device id. */
+  secret: v.optional(key),
+  /** By the origin of the group that has carried the notes. */
+  inboxes: v.record(hexId, inbox),
+  sent: v.array(sent),
+  /** The user has agreed to be `person` again in these groups, and has yet to say so there. */
+  claims: v.array(v.object({ group, person: key, name: v.string() })),
+  /** The keys of the devices whose warning the user has dismissed. */
+  dismissed: v.array(key),
+});
+
+type PeopleState = v.InferOutput<typeof schema>;
+export type PeopleInbox = v.InferOutput<typeof inbox>;
+export type StoredInvitation = v.InferOutput<typeof received>;
+export type SentInvitation = v.InferOutput<typeof sent>;
+
+export class PeopleStore extends JsonDocument<PeopleState> {
+  constructor({ damage, folder }: Pick<SettingsStore, 'damage' | 'folder'>, logger: Logger) {
+    const empty = (): PeopleState => ({ inboxes: {}, sent: [], claims: [], dismissed: [] });
+    super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });
+  }
+
+  inboxOf(origin: string): PeopleInbox {
+    return (this.data.inboxes[origin] ??= {
+      from: 1,
+      fork: '',
+      invitations: [],
+      told: [],
+      lost: [],
+    });
+  }
+}

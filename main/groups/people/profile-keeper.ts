@@ -1,0 +1,290 @@
+/**
+ * The user's one name and picture, in `profile.json`. Each change is copied once into every group and chat, as ordinary records, and sent to
+ * the user's other devices. Until the first change each group keeps what it has.
+ */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { stripPicture } from '../../../shared/files/strip-metadata.ts';
+import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ProfileView } from '../../../shared/ipc/people.ts';
+import type { MemberDevice, PeerError } from '../../../shared/model.ts';
+import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { sha256 } from '../../peer/keys/identity.ts';
+import { nameError } from '../../peer/peer-options.ts';
+import { base64UrlOf, bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import { localised, notReady, reasonText } from '../error-text.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
+import { lastWriteOf, timestampAfter } from '../user/last-writer-wins.ts';
+import { oldestFirst, ownColourOf } from './device-proofs.ts';
+import { type PeopleContext, type PeopleServiceDeps, sendNote } from './people-context.ts';
+import { PROFILE_FILE } from './people-files.ts';
+import { LISTED_MAX, type NoteOfKind, type Profile, profileSchema } from './people-note.ts';
+import * as v from 'valibot';
+
+const schema = v.object({
+  profile: profileSchema,
+  /** The picture's file, in base64url. Absent while another device's picture has not arrived. */
+  bytes: v.optional(v.string()),
+  /** By `GroupRef`: the timestamps of the name and the picture that the group has got. */
+  copied: v.record(v.string(), v.object({ name: v.number(), picture: v.number() })),
+  /** The user's other devices that have this profile, by id or key. */
+  told: v.array(v.string()),
+});
+
+type ProfileState = v.InferOutput<typeof schema>;
+type Outcome = Result<null, PeerError>;
+
+export class ProfileKeeper {
+  readonly #document: JsonDocument<ProfileState>;
+
+  constructor({ logger, settingsStore: { damage, folder } }: PeopleServiceDeps) {
+    const empty = (): ProfileState => ({ profile: { ownNames: {} }, copied: {}, told: [] });
+    const file = { folder, name: PROFILE_FILE, schema, damage, logger };
+    this.#document = new JsonDocument({ ...file, empty: empty(), failSafe: empty });
+  }
+
+  get #profile(): Profile {
+    return this.#document.data.profile;
+  }
+
+  /** Undefined until the user has set one. */
+  get name(): string | undefined {
+    return this.#profile.name?.value;
+  }
+
+  async view(context: PeopleContext): Promise<ProfileView> {
+    const name = this.#shownName(context);
+    const otherNames = context.memberships.flatMap((group) => {
+      const own = {
+        group: group.session.ref,
+        name: ownNameIn(group),
+        isKept: this.#keepsName(group),
+      };
+      return own.name === name && !own.isKept ? [] : [own];
+    });
+    return {
+      name,
+      colour: ownColourOf(context),
+      picture: await this.#shownPicture(context),
+      otherNames,
+    };
+  }
+
+  #shownName(context: PeopleContext): string {
+    const groups = oldestFirst(context, context.book.groups);
+    const source = groups.find((group) => !this.#keepsName(group)) ?? groups[0];
+    return this.name ?? (source === undefined ? '' : ownNameIn(source));
+  }
+
+  async #shownPicture(context: PeopleContext): Promise<Uint8Array | null> {
+    const { bytes } = this.#document.data;
+    if (this.#profile.picture !== undefined)
+      return bytes === undefined ? null : bytesOfBase64Url(bytes);
+    const source = oldestFirst(context, context.book.groups).find(
+      ({ status }) => selfMemberOf(status)?.picture?.isDownloaded === true,
+    );
+    return source === undefined ? null : readOwnPicture(source);
+  }
+
+  #keepsName({ origin }: ActiveMembership): boolean {
+    return this.#profile.ownNames[origin]?.isOn === true;
+  }
+
+  async setName(context: PeopleContext, value: string): Promise<Outcome> {
+    const problem = nameError(value);
+    if (problem !== null) return notReady(reasonText(problem.reason));
+    const name = { value, at: timestampAfter(this.#profile.name, wallNow()) };
+    return this.#edit(context, { name });
+  }
+
+  async setPicture(context: PeopleContext, original: Uint8Array | null): Promise<Outcome> {
+    const bytes = original && stripPicture(original);
+    if (original !== null && (bytes === null || pictureTypeOf(bytes) === null))
+      return notReady(reasonText('invalid-argument'));
+    const file = bytes && { hash: hexOf(sha256(bytes)), size: bytes.length };
+    this.#document.data.bytes = bytes === null ? undefined : base64UrlOf(bytes);
+    return this.#edit(context, {
+      picture: { file, at: timestampAfter(this.#profile.picture, wallNow()) },
+    });
+  }
+
+  async setNameIn(
+    context: PeopleContext,
+    group: ActiveMembership,
+    given: string | null,
+  ): Promise<Outcome> {
+    const shownName = this.#shownName(context);
+    const name = given ?? shownName;
+    if (name !== ownNameIn(group)) {
+      const renamed = localised(await group.peer.info.renameSelf({ name }));
+      if (!renamed.ok) return renamed;
+    }
+    this.#setKeepsName(group, name !== shownName);
+    return this.#document.save() ? ok(null) : notReady(t.contacts.notSaved);
+  }
+
+  #setKeepsName(group: ActiveMembership, isOn: boolean): void {
+    if (isOn === this.#keepsName(group)) return;
+    const { ownNames } = this.#profile;
+    ownNames[group.origin] = { isOn, at: timestampAfter(ownNames[group.origin], wallNow()) };
+    this.#document.data.told = [];
+  }
+
+  async #edit(context: PeopleContext, change: Partial<Profile>): Promise<Outcome> {
+    this.#trackGroups(context);
+    Object.assign(this.#profile, change);
+    this.#document.data.told = [];
+    if (!this.#document.save()) return notReady(t.contacts.notSaved);
+    await this.#copyToGroups(context);
+    return ok(null);
+  }
+
+  /** Call before a change, so that it also reaches the groups that are closed or being joined. */
+  #trackGroups({ settingsStore }: PeopleContext): void {
+    for (const ref of settingsStore.refs())
+      this.#document.data.copied[ref] ??= { name: 0, picture: 0 };
+  }
+
+  /** Takes a note that a current device of the user has written in `carrier`. */
+  applyNote(context: PeopleContext, author: MemberDevice, note: NoteOfKind<'profile'>): void {
+    const { data } = this.#document;
+    const before = data.profile;
+    const merged = mergeProfiles(before, note.profile);
+    if (!isDeepEqual(merged, before)) {
+      this.#trackGroups(context);
+      if (merged.picture?.file?.hash !== before.picture?.file?.hash) data.bytes = undefined;
+      Object.assign(data, { profile: merged, told: [] });
+      for (const { origin, ref } of context.settingsStore.groups()) {
+        const copied = data.copied[ref];
+        if (
+          copied === undefined ||
+          !(note.groups.includes(origin) || context.devices.isWithheld(ref))
+        )
+          continue;
+        if (merged.name !== before.name) copied.name = merged.name?.at ?? 0;
+        if (merged.picture !== before.picture) copied.picture = merged.picture?.at ?? 0;
+      }
+    }
+    if (isDeepEqual(merged, note.profile) && !data.told.includes(labelOf(author)))
+      data.told.push(labelOf(author));
+    this.#document.save();
+  }
+
+  async reconcile(context: PeopleContext): Promise<void> {
+    const { name, ownNames, picture } = this.#profile;
+    if (name === undefined && picture === undefined && Object.keys(ownNames).length === 0) return;
+    await this.#fetchPicture(context);
+    await this.#copyToGroups(context);
+    await this.#tellOwnDevices(context);
+  }
+
+  async #fetchPicture({ memberships }: PeopleContext): Promise<void> {
+    const { data } = this.#document;
+    const file = data.profile.picture?.file;
+    if (!file || data.bytes !== undefined) return;
+    for (const group of memberships) {
+      if (selfMemberOf(group.status)?.picture?.size !== file.size) continue;
+      const bytes = await readOwnPicture(group);
+      if (bytes === null || hexOf(sha256(bytes)) !== file.hash) continue;
+      // A note may have brought a newer picture meanwhile.
+      if (data.profile.picture?.file?.hash === file.hash) data.bytes = base64UrlOf(bytes);
+      this.#document.save();
+      return;
+    }
+  }
+
+  async #copyToGroups({ memberships, settingsStore }: PeopleContext): Promise<void> {
+    const { copied } = this.#document.data;
+    const before = JSON.stringify(copied);
+    await Promise.all(memberships.map((group) => this.#copyTo(group)));
+    const refs = new Set(settingsStore.refs());
+    for (const ref of Object.keys(copied)) if (!refs.has(ref)) delete copied[ref];
+    if (JSON.stringify(copied) !== before) this.#document.save();
+  }
+
+  async #copyTo(group: ActiveMembership): Promise<void> {
+    const { peer, session, status } = group;
+    const self = selfMemberOf(status);
+    if (self === null) return;
+    const { bytes, profile } = this.#document.data;
+    const { name, picture } = profile;
+    const copied = (this.#document.data.copied[session.ref] ??= this.#onJoined(group));
+    if (name !== undefined && copied.name < name.at) {
+      const isRight = this.#keepsName(group) || self.name === name.value;
+      if (isRight || (await peer.info.renameSelf({ name: name.value })).ok) copied.name = name.at;
+    }
+    if (picture === undefined || copied.picture >= picture.at) return;
+    if (picture.file !== null && bytes === undefined) return;
+    const file = bytes === undefined ? null : bytesOfBase64Url(bytes);
+    const isRight = file === null && self.picture === undefined;
+    if (isRight || (await peer.info.setPicture({ of: 'self', bytes: file })).ok)
+      copied.picture = picture.at;
+  }
+
+  /** A group that was joined after the last change has the name that the user chose for it. A linked device finds the picture there too. */
+  #onJoined(group: ActiveMembership): ProfileState['copied'][string] {
+    const { name, picture } = this.#profile;
+    const { direct, person } = group.status;
+    const isLinked = person !== undefined;
+    if (!isLinked && direct === undefined && name !== undefined && ownNameIn(group) !== name.value)
+      this.#setKeepsName(group, true);
+    return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
+  }
+
+  async #tellOwnDevices({ book, devices, settingsStore }: PeopleContext): Promise<void> {
+    const { data } = this.#document;
+    const groups = settingsStore.groups().map(({ origin }) => origin);
+    const ownNames = Object.entries(data.profile.ownNames)
+      .filter(([origin]) => groups.includes(origin))
+      .slice(0, LISTED_MAX / 2);
+    const profile = { ...data.profile, ownNames: Object.fromEntries(ownNames) };
+    const note = { kind: 'profile', profile, groups: groups.slice(0, LISTED_MAX) } as const;
+    // A change meanwhile replaces the list, and so is sent by the next reconciliation.
+    const { told } = data;
+    for (const carrier of book.groups) {
+      const { session, status } = carrier;
+      const untold = currentDevicesOf(personKeyOf(status), status).filter(
+        (device) => device.key !== status.key && !told.includes(labelOf(device)),
+      );
+      if (
+        untold.length === 0 ||
+        devices.isWithheld(session.ref) ||
+        devices.isUntrusted(session.ref)
+      )
+        continue;
+      const keys = untold.map(({ key }) => key);
+      if ((await sendNote(carrier, note, keys)) === null) continue;
+      told.push(...untold.map(labelOf));
+      this.#document.save();
+    }
+  }
+}
+
+function mergeProfiles(known: Profile, other: Profile): Profile {
+  const later = <Value extends { readonly at: number }>(a?: Value, b?: Value): Value | undefined =>
+    b === undefined || isDeepEqual(a, b) ? a : lastWriteOf(a, b);
+  const ownNames = { ...known.ownNames };
+  for (const [origin, choice] of Object.entries(other.ownNames))
+    ownNames[origin] = lastWriteOf(ownNames[origin], choice);
+  const name = later(known.name, other.name);
+  const picture = later(known.picture, other.picture);
+  return { ...(name && { name }), ...(picture && { picture }), ownNames };
+}
+
+function labelOf({ deviceId, key }: MemberDevice): string {
+  return deviceId ?? key;
+}
+
+function ownNameIn({ status }: ActiveMembership): string {
+  return selfMemberOf(status)?.name ?? '';
+}
+
+async function readOwnPicture({ peer, status }: ActiveMembership): Promise<Uint8Array | null> {
+  const picture = selfMemberOf(status)?.picture;
+  if (picture?.isDownloaded !== true) return null;
+  return peer.files.read(picture.message, 0, picture.size).catch(() => null);
+}

@@ -1,0 +1,190 @@
+/** Receives invitations to groups, and carries out the user's answers. Until the user accepts, nothing leaves this device. */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
+import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
+import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { notReady } from '../error-text.ts';
+import { isRefusedJoin, joinsTo } from '../joins.ts';
+import { joinTargetOf } from '../opener/join-target.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
+import { type Contact, deviceKeysOf, joinThrough } from '../user/through-carrier.ts';
+import { personViewOf } from './address-book.ts';
+import { type PeopleContext, sendNote } from './people-context.ts';
+import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
+import type { PeopleInbox, StoredInvitation } from './people-store.ts';
+
+/** How many of one person's invitations through one group are shown, the newest ones. The next shows once one is answered. */
+const SHOWN_PER_SENDER_MAX = 3;
+/** How many are stored. Coming back takes one for each group. */
+const STORED_PER_SENDER_MAX = 128;
+
+/** What the user answers with one tap: an invitation, or all of one admin's invitations to come back. */
+export interface Offer {
+  readonly sender: Contact;
+  readonly invitations: readonly [StoredInvitation, ...StoredInvitation[]];
+}
+
+export function applyInvitation(
+  inbox: PeopleInbox,
+  { status }: ActiveMembership,
+  author: PeerKey,
+  { kind: _, ...invitation }: NoteOfKind<'invitation'>,
+): void {
+  const { id, link, until } = invitation;
+  if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return;
+  if (inbox.invitations.some((known) => known.id === id)) return;
+  const sender = personOf(author, status.members);
+  const dropped = inbox.invitations
+    .filter((known) => personOf(known.author, status.members) === sender)
+    .slice(0, 1 - STORED_PER_SENDER_MAX);
+  const kept = inbox.invitations.filter((known) => !dropped.includes(known));
+  inbox.invitations = [...kept, { ...invitation, author, isOpen: true }];
+}
+
+/** Call {@link closeSettled} first, and load the direct chats, which have the blocks. */
+export function offersOf(context: PeopleContext): readonly Offer[] {
+  return context.book.groups.flatMap((carrier) => {
+    const open = context.store.inboxOf(carrier.origin).invitations.filter(({ isOpen }) => isOpen);
+    const senderOf = ({ author }: StoredInvitation): PersonKey =>
+      personOf(author, carrier.status.members);
+    return [...new Set(open.map(senderOf))].flatMap((person) =>
+      offersFrom(
+        context,
+        { carrier, person },
+        open.filter((one) => senderOf(one) === person),
+      ),
+    );
+  });
+}
+
+function offersFrom(
+  { book, direct }: PeopleContext,
+  sender: Contact,
+  all: readonly StoredInvitation[],
+): readonly Offer[] {
+  if (direct.loaded?.isAnyBlocked(book.everywhere(sender)) !== false) return [];
+  const devices = currentDevicesOf(sender.person, sender.carrier.status);
+  const current = all.filter(({ author }) => devices.some(({ key }) => key === author));
+  const plain = current.filter(({ earlier }) => earlier === undefined).slice(-SHOWN_PER_SENDER_MAX);
+  const [first, ...others] = current.filter(({ earlier }) => earlier !== undefined);
+  const offers = plain.map((invitation): Offer => ({ sender, invitations: [invitation] }));
+  const mayConfirm = first !== undefined && devices.some(({ admin }) => admin === true);
+  return mayConfirm ? [{ sender, invitations: [first, ...others] }, ...offers] : offers;
+}
+
+export function offerViewOf(
+  context: PeopleContext,
+  { invitations, sender }: Offer,
+): ReceivedInvitationView {
+  const { earlier, id } =
+    invitations.find(({ group }) => group === sender.carrier.origin) ?? invitations[0];
+  const groupNames = invitations.map(
+    (invitation) =>
+      sessionOf(context, invitation)?.card().name ??
+      joinTargetOf({ inviteLink: invitation.link ?? null }).parsedLink?.groupName ??
+      '',
+  );
+  return {
+    id,
+    from: personViewOf(sender),
+    groupNames,
+    ...(earlier && { earlierName: earlier.name }),
+  };
+}
+
+/** The user's membership in the invitation's group, or their pending join to it. */
+function sessionOf(
+  { manager, settingsStore }: PeopleContext,
+  { group, link }: StoredInvitation,
+): GroupSession | null {
+  const target = joinTargetOf({ inviteLink: link ?? null });
+  const linked = target.parsedLink && manager.findByGroupId(hexOf(target.parsedLink.groupId));
+  const inviteKey = target.parsedLink?.bearerInvite.invite.key;
+  const join = joinsTo(settingsStore, target).find(
+    (one) =>
+      joinTargetOf(one).parsedLink?.bearerInvite.invite.key === inviteKey ||
+      !isRefusedJoin({ manager, settingsStore }, one),
+  );
+  return manager.findByGroupId(group) ?? linked ?? manager.get(join?.ref ?? '');
+}
+
+/** Drops the invitations that have expired, and closes those to a group that the user is in by now. */
+export function closeSettled(context: PeopleContext): void {
+  for (const inbox of Object.values(context.store.data.inboxes)) {
+    inbox.invitations = inbox.invitations.filter(({ until }) => until >= wallNow());
+    for (const invitation of inbox.invitations.filter(({ isOpen }) => isOpen)) {
+      const isMember = sessionOf(context, invitation) !== null;
+      const isUseless =
+        invitation.earlier === undefined
+          ? isMember || invitation.link === undefined
+          : !isMember && invitation.link === undefined;
+      if (isUseless) invitation.isOpen = false;
+    }
+  }
+}
+
+export function markAnswered({ store }: PeopleContext, { invitations, sender }: Offer): void {
+  for (const invitation of invitations) invitation.isOpen = false;
+  store.inboxOf(sender.carrier.origin).told = [];
+}
+
+/** Begins the joins, and resolves with the first group. An invitation whose join fails stays open. */
+export async function accept(
+  context: PeopleContext,
+  { invitations, sender }: Offer,
+  profileName: string | undefined,
+): Promise<Result<GroupRef, PeerError>> {
+  const outcomes: Result<GroupRef, PeerError>[] = [];
+  for (const invitation of invitations) {
+    const { earlier, link = '' } = invitation;
+    const session = sessionOf(context, invitation);
+    const parsed = parseInvite(link);
+    const joined =
+      session !== null
+        ? ok(session.ref)
+        : parsed.ok
+          ? await joinThrough(context, sender, parsed.value, earlier?.name ?? profileName)
+          : notReady(t.direct.isGone);
+    outcomes.push(joined);
+    if (!joined.ok) continue;
+    if (earlier !== undefined) context.store.data.claims.push({ ...earlier, group: joined.value });
+    markAnswered(context, { sender, invitations: [invitation] });
+    context.store.save();
+  }
+  return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
+}
+
+/** Takes the earlier name, and claims the earlier seats, in each group as soon as it is open. */
+export async function writeClaims({ book, manager, store }: PeopleContext): Promise<void> {
+  for (const claim of store.data.claims) {
+    const { name, person } = claim;
+    const group = book.groups.find(({ session }) => session.ref === claim.group);
+    const self = selfMemberOf(group?.status ?? null);
+    if (group !== undefined && self !== null) {
+      if (self.name !== name && !(await group.peer.info.renameSelf({ name })).ok) continue;
+      if (!(await group.peer.persons.claimToBe(person))) continue;
+    } else if (manager.get(claim.group)?.hasMembershipEnded === false) continue;
+    store.data.claims = store.data.claims.filter((other) => other !== claim);
+  }
+}
+
+/** Tells the user's other devices which invitations are answered. */
+export async function tellAnswers(
+  { store }: PeopleContext,
+  carrier: ActiveMembership,
+): Promise<void> {
+  const { invitations, told } = store.inboxOf(carrier.origin);
+  const ids = invitations.flatMap(({ id, isOpen }) => (isOpen ? [] : [id])).slice(-LISTED_MAX);
+  const to = deviceKeysOf({ carrier, person: personKeyOf(carrier.status) }).filter(
+    (key) => key !== carrier.status.key && !told.includes(key),
+  );
+  if (ids.length === 0 || to.length === 0) return;
+  if ((await sendNote(carrier, { kind: 'answers', ids }, to)) !== null) told.push(...to);
+}

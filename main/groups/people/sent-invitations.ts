@@ -1,0 +1,229 @@
+/**
+ * Invites contacts to a group, each with a single-use invite in a sealed note. Every step follows from the logs and `people.json`, so an
+ * interrupted invitation goes on at the next start. One to come back ends with the removal of the earlier person.
+ */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import type { SentInvitationView } from '../../../shared/ipc/people.ts';
+import { isCurrentMember, isFormerMember, type MemberPerson } from '../../../shared/model.ts';
+import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { InvitationThrottle } from '../direct/invitation-throttle.ts';
+import type { ActiveMembership } from '../user/active-membership.ts';
+import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
+import { personViewOf } from './address-book.ts';
+import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
+import type { SentInvitation } from './people-store.ts';
+
+const INVITATION_LIFETIME_MS = 30 * DAY_MS;
+
+type Earlier = NonNullable<SentInvitation['earlier']>;
+
+/** Stores an invitation, which the next reconciliation sends. It replaces one for the same earlier person. */
+export function addInvitation(
+  { store }: PeopleContext,
+  { origin: group }: Pick<ActiveMembership, 'origin'>,
+  { carrier, person }: Contact,
+  earlier?: Earlier,
+): void {
+  for (const older of store.data.sent)
+    if (earlier && older.group === group && older.earlier?.person === earlier.person)
+      older.isWithdrawn = true;
+  store.data.sent.push({
+    id: hexOf(secureRandomBytes(16)),
+    group,
+    carrier: carrier.origin,
+    person,
+    until: wallNow() + INVITATION_LIFETIME_MS,
+    told: [],
+    ...(earlier && { earlier }),
+  });
+}
+
+export function sentViewsOf({ book, store }: PeopleContext): readonly SentInvitationView[] {
+  return store.data.sent.flatMap(({ earlier, id, inviteKey, isWithdrawn, person, ...sent }) => {
+    const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
+    if (isWithdrawn === true || target === undefined || carrier === undefined) return [];
+    return {
+      id,
+      group: target.session.ref,
+      to: personViewOf({ carrier, person }),
+      ...(inviteKey !== undefined && { inviteKey }),
+      ...(earlier && { earlier: earlier.person }),
+    };
+  });
+}
+
+/** `pushes` throttles the push notifications to each device. */
+export async function advanceInvitations(
+  context: PeopleContext,
+  pushes: InvitationThrottle,
+): Promise<void> {
+  const { data } = context.store;
+  const advanced = [...data.sent];
+  const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent, pushes)));
+  data.sent = data.sent.filter((sent) => haveEnded[advanced.indexOf(sent)] !== true);
+}
+
+/** Takes the steps that are possible now. Resolves with whether the invitation has ended. */
+async function advance(
+  context: PeopleContext,
+  sent: SentInvitation,
+  pushes: InvitationThrottle,
+): Promise<boolean> {
+  const { book } = context;
+  const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
+  if (wallNow() > sent.until) return true;
+  if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
+    sent.isWithdrawn = true;
+  if (sent.isWithdrawn === true) return withdraw(context, sent);
+  if (target === undefined || carrier === undefined) return false;
+  const addressee = { carrier, person: sent.person };
+  const member = addresseeIn(context, target, addressee, sent);
+  const invite = target.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  const hasLeft = personsOf(target.status.members).some(
+    (one) => invite !== undefined && one.invitedWith === invite.key && isFormerMember(one),
+  );
+  const isVoid =
+    deviceKeysOf(addressee).length === 0 ||
+    (member === undefined && (hasLeft || (invite?.isRevoked === true && invite.used === 0)));
+  const isDone =
+    sent.earlier === undefined
+      ? member !== undefined
+      : !isVoid && (await advanceReturn(target, sent.earlier, member));
+  if (!isVoid && !isDone) {
+    await tell(context, sent, { target, addressee, member }, pushes);
+    return false;
+  }
+  // An addressee who has answered needs no word.
+  if (
+    member !== undefined &&
+    (sent.earlier === undefined || hasClaimed(target, member, sent.earlier))
+  )
+    sent.told = [];
+  sent.isWithdrawn = true;
+  return withdraw(context, sent);
+}
+
+function hasClaimed({ status }: ActiveMembership, heir: MemberPerson, earlier: Earlier): boolean {
+  return devicesOf(heir.key, status.members)[0]?.claimsToBe === earlier.person;
+}
+
+/** The addressee as a member of the target, whether by this invitation or otherwise. */
+function addresseeIn(
+  { book }: PeopleContext,
+  target: ActiveMembership,
+  addressee: Contact,
+  { earlier, inviteKey }: SentInvitation,
+): MemberPerson | undefined {
+  const linked = book
+    .everywhere(addressee)
+    .filter(({ carrier }) => carrier.origin === target.origin);
+  return personsOf(target.status.members)
+    .filter((member) => isCurrentMember(member) && member.key !== earlier?.person)
+    .find(
+      ({ invitedWith, key }) =>
+        (inviteKey !== undefined && invitedWith === inviteKey) ||
+        linked.some(({ person }) => person === key),
+    );
+}
+
+/** Resolves with whether nothing is left to do: the heir has inherited, or an admin has decided otherwise. */
+async function advanceReturn(
+  target: ActiveMembership,
+  earlier: Earlier,
+  heir: MemberPerson | undefined,
+): Promise<boolean> {
+  const { peer, status } = target;
+  const isRemoved = personsOf(status.members).some(
+    ({ excluded, key }) => key === earlier.person && excluded === true,
+  );
+  if (selfMemberOf(status)?.admin !== true || (isRemoved && earlier.isRemoved !== true))
+    return true;
+  // A thief may have linked a device just before the retirement.
+  if (!isRemoved && currentDevicesOf(earlier.person, status).length > 0)
+    await peer.persons.lockOut(earlier.person);
+  if (heir === undefined || !hasClaimed(target, heir, earlier)) return false;
+  if (earlier.passesRights && heir.admin !== true)
+    await peer.membership.setAdmin({ who: heir.key, isAdmin: true });
+  if (isRemoved) return true;
+  return (await peer.membership.removeMember({ who: earlier.person, replacedBy: heir.key })).ok;
+}
+
+interface Parties {
+  readonly target: ActiveMembership;
+  readonly addressee: Contact;
+  readonly member: MemberPerson | undefined;
+}
+
+/** Sends the note to each of the addressee's devices once. */
+async function tell(
+  { pages, store }: PeopleContext,
+  sent: SentInvitation,
+  { addressee, member, target }: Parties,
+  pushes: InvitationThrottle,
+): Promise<void> {
+  const { carrier, person } = addressee;
+  const { earlier, group, id, until } = sent;
+  const devices = currentDevicesOf(person, carrier.status);
+  const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
+  if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
+    await pages.serve(target.session.ref);
+  if (to.length === 0) return;
+  const link = member === undefined ? await linkFor(sent, target) : undefined;
+  if (link === null) return;
+  // The invite's key must be on the disk before its link leaves, or it could not be taken back.
+  if (!store.save()) return;
+  const note = await sendNote(
+    carrier,
+    {
+      kind: 'invitation',
+      id,
+      group,
+      link,
+      until,
+      earlier: earlier && { person: earlier.person, name: earlier.name },
+    },
+    to,
+  );
+  if (note === null) return;
+  sent.told.push(...to);
+  const isDue = (): boolean => sent.isWithdrawn !== true && store.data.sent.includes(sent);
+  for (const device of to.filter((key) => pushes.tryTake(key)))
+    carrier.peer.pushSender.notifyDirect(device, {
+      news: { kind: 'added', chat: group },
+      note,
+      isDue,
+    });
+}
+
+async function linkFor(sent: SentInvitation, { peer }: ActiveMembership): Promise<string | null> {
+  const known = peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  if (known !== undefined) return known.link;
+  const made = await peer.membership.makeInvite({ uses: 1, until: sent.until });
+  if (!made.ok) return null;
+  sent.inviteKey = made.value.key;
+  return made.value.link;
+}
+
+/** Revokes the invite, and tells the addressee. Resolves with false if a group that is needed for that is not open. */
+async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<boolean> {
+  const [target, carrier] = [sent.group, sent.carrier].map((origin) =>
+    context.book.groupWith(origin),
+  );
+  const invite = target?.peer.membership.invites().find(({ key }) => key === sent.inviteKey);
+  const isRevoked =
+    target === undefined
+      ? !isStillMember(context, sent.group)
+      : invite === undefined ||
+        invite.isRevoked ||
+        invite.used > 0 ||
+        (await target.peer.membership.revokeInvite({ inviteKey: invite.key })).ok;
+  if (carrier !== undefined && sent.told.length > 0) {
+    const note = await sendNote(carrier, { kind: 'withdrawal', id: sent.id }, sent.told);
+    if (note !== null) sent.told = [];
+  }
+  return isRevoked && (sent.told.length === 0 || !isStillMember(context, sent.carrier));
+}

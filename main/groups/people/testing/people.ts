@@ -1,0 +1,65 @@
+/** Steps of the stories about people across groups, between apps whose users are named like them. */
+import { expect } from 'vitest';
+import type { ContactView, PeopleView, PersonInGroup } from '../../../../shared/ipc/people.ts';
+import type { Args, ResponseTo } from '../../../../shared/ipc/requests.ts';
+import { personKeyOf } from '../../../../shared/persons.ts';
+import { must } from '../../../../shared/util/assert.ts';
+import { until } from '../../../peer/testing/peers.ts';
+import type { TestApp } from '../../devices/testing/apps.ts';
+
+export function requestsOf(app: TestApp): TestApp['user']['people']['requests'] {
+  return app.user.people.requests;
+}
+
+export function peopleViewOf(app: TestApp): PeopleView {
+  return app.user.view().people ?? { invitations: [], sent: [], warnings: [] };
+}
+
+/** The user of `other` in a group of `app`. */
+export function placeOf(other: TestApp, group: string, app: TestApp): PersonInGroup {
+  return { group: app.group(group).ref, who: personKeyOf(other.status(group)) };
+}
+
+/** Resolves with the contacts of these names, once `app` can add each of them to the group `to`, or to a new one. */
+export function addable(
+  app: TestApp,
+  names: readonly string[],
+  to?: string,
+): Promise<PersonInGroup[]> {
+  return until(async () => {
+    const contacts = await requestsOf(app).getContacts({ to: to ? app.group(to).ref : null });
+    return names.map((name) => {
+      const isWanted = (one: ContactView): boolean =>
+        one.name === name && one.adding === 'possible';
+      const { group, who } = must(contacts.find(isWanted), `${name} can be added`);
+      return { group, who };
+    });
+  });
+}
+
+/** Resolves once `app` lists exactly these people, each with the number of groups that it shares with them. */
+export function untilContacts(app: TestApp, expected: readonly string[]): Promise<void> {
+  return until(async () => {
+    const contacts = await requestsOf(app).getContacts({ to: null });
+    expect(contacts.map(({ memberships, name }) => `${name} ${memberships.length}`).sort()).toEqual(
+      expected,
+    );
+  });
+}
+
+/** Waits for the invitation to exactly these groups, and answers it. */
+export async function answerInvitation(
+  app: TestApp,
+  groupNames: readonly string[],
+  answer: Args<'answerGroupInvitation'>['answer'] = 'accept',
+): Promise<ResponseTo<'answerGroupInvitation'>> {
+  const { id } = await until(() =>
+    must(
+      peopleViewOf(app).invitations.find(
+        (one) => one.groupNames.toSorted().join() === groupNames.join(),
+      ),
+      `an invitation to ${groupNames.join()}`,
+    ),
+  );
+  return requestsOf(app).answerGroupInvitation({ id, answer });
+}

@@ -1,0 +1,133 @@
+/** Founds or joins a group for people who share another one, the *carrier*. The new group inherits its connection settings. */
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef, RequestedProfile } from '../../../shared/ipc/contract.ts';
+import type { PersonView } from '../../../shared/ipc/people.ts';
+import { relayUrlsOf } from '../../../shared/mailbox/availability.ts';
+import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { formatInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
+import { notReady } from '../error-text.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { beginJoin, type JoinsDeps } from '../joins.ts';
+import { joinTargetOf } from '../opener/join-target.ts';
+import { foundParams } from '../opener/open-params.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
+
+export interface CarrierDeps {
+  readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'leavePermanently'>;
+  readonly settingsStore: SettingsStore;
+}
+
+/** A person in a group that the user is also in. That group is the `carrier`: it carries the notes between the two. */
+export interface Contact {
+  readonly carrier: ActiveMembership;
+  readonly person: PersonKey;
+}
+
+/** The keys of a contact's current devices. */
+export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
+  return currentDevicesOf(person, carrier.status).map(({ key }) => key);
+}
+
+export function personNameOf(person: PersonKey, status: PeerStatus): string {
+  return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
+}
+
+export function appearanceOf({
+  person,
+  carrier: { status },
+}: Contact): Pick<PersonView, 'colour' | 'name' | 'picture'> {
+  const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
+  return {
+    name: personNameOf(person, status),
+    colour,
+    ...(picture?.isDownloaded === true && { picture: picture.message }),
+  };
+}
+
+interface Founding {
+  /** Null for a direct chat. */
+  readonly groupName: string | null;
+  /** The user's name; by default the one in the carrier. */
+  readonly name?: string | undefined;
+  /** Writes the group's further first records. If it resolves with false, the group is deleted. */
+  readonly begin?: (founded: ActiveMembership) => Promise<boolean>;
+}
+
+export async function foundThrough(
+  { manager, settingsStore }: CarrierDeps,
+  carrier: ActiveMembership,
+  { begin, groupName, name }: Founding,
+): Promise<Result<ActiveMembership, PeerError>> {
+  const ref = settingsStore.newRef();
+  const requested = identityIn(carrier, settingsStore, name);
+  const opening = foundParams({ ...requested, groupName: groupName ?? '' });
+  const usesNatTraversal = carrier.status.natTraversal !== 'off';
+  const options = {
+    ...(groupName === null ? { isDirect: true } : opening.options),
+    usesNatTraversal,
+  };
+  const opened = await manager.addAndOpen(ref, { ...opening, options }, true);
+  if (!opened.ok) return notReady(opened.error.message);
+  const founded = activeMembershipOf(manager.get(ref));
+  if (founded === null) return notReady(t.errors.notOpen);
+  if (!(await copyServers(founded.peer, carrier.status)) || (await begin?.(founded)) === false) {
+    await manager.leavePermanently(founded.session);
+    return notReady(t.errors.notOpen);
+  }
+  founded.session.inheritChoicesFrom(carrier.session);
+  return ok(founded);
+}
+
+/** Copies a group's mailbox servers to another group. False if a record was refused. */
+export async function copyServers(
+  { mailbox }: ActiveMembership['peer'],
+  from: PeerStatus,
+): Promise<boolean> {
+  if (from.mailbox?.state !== 'on') return true;
+  const servers = from.mailbox.fileServers;
+  // Sent together, so that they share one write.
+  const sent = await Promise.all([
+    mailbox.servers.chooseRelays({ relays: relayUrlsOf(from).slice(0, RELAYS_MAX) }),
+    servers && mailbox.servers.chooseFileServers({ servers }),
+  ]);
+  return sent.every((outcome) => outcome?.ok !== false);
+}
+
+/**
+ * Joins with a link that `sender` has sent in a note, under `name` or the user's name in the carrier. Resolves once the join is stored; it
+ * continues in the background, also after a restart.
+ */
+export async function joinThrough(
+  { manager, settingsStore }: CarrierDeps,
+  { carrier, person }: Contact,
+  link: ParsedInviteLink,
+  name?: string,
+): Promise<Result<GroupRef, PeerError>> {
+  const hasOptedOut = carrier.status.mailbox?.state === 'opted-out';
+  // The names in a link are not authenticated.
+  const inviterName = personNameOf(person, carrier.status);
+  const inviteLink = formatInvite({ ...link, inviterName, ...(hasOptedOut && { relays: [] }) });
+  const ref = settingsStore.newRef();
+  const requested = identityIn(carrier, settingsStore, name);
+  const join = { ref, requested, target: joinTargetOf({ inviteLink }) };
+  const opened = await beginJoin({ manager, settingsStore }, join, true);
+  if (!opened.ok) return notReady(opened.error.message);
+  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.setMailboxOptOut({ isOptedOut: true });
+  return ok(ref);
+}
+
+function identityIn(
+  { session, status }: ActiveMembership,
+  settingsStore: SettingsStore,
+  name = personNameOf(personKeyOf(status), status),
+): RequestedProfile {
+  const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
+  return { id: null, name, host, port: 0 };
+}

@@ -1,0 +1,92 @@
+/** The commands by which a person is known across groups, and comes back after losing all devices. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
+import { isCurrentMember, type PeerError, type PersonKey } from '../../../shared/model.ts';
+import { personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { type DeviceProofRecord, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
+import { encodeKey } from '../../../shared/record/membership.ts';
+import { DEVICE_PROOF, HEIR_CLAIM } from '../../../shared/record/record-types.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { wallNow } from '../../util/clock.ts';
+import { wouldShowPlaceholder } from '../group/first-release.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { DeviceCommands } from './device-commands.ts';
+import type { MembershipCommands } from './membership-commands.ts';
+
+export interface PersonCommandsDeps extends Pick<
+  ServiceParts,
+  'directories' | 'group' | 'onlinePeers' | 'outbox' | 'runner' | 'status'
+> {
+  readonly devices: Pick<DeviceCommands, 'retire'>;
+  readonly membership: Pick<MembershipCommands, 'revokeInvite'>;
+}
+
+/** A person's place in the group, as it matters to an admin who removes them. */
+export interface Standing {
+  readonly mayRemove: boolean;
+  readonly isAdmin: boolean;
+  readonly isVoteNeeded: boolean;
+  /** The other members with an app that knows no inheritance. */
+  readonly olderApps: readonly PersonKey[];
+  /** The current members whom the person has invited, and the admins whom they have appointed. */
+  readonly invited: readonly PersonKey[];
+  readonly appointed: readonly PersonKey[];
+}
+
+export class PersonCommands {
+  readonly #deps: PersonCommandsDeps;
+
+  constructor(deps: PersonCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Resolves with whether the record was stored. Try again later if not. */
+  async publishDeviceProof(proof: DeviceProofRecord): Promise<boolean> {
+    if (wouldShowPlaceholder(this.#deps)) return false;
+    return this.#deps.outbox.sendWithoutEvent(DEVICE_PROOF, encodeDeviceProof(proof));
+  }
+
+  /** Says that the user is this earlier member, which lets an admin pass that member's seats on to them. Resolves like {@link publishDeviceProof}. */
+  async claimToBe(earlier: PersonKey): Promise<boolean> {
+    if (wouldShowPlaceholder(this.#deps)) return false;
+    return this.#deps.outbox.sendWithoutEvent(HEIR_CLAIM, encodeKey(earlier));
+  }
+
+  standingOf(person: PersonKey): Standing {
+    const { group, runner, status } = this.#deps;
+    const { roster } = group;
+    const { members } = status.current();
+    const others = personsOf(members).filter((one) => one.key !== person && isCurrentMember(one));
+    const older = membersWithout(FEATURE.people, members).map(personKeyOf);
+    const devices = roster.unretiredDevicesOf(person);
+    return {
+      mayRemove: !group.isSelfPerson(person) && roster.mayRemoveOrDemote(group.self, person),
+      isAdmin: roster.isAdminPerson(person),
+      isVoteNeeded: devices.length > 0 && runner.replica?.canDecideWithout(...devices) !== true,
+      olderApps: [...new Set(older)].filter((who) => who !== person),
+      invited: others.filter(({ invitedBy }) => invitedBy === person).map(({ key }) => key),
+      appointed: others
+        .filter(({ admin, key }) => admin === true && roster.appointerOf(key) === person)
+        .map(({ key }) => key),
+    };
+  }
+
+  /**
+   * Retires all devices of a person, even if the quorum needs them, and revokes the person's device invites. The person keeps their seats.
+   * For admins. Idempotent.
+   */
+  async lockOut(person: PersonKey): Promise<Result<null, PeerError>> {
+    const { devices, group, membership } = this.#deps;
+    const { roster } = group;
+    // Sent together: a retirement that costs the quorum may close this peer for a fork.
+    const revocations = [...roster.invites.values()]
+      .filter(({ device, maker }) => device !== undefined && roster.personOf(maker) === person)
+      .filter((invite) => isUsableWithinGrace(invite, wallNow()))
+      .map(({ key }) => membership.revokeInvite({ inviteKey: key }));
+    const retirements = roster
+      .unretiredDevicesOf(person)
+      .map((device) => devices.retire({ device, force: true }));
+    const outcomes = await Promise.all([...retirements, ...revocations]);
+    return outcomes.find((outcome) => !outcome.ok) ?? ok(null);
+  }
+}
