@@ -49,6 +49,8 @@ export function checkFinalRoster(
       roster.isAuthorisedByFinalLog(key) === model.isAuthorised(key),
       'agreement: another member',
     );
+    const person = model.personOf(key);
+    check(roster.heirs.get(person) === model.heirs.get(person), 'inheritance: another heir');
   }
 }
 
@@ -67,6 +69,13 @@ export function checkSettled(observer: Observer, model: Model, keys: readonly Pe
   check(joined.join() === model.joined.join(), 'rows: other people have joined');
   const left = rows.flatMap((row) => (row.kind === 'departure' ? row.author : []));
   check(left.join() === model.left.join(), 'rows: other people have left');
+  const removals = rows.flatMap((row) =>
+    row.kind === 'removal' ? `${row.who} ${row.isInherited && row.replacedBy}` : [],
+  );
+  check(
+    removals.join() === [...model.removed].map((who) => `${who} ${model.heirs.get(who)}`).join(),
+    'rows: other removals or heirs',
+  );
   for (const row of rows) checkMessage(row, model);
 }
 

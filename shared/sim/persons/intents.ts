@@ -21,6 +21,8 @@ import {
   DELETION,
   DEPARTURE,
   EDIT,
+  HEIR_CLAIM,
+  INHERITANCE,
   INVITE,
   LIST,
   MEMBER_NAME,
@@ -47,6 +49,8 @@ export type Intent =
       readonly forgery: Forgery | null;
     }
   | { readonly kind: 'remove' | 'retire'; readonly who: PeerKey }
+  /** `claim`: the author says that they are `who`. `confirm`: `who` is the heir of the person whom the author's next record removes. */
+  | { readonly kind: 'claim' | 'confirm'; readonly who: PeerKey }
   | { readonly kind: 'appoint'; readonly who: PeerKey; readonly isAdmin: boolean }
   | { readonly kind: 'depart' }
   | { readonly kind: 'name' | 'text'; readonly text: string }
@@ -111,6 +115,10 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
       return unsigned(REMOVAL, encodeKey(intent.who));
     case 'retire':
       return unsigned(RETIREMENT, encodeKey(intent.who));
+    case 'claim':
+      return unsigned(HEIR_CLAIM, encodeKey(intent.who));
+    case 'confirm':
+      return unsigned(INHERITANCE, encodeKey(intent.who));
     case 'appoint':
       return unsigned(
         APPOINTMENT,

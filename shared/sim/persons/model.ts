@@ -36,6 +36,13 @@ export class Model {
   /** The people with a row that says that they have joined, or left. */
   readonly joined: PersonKey[] = [];
   readonly left: PersonKey[] = [];
+  /** By the removed person. */
+  readonly heirs = new Map<PersonKey, PersonKey>();
+  /** How many places on lists have passed to heirs. */
+  inheritedSeats = 0;
+  readonly #claims = new Map<PersonKey, PersonKey>();
+  /** The heir whom each device has named in its last record. */
+  readonly #named = new Map<PeerKey, PersonKey>();
   readonly #departed = new Set<PeerKey>();
   readonly #inviteStates = new Map<Invite, InviteState>();
 
@@ -58,6 +65,8 @@ export class Model {
 
   apply(author: PeerKey, id: MessageId, intent: Intent): void {
     const person = this.personOf(author);
+    const named = this.#named.get(author);
+    this.#named.delete(author);
     if (intent.kind === 'text' || intent.kind === 'list') {
       this.messages.set(id, {
         author: person,
@@ -73,7 +82,10 @@ export class Model {
     else if (intent.kind === 'name') {
       this.names.set(person, intent.text);
       this.#departed.delete(author);
-    } else if (this.isAuthorised(author)) this.#applyMembership(person, intent);
+    } else if (!this.isAuthorised(author)) return;
+    else if (intent.kind === 'claim') this.#claims.set(person, personKeyFrom(intent.who));
+    else if (intent.kind === 'confirm') this.#named.set(author, personKeyFrom(intent.who));
+    else this.#applyMembership(person, intent, named);
   }
 
   #amend(author: PeerKey, intent: Extract<Intent, { message: MessageId }>): void {
@@ -94,11 +106,37 @@ export class Model {
   #depart(device: PeerKey): void {
     const person = this.personOf(device);
     this.#departed.add(device);
-    const stays = (key: PeerKey): boolean =>
-      this.personOf(key) === person && this.isAuthorised(key) && !this.#departed.has(key);
-    if ([...this.devices.keys()].some(stays)) return;
+    if (this.#hasDevice(person)) return;
     this.left.push(person);
     this.#freeSeats(person);
+  }
+
+  #hasDevice(person: PersonKey): boolean {
+    return [...this.devices.keys()].some(
+      (key) => this.personOf(key) === person && this.isAuthorised(key) && !this.#departed.has(key),
+    );
+  }
+
+  #remove(by: PersonKey, person: PersonKey, heir: PersonKey | undefined): void {
+    this.removed.add(person);
+    const isClaimed = heir !== undefined && this.#claims.get(heir) === person;
+    if (isClaimed && heir !== by && this.#hasDevice(heir)) {
+      this.heirs.set(person, heir);
+      for (const message of this.messages.values()) this.#passSeats(message, person, heir);
+    }
+    this.#freeSeats(person);
+  }
+
+  #passSeats({ isSingle, options, text }: ModelMessage, earlier: PersonKey, heir: PersonKey): void {
+    for (const people of options.filter((option) => option.has(earlier))) {
+      if (isSingle && options.some((other) => other !== people && other.has(heir))) continue;
+      const line = [...people];
+      const place = line.findIndex((who) => who === earlier || who === heir);
+      const others = line.filter((who) => who !== earlier && who !== heir);
+      people.clear();
+      for (const who of others.toSpliced(place, 0, heir)) people.add(who);
+      if (text !== null) this.inheritedSeats += 1;
+    }
   }
 
   #freeSeats(person: PersonKey): void {
@@ -106,7 +144,7 @@ export class Model {
       for (const people of options) people.delete(person);
   }
 
-  #applyMembership(by: PersonKey, intent: Intent): void {
+  #applyMembership(by: PersonKey, intent: Intent, heir: PersonKey | undefined): void {
     const isAdmin = this.admins.has(by);
     if (intent.kind === 'invite') this.#applyInvite(intent.invite);
     else if (intent.kind === 'admit') this.#admit(intent);
@@ -119,9 +157,7 @@ export class Model {
       if (intent.kind === 'retire' || !isAdmin) return;
       if (intent.kind === 'appoint' && intent.isAdmin) this.admins.add(person);
       else this.admins.delete(person);
-      if (intent.kind !== 'remove') return;
-      this.removed.add(person);
-      this.#freeSeats(person);
+      if (intent.kind === 'remove') this.#remove(by, person, heir);
     }
   }
 

@@ -1,6 +1,16 @@
 /** One mutant for each rule about persons: an edit that removes the rule, which the simulation must notice. */
 import type { SourceEdit } from '../mutants/mutant.ts';
 
+/** After the inheritance, the heir's changes of this kind also count as the earlier person's. */
+function heirActsAsEarlierPerson(kind: 'edit' | 'deletion'): SourceEdit {
+  const find = 'if (update !== null) updates.push(update);';
+  const replace = `${find}
+    for (const [author, heir] of verdicts.heirs)
+      if (update?.kind === '${kind}' && update.author === heir && verdicts.members.get(author)[1] < entry.seq)
+        updates.push({ ...update, author });`;
+  return { file: '../view/fold.ts', find, replace };
+}
+
 export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'link-makes-a-person': {
     file: '../record/roster/roster-state.ts',
@@ -112,4 +122,63 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: 'this.#persons().finalPersonOf(device)',
     replace: 'device',
   },
+  'void-removal-passes-seats': {
+    file: '../record/roster/roster.ts',
+    find: 'if (admitted === undefined || effectiveRecord?.id !== id) return;',
+    replace:
+      "if (admitted === undefined || (effectiveRecord?.id !== id && !(payload.kind === 'removal' && this.heirs.has(admitted.person) && this.isFinalAdmin(message.author, seq)))) return;",
+  },
+  'void-removal-has-a-row': {
+    file: '../view/fold.ts',
+    find: 'verdicts.removals.includes(entry.id)',
+    replace: 'verdicts.removals.includes(entry.id) || verdicts.heirs.has(who)',
+  },
+  'heir-needs-no-claim': {
+    file: '../record/roster/inheritances.ts',
+    find: 'this.claims.get(heir) === removed',
+    replace: '(this.claims.get(heir) ?? removed) === removed',
+  },
+  'claim-for-anybody-counts': {
+    file: '../record/roster/inheritances.ts',
+    find: 'this.claims.get(heir) === removed',
+    replace: 'this.claims.has(heir)',
+  },
+  'admin-names-herself': {
+    file: '../record/roster/inheritances.ts',
+    find: ' || heir === roster.personOf(author)',
+    replace: '',
+  },
+  'confirmation-outlasts-next-record': {
+    file: '../record/roster/inheritances.ts',
+    find: ' || id !== after',
+    replace: '',
+  },
+  'former-member-inherits': {
+    file: '../record/roster/inheritances.ts',
+    find: ' && isMember(heir)',
+    replace: '',
+  },
+  'retirement-frees-seats': {
+    file: '../view/row.ts',
+    find: "if (row.kind !== 'removal') return null;",
+    replace: "if (row.kind !== 'removal' && row.kind !== 'retirement') return null;",
+  },
+  'retired-device-picks': {
+    file: '../view/fold.ts',
+    find: 'if (isChangePayload(payload)) {',
+    replace:
+      "const stolen = verifiedPayloadOf(signed, hasValidSignature); if (stolen.kind === 'pick' && isMemberAt(members, entry)) return { ...stolen, author: entry.author, seq: entry.seq }; if (isChangePayload(payload)) {",
+  },
+  'heir-goes-to-the-back': {
+    file: '../view/seats.ts',
+    find: 'option.by = new Set(Array.from(option.by, (who) => (who === from ? heir : who)));',
+    replace: 'option.by.add(heir);',
+  },
+  'heir-chooses-twice': {
+    file: '../view/seats.ts',
+    find: 'const hasChosen = list.isSingle &&',
+    replace: 'const hasChosen = false &&',
+  },
+  'heir-edits': heirActsAsEarlierPerson('edit'),
+  'heir-deletes': heirActsAsEarlierPerson('deletion'),
 };

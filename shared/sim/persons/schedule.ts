@@ -1,6 +1,7 @@
 /**
  * One seeded run of the simulation of persons with several devices. Honest and dishonest devices link, retire, remove, pick and
  * edit on the two sides of a network partition, and three observers derive the group's state from the records that reach them.
+ * In the last steps people also lose their devices, and come back as heirs.
  * Consensus is assumed here, since the core's simulator covers it: one side appends its records to the log, in any order that
  * preserves each author's order.
  */
@@ -14,18 +15,24 @@ import { bodyOf, type Forgery, type Intent, inviteBy } from './intents.ts';
 import { Model } from './model.ts';
 import { Observer } from './observer.ts';
 
-const STEPS = 90;
+const STEPS = 102;
+/** From this step on, people come back. By then the group has some members. */
+const FIRST_RETURN_STEP = 90;
 const OBSERVERS = 3;
-const KEYS = Array.from({ length: 9 }, (_, i) => keyOf(i + 1));
+const KEYS = Array.from({ length: 13 }, (_, i) => keyOf(i + 1));
+/** The other keys are kept for the people who come back. */
+const EARLY_KEYS_MAX = 9;
 const FOUNDER = keyOf(1);
 const INVITE_KEYS = Array.from({ length: STEPS }, (_, i) => keyOf(100 + i));
-const IDS = Array.from({ length: STEPS }, (_, i) => idOf(i + 1));
 const ENTRY = {
   kind: 'message',
   epoch: { number: 1, leader: 1 },
   hash: new Uint8Array(0),
 } as const;
 const INVITE_KINDS: readonly (DeviceInviteKind | null)[] = [null, null, 'link', 'link', 'recovery'];
+
+/** The other kinds are written only when somebody comes back. */
+type LoneKind = Exclude<Intent['kind'], 'claim' | 'confirm'>;
 
 /** The kinds of action, each repeated according to its weight, so that a uniform pick is a weighted one. */
 const KINDS = Object.entries({
@@ -43,8 +50,8 @@ const KINDS = Object.entries({
   delete: 1,
   react: 2,
   pick: 6,
-} satisfies Record<Intent['kind'], number>).flatMap(([kind, weight]) =>
-  Array.from({ length: weight }, () => kind as Intent['kind']),
+} satisfies Record<LoneKind, number>).flatMap(([kind, weight]) =>
+  Array.from({ length: weight }, () => kind as LoneKind),
 );
 
 export interface PersonsOutcome {
@@ -54,6 +61,8 @@ export interface PersonsOutcome {
   readonly linked: number;
   readonly retired: number;
   readonly removed: number;
+  readonly heirs: number;
+  readonly inheritedSeats: number;
   readonly records: number;
 }
 
@@ -78,6 +87,7 @@ class Schedule {
   readonly #texts: MessageId[] = [];
   readonly #lists: MessageId[] = [];
   readonly #consents = new Map<PeerKey, readonly PeerKey[]>();
+  readonly #lastIds = new Map<PeerKey, MessageId>();
   #written = 0;
 
   constructor(seed: number) {
@@ -88,7 +98,8 @@ class Schedule {
     const random = this.#random;
     for (let step = 0; step < STEPS; step++) {
       const draw = random.unit();
-      if (draw < 0.55) this.#write();
+      if (draw < 0.25 && step >= FIRST_RETURN_STEP) this.#comeBack();
+      else if (draw < 0.55) this.#writeAnything();
       else if (draw < 0.75) this.#commit(random.between(1, 6));
       else if (draw < 0.95) this.#deliver(random.below(OBSERVERS));
       else if (draw < 0.96) this.#observers[random.below(OBSERVERS)] = new Observer(FOUNDER);
@@ -109,26 +120,101 @@ class Schedule {
     this.#cutOff = new Set(all.filter(() => this.#random.chance(0.5)));
   }
 
-  #write(): void {
+  #writeAnything(): void {
     const random = this.#random;
     const members = this.#active.filter((key) => this.model.isAuthorised(key));
     const author = random.pick(members.length > 0 && random.chance(0.7) ? members : this.#active);
-    const id = IDS[this.#written] as MessageId;
-    const intent = this.#intentOf(author, id, random.pick(KINDS));
+    const intent = this.#intentOf(author, random.pick(KINDS));
     // Some invites are used without ever being written as a record.
     if (intent === null || (intent.kind === 'invite' && random.chance(0.15))) return;
+    this.#write(author, intent);
+  }
+
+  #write(author: PeerKey, intent: Intent): MessageId {
     this.#written += 1;
+    const id = idOf(this.#written);
+    if (intent.kind === 'text') this.#texts.push(id);
+    if (intent.kind === 'list') this.#lists.push(id);
     const message = {
       id,
       author,
-      after: null,
+      after: this.#lastIds.get(author) ?? null,
       sentAt: this.#written,
       body: bodyOf(author, intent),
     };
     this.#pending.push({ message, intent, wasCutOff: this.#cutOff.has(author) });
+    this.#lastIds.set(author, id);
+    return id;
   }
 
-  #intentOf(author: PeerKey, id: MessageId, kind: Intent['kind']): Intent | null {
+  /**
+   * A device is lost, and its thief goes on picking. One admin or two retire it, and each confirms an heir, who then tries to change the
+   * earlier person's text. Any step may be missing, or be about somebody else, and the log may order the authors differently.
+   */
+  #comeBack(): void {
+    const { model } = this;
+    const random = this.#random;
+    const isAdmin = (key: PeerKey): boolean =>
+      model.isAuthorised(key) && model.admins.has(model.personOf(key));
+    const admin = random.pick(this.#active.filter(isAdmin));
+    if (admin === undefined) return;
+    const newcomers = [this.#admitNewcomer(admin), this.#admitNewcomer(admin)];
+    const members = this.#active.filter(
+      (key) => model.isAuthorised(key) || newcomers.includes(key),
+    );
+    const lost = random.pick(members.filter((key) => key !== admin));
+    if (lost === undefined) return;
+    if (random.chance(0.8)) this.#commit(Infinity);
+    const mostly = (key: PeerKey): PeerKey => (random.chance(0.85) ? key : random.pick(members));
+    const personOf = (key: PeerKey): PeerKey => firstDeviceOf(model.personOf(key));
+    const perhaps = (chance: number, author: PeerKey, intent: Intent | null): void => {
+      if (intent !== null && random.chance(chance)) this.#write(author, intent);
+    };
+    const message = this.#write(lost, { kind: 'text', text: 'earlier' });
+    const list = this.#write(admin, { kind: 'list', isSingle: random.chance(0.5) });
+    const pick = (): Intent => ({
+      kind: 'pick',
+      message: list,
+      option: random.between(1, 2),
+      isOn: random.chance(0.85),
+    });
+    const staying = members.filter((key) => key !== lost);
+    const confirmers = random.chance(0.5) ? [admin, random.pick(staying)] : [admin];
+    for (const who of confirmers.slice(1))
+      perhaps(0.85, admin, { kind: 'appoint', who, isAdmin: true });
+    if (random.chance(0.7)) this.#commit(Infinity);
+    for (let left = 4; left > 0; left--)
+      this.#write(random.pick([lost, random.pick(members)]), pick());
+    if (random.chance(0.7)) this.#commit(Infinity);
+    perhaps(0.8, admin, { kind: 'retire', who: lost });
+    perhaps(0.6, lost, pick());
+    for (const confirmer of confirmers) {
+      const heir = mostly(random.pick(staying));
+      perhaps(0.1, admin, { kind: 'retire', who: heir });
+      perhaps(0.9, heir, { kind: 'claim', who: personOf(mostly(lost)) });
+      perhaps(0.1, heir, random.pick([{ kind: 'depart' }, { kind: 'claim', who: admin }] as const));
+      if (random.chance(0.6)) this.#commit(Infinity);
+      perhaps(0.9, mostly(confirmer), { kind: 'confirm', who: personOf(heir) });
+      perhaps(0.1, confirmer, this.#intentOf(confirmer, 'text'));
+      this.#write(confirmer, { kind: 'remove', who: personOf(lost) });
+      if (random.chance(0.5)) this.#commit(Infinity);
+      perhaps(0.3, lost, pick());
+      perhaps(0.3, heir, { kind: 'edit', message, text: 'by the heir' });
+      perhaps(0.3, heir, { kind: 'delete', message });
+    }
+  }
+
+  #admitNewcomer(by: PeerKey): PeerKey | undefined {
+    const who = KEYS[this.#active.length];
+    if (who === undefined) return undefined;
+    this.#active.push(who);
+    const invite = inviteBy(by, INVITE_KEYS[this.#invites.length] as string, null);
+    this.#invites.push(invite);
+    this.#write(by, { kind: 'admit', invite, who, forgery: null });
+    return who;
+  }
+
+  #intentOf(author: PeerKey, kind: LoneKind): Intent | null {
     const random = this.#random;
     const who = random.pick(this.#active);
     const text = `text ${this.#written}`;
@@ -156,12 +242,9 @@ class Schedule {
       case 'depart':
         return { kind };
       case 'name':
-        return { kind, text };
       case 'text':
-        this.#texts.push(id);
         return { kind, text };
       case 'list':
-        this.#lists.push(id);
         return { kind, isSingle: random.chance(0.5) };
       default:
         if (targets.length === 0) return null;
@@ -174,7 +257,7 @@ class Schedule {
   /** A key may be admitted again with another invite, even with another person's. */
   #admission(invite: Invite): Intent {
     const random = this.#random;
-    const fresh = KEYS[this.#active.length];
+    const fresh = this.#active.length < EARLY_KEYS_MAX ? KEYS[this.#active.length] : undefined;
     const who = fresh !== undefined && random.chance(0.6) ? fresh : random.pick(this.#active);
     if (who === fresh) this.#active.push(who);
     const lie: Forgery = invite.device === undefined ? 'upgraded' : 'no-consent';
@@ -224,13 +307,15 @@ export function runPersonsSchedule(seed: number): PersonsOutcome {
   } catch (error) {
     failure = (error as Error).message;
   }
-  const { devices, removed, retired } = schedule.model;
+  const { devices, heirs, inheritedSeats, removed, retired } = schedule.model;
   const linked = [...devices].filter(([key, { person }]) => key !== firstDeviceOf(person)).length;
   return {
     failure,
     linked,
     retired: retired.size,
     removed: removed.size,
+    heirs: heirs.size,
+    inheritedSeats,
     records: schedule.log.length,
   };
 }
