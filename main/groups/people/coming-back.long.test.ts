@@ -127,7 +127,10 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
     .group('Club')
     .snapshot()
     .conversation.rows.find(({ text }) => text === 'earlier');
-  expect((await peerIn(ben, 'Club').messages.deleteMessage({ message: id })).ok).toBe(false);
+  await peerIn(ben, 'Club').messages.editMessage({ message: id, text: 'changed' });
+  await peerIn(ben, 'Club').messages.deleteMessage({ message: id });
+  await ben.say('Club', 'back');
+  await until(() => expect(cleo.texts('Club')).toEqual(['earlier', 'secret', 'back']));
 
   const [{ group, who }] = peopleViewOf(cleo).warnings;
   valueOf(

@@ -115,19 +115,28 @@ function sessionOf(
   return manager.findByGroupId(group) ?? linked ?? manager.get(join?.ref ?? '');
 }
 
-/** Drops the invitations that have expired, and closes those to a group that the user is in by now. */
+/** Drops the invitations that have expired, and closes those that offer nothing any more. */
 export function closeSettled(context: PeopleContext): void {
   for (const inbox of Object.values(context.store.data.inboxes)) {
     inbox.invitations = inbox.invitations.filter(({ until }) => until >= wallNow());
-    for (const invitation of inbox.invitations.filter(({ isOpen }) => isOpen)) {
-      const isMember = sessionOf(context, invitation) !== null;
-      const isUseless =
-        invitation.earlier === undefined
-          ? isMember || invitation.link === undefined
-          : !isMember && invitation.link === undefined;
-      if (isUseless) invitation.isOpen = false;
-    }
+    for (const invitation of inbox.invitations)
+      if (invitation.isOpen && isSettled(context, invitation)) invitation.isOpen = false;
   }
+}
+
+/** The user may have accepted on another device, or another member's invitation. */
+function isSettled(context: PeopleContext, invitation: StoredInvitation): boolean {
+  const { earlier, link } = invitation;
+  const session = sessionOf(context, invitation);
+  if (session === null) return link === undefined;
+  const isClaimDue = context.store.data.claims.some(
+    ({ group, person }) => group === session.ref && person === earlier?.person,
+  );
+  return (
+    earlier === undefined ||
+    isClaimDue ||
+    selfMemberOf(session.lastStatus)?.claimsToBe === earlier.person
+  );
 }
 
 export function markAnswered({ store }: PeopleContext, { invitations, sender }: Offer): void {
