@@ -18,6 +18,7 @@ import {
   sealJoinRequest,
 } from '../../../main/peer/mailbox/joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../../../main/peer/sealing/mail-identity.ts';
+import { OWN_FEATURES } from '../../../shared/features.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
 import {
   decodeInvitePreview,
@@ -106,8 +107,15 @@ export function envelopes(): FuzzTarget {
   const request =
     openWithKey(
       joinKey,
-      sealJoinRequest({ admission, keys, isLearner: true, greetings }, joinKey),
+      sealJoinRequest(
+        { admission, keys, isLearner: true, greetings, features: OWN_FEATURES },
+        joinKey,
+      ),
     ) ?? NOTHING;
+  assertInvariant(
+    openJoinRequest(sealWithKey(joinKey, request), joinKey)?.features === OWN_FEATURES,
+    'a join request loses its features',
+  );
   const letters = [receiptOnly, full].map(encodeLetter);
   assertInvariant(
     letters.every((bytes) => receive(bytes) !== null),
@@ -131,7 +139,10 @@ export function envelopes(): FuzzTarget {
       valid: [200, 2_000].map((capacity) => fragmentsOf(full, ada.identity, capacity)),
     }),
     mutatedInputs({ valid: letters.map((bytes) => [bytes]) }),
-    mutatedInputs({ valid: [[request]] }),
+    // Without the padding, most mutations hit a field.
+    mutatedInputs({
+      valid: [[request], [request.subarray(0, request.findLastIndex((byte) => byte !== 0) + 4)]],
+    }),
     mutatedInputs({ valid: [[preview.subarray(0, 80)]] }),
   ];
   return {

@@ -1,6 +1,7 @@
-/** Fuzzes sealed notes, what direct chats and recovery files put into them, and the recovery file's reader. The first byte selects one. */
+/** Fuzzes sealed notes, what direct chats, people and recovery files put into them, and the recovery file's reader. The first byte selects one. */
 import { isDeepStrictEqual } from 'node:util';
 import { type DirectNote, directNote } from '../../../main/groups/direct/direct-note.ts';
+import { type PeopleNote, peopleNote } from '../../../main/groups/people/people-note.ts';
 import {
   parseRecoveryWords,
   readRecoveryFile,
@@ -37,6 +38,28 @@ const DIRECT_NOTES: readonly DirectNote[] = [
     ignored: [chat],
     closed: [],
   },
+];
+const PEOPLE_NOTES: readonly PeopleNote[] = [
+  {
+    kind: 'invitation',
+    id: chat,
+    group: chat,
+    link: 'lockstep://join?invite=x',
+    until: 5,
+    earlier: { person: keyOf(1), name: 'Łucja' },
+  },
+  { kind: 'withdrawal', id: chat },
+  { kind: 'answers', ids: [chat] },
+  {
+    kind: 'profile',
+    profile: {
+      name: { value: 'Łucja', at: 5 },
+      picture: { file: { hash: keyOf(2), size: 9 }, at: 6 },
+      ownNames: { [chat]: { isOn: true, at: 7 } },
+    },
+    groups: [chat],
+  },
+  { kind: 'lost', devices: [keyOf(1)] },
 ];
 
 type Layer = readonly [
@@ -103,6 +126,11 @@ async function layers(): Promise<readonly Layer[]> {
         return !words.ok || /^[a-z]+( [a-z]+){5}$/.test(words.value.join(' '));
       },
       'accepted words are six, in lower case',
+    ],
+    [
+      PEOPLE_NOTES.map(encodeNote),
+      survives((bytes) => decodeNote(peopleNote, bytes), encodeNote),
+      'a note about people survives a round trip',
     ],
   ];
 }

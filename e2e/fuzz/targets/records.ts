@@ -18,6 +18,7 @@ import {
   encodeReducedPicture,
   encodeText,
 } from '../../../shared/record/contents.ts';
+import { decodeDeviceProof, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
 import { encodeBrowserPolicy, encodeLearner } from '../../../shared/record/learner.ts';
 import {
@@ -31,7 +32,7 @@ import {
   encodeMailKeys,
   encodeRelayChoice,
 } from '../../../shared/record/mailbox.ts';
-import { encodeKey } from '../../../shared/record/membership.ts';
+import { decodeKey, encodeKey } from '../../../shared/record/membership.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_GROUP_INFO,
@@ -41,13 +42,16 @@ import {
   BLOB_POINTER,
   CHECKPOINT,
   DELETION,
+  DEVICE_PROOF,
   EDIT,
   FEATURES,
   FILE,
   FILE_SERVERS,
   GROUP_INFO,
   GROUP_NAME,
+  HEIR_CLAIM,
   HIDING,
+  INHERITANCE,
   LINK_PREVIEW,
   LIST,
   LIST_CLOSING,
@@ -165,7 +169,11 @@ export function records(): FuzzTarget {
     record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.thumbnail })),
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
-    record(REPLACEMENT, encodeKey(keyOf(2))),
+    ...[REPLACEMENT, HEIR_CLAIM, INHERITANCE].map((type) => record(type, encodeKey(keyOf(2)))),
+    record(
+      DEVICE_PROOF,
+      encodeDeviceProof({ id: keyOf(6), signature: new Uint8Array(64).fill(5), colour: 11 }),
+    ),
     ...listsAndTopics(),
     ...mailboxRecords(),
     ...groupInfoRecords(),
@@ -263,7 +271,8 @@ function checkBody([body = NOTHING]: FuzzInput): void {
   }
   const again = encodeRecord(decoded, decoded.proof);
   assertInvariant(Buffer.compare(again, body) === 0, 'a record is encoded to other bytes');
-  const content = contentOf(payload, decoded.type);
+  const content =
+    contentOf(payload, decoded.type) ?? opaqueContentOf(decoded.type, decoded.content);
   if (content !== null) {
     assertInvariant(
       Buffer.compare(content, decoded.content) === 0,
@@ -333,6 +342,14 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
     default:
       return null;
   }
+}
+
+/** Re-encodes a record that only its own feature reads; null for any other, or a malformed one. */
+function opaqueContentOf(type: number, content: Uint8Array): Uint8Array | null {
+  const proof = type === DEVICE_PROOF ? decodeDeviceProof(content) : null;
+  const claimed = type === HEIR_CLAIM ? decodeKey(content) : null;
+  if (proof !== null) return encodeDeviceProof(proof);
+  return claimed === null ? null : encodeKey(claimed);
 }
 
 function checkErasing(message: Message): void {
