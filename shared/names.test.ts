@@ -219,3 +219,18 @@ test.each([
   const { mentions, text } = resolveMentions(typed, called('Ben', '葵'));
   expect([text, mentions.map(({ who }) => who)]).toEqual([sent, mentioned]);
 });
+
+test('earlier persons have the name of their last heir, who needs no number', () => {
+  const bens = [
+    { name: 'Ben', excluded: true, isInherited: true, replacedBy: 'k1' },
+    { name: 'Ben', excluded: true, isInherited: true, replacedBy: 'k2' },
+    { name: 'Benjamin' },
+    { name: 'Benjamin' },
+    { name: 'Ben', excluded: true, replacedBy: 'k5' },
+    { name: 'Ben' },
+  ].map((one, i) => ({ id: APP_FOUNDER_ID - i, key: `k${i}`, nameSeq: i, ...one }));
+  const namesBy = (namesOf) => bens.map(({ key }) => namesOf(bens).get(key));
+  const heirs = ['Benjamin', 'Benjamin', 'Benjamin', 'Benjamin (2)'];
+  expect(namesBy(displayNamesOf)).toEqual([...heirs, 'Ben', 'Ben (2)']);
+  expect(namesBy(windowNamesOf)).toEqual([...heirs, 'Ben (1)', 'Ben']);
+});

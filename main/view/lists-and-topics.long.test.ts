@@ -143,6 +143,30 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
 });
 
+test('a seat passes along two heirs who have never picked, and each removal refreshes the list', () => {
+  const list = ann.lists('Who drives?');
+  const [first, second] = [new Author(), new Author()];
+  const before = [list, ben.picks(list), cleo.picks(list)];
+  const removals = [ben, first, second].map(({ key }) => ann.writes(types.REMOVAL, encodeKey(key)));
+  const verdicts = {
+    ...VERDICTS,
+    removals: removals.map(({ id }) => id),
+    heirs: new Map([
+      [ben.key, first.key],
+      [first.key, second.key],
+    ]),
+  };
+  const view = viewOf(before, verdicts);
+  const steps = story([1], ...before, ...removals)
+    .slice(4)
+    .map((entry) => [view.applyEntries([entry], SEEN, verdicts), peopleOn(view.rows(2, 1)[0])]);
+  expect(steps).toEqual([
+    [[2], [[first.key, cleo.key], []]],
+    [[2], [[second.key, cleo.key], []]],
+    [[2], [[cleo.key], []]],
+  ]);
+});
+
 test("only an admin can close another member's list, and open lists exclude closed ones", () => {
   const [first, second] = [ann.lists('First'), ann.lists('Second')];
   const closes = ({ id }: Message): Message =>

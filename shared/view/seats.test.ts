@@ -25,12 +25,13 @@ function listOf(seats: readonly number[], isSingle = false, style: List['style']
   return { style, isSingle, options, isClosed: false };
 }
 
-/** `ben+1` picks option 1, and `ben-1` gives it back. `ann*3` adds option 3 with one seat. */
+/** `ben+1` picks option 1, and `ben-1` gives it back. `ann*3` adds option 3 with one seat. `ben is neo` passes Ben's places to an heir. */
 function stepsOf(story: string): readonly ListEvent[] {
   return story.split(', ').map((words): ListEvent => {
     const [, author = '', sign = '', number = ''] = /^(\w+)\s?([-+*]|.+)(\d*)$/.exec(words) ?? [];
     const option = Number(number);
     if (sign === 'is told') return { kind: 'seat-notice', message, who: author };
+    if (sign.startsWith('is ')) return { kind: 'member-left', author, heir: sign.slice(3) };
     if (sign === 'goes') return { kind: 'member-left', author };
     if (sign.startsWith('closes'))
       return { kind: 'closing', author, message, asAdmin: sign.endsWith('as admin') };
@@ -64,6 +65,14 @@ test.each<[string, List, string, string]>([
     'ben+1, cleo+1, dan+1, ben+2',
     'cleo dan | ben',
   ],
+  ['an heir has the seat', task, 'ben+1, cleo+1, ben is neo', 'neo (cleo)'],
+  ['an heir has the place in line', task, 'cleo+1, ben+1, dan+1, ben is neo', 'cleo (neo) (dan)'],
+  ['an heir has every answer', days, 'ben+1, cleo+1, neo+2, ben is neo', 'neo cleo | neo'],
+  ['an heir’s own single choice stands', poll, 'ben+1, neo+2, ben is neo', '- | neo'],
+  ['an heir moves up to the better place', task, 'ben+1, cleo+1, neo+1, ben is neo', 'neo (cleo)'],
+  ['an heir keeps the better place', task, 'neo+1, cleo+1, ben+1, ben is neo', 'neo (cleo)'],
+  ['a closed list passes nothing on', task, 'ben+1, ann closes, ben is neo', 'ben | closed'],
+  ['an heir has an heir', task, 'ben+1, cleo+1, ben is neo, neo is trey', 'trey (cleo)'],
   ['a vote can be changed', poll, 'ben+1, cleo+1, ben+2', 'cleo | ben'],
   [
     'several options can be picked where that is allowed',
