@@ -83,6 +83,8 @@ const STATE = v.object({
     v.object({
       relays: v.array(v.string()),
       requestedAt: count,
+      /** The features that the posted request names. */
+      features: v.optional(count),
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
       isFull: v.optional(v.literal(true)),

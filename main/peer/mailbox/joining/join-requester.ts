@@ -56,10 +56,15 @@ export class JoinRequester {
     const requestedAt = deps.mailStore.data.joining?.requestedAt ?? 0;
     // No request with this invite is posted yet, so reset the greetings: they may be marked as posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
-    const waitMs = deps.greetings.isDue
-      ? 0
-      : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
+    const waitMs = this.#isOutdated ? 0 : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
     this.#alarm.set(monotonicNow() + Math.max(SEED_TIMEOUT_MS, waitMs));
+  }
+
+  /** Whether the posted request lacks a greeting, or is from before an update: members leave a too old app's request unanswered. */
+  get #isOutdated(): boolean {
+    const { checkedOptions, greetings, mailStore } = this.#deps;
+    const { features, invite } = mailStore.data.joining ?? {};
+    return greetings.isDue || (invite !== undefined && features !== checkedOptions.features);
   }
 
   /** The last post has reached too few relays. */
@@ -78,9 +83,8 @@ export class JoinRequester {
 
   /** Posts the request now, unless a relay has a recent one with all greetings. */
   async postIfDue(): Promise<void> {
-    const { greetings, mailStore } = this.#deps;
-    const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
-    if (wallNow() - requestedAt > REPOST_MS || greetings.isDue) await this.post();
+    const requestedAt = this.#deps.mailStore.data.joining?.requestedAt ?? 0;
+    if (wallNow() - requestedAt > REPOST_MS || this.#isOutdated) await this.post();
   }
 
   /** Posts the request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
@@ -130,7 +134,7 @@ export class JoinRequester {
     this.#hasFailed = copies < Math.min(2, relays.length);
     this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;
-    mailStore.updateJoin({ requestedAt: wallNow() });
+    mailStore.updateJoin({ requestedAt: wallNow(), features: this.#deps.checkedOptions.features });
     this.#deps.onPosted(this.#hasFailed ? [] : greetings.markPosted(records.length));
   }
 }
