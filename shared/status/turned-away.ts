@@ -1,10 +1,13 @@
 /** The people whom one of the user's invites has turned away, and what the user has done about them. */
 import type { InviteKey, PeerKey } from '../model.ts';
 
-/** A joining peer that was refused, because its invite was used up or had expired, or the mailbox was full. */
+/** The invite was used up or had expired, the mailbox was full, or the joining peer asked by mail with an app that is too old for the group. */
+export const TURNED_AWAY_REASONS = ['used', 'expired', 'full', 'too-old'] as const;
+
+/** A joining peer that was not admitted. */
 export interface TurnedAway {
   readonly invite: InviteKey;
-  readonly why: 'used' | 'expired' | 'full';
+  readonly why: (typeof TURNED_AWAY_REASONS)[number];
   readonly who: PeerKey;
   /** Chosen by the joining peer, and authenticated by its key. Untrusted text. */
   readonly name: string;

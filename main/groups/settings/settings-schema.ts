@@ -13,7 +13,7 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
-import { TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
+import { TURNED_AWAY_REASONS, TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import * as v from 'valibot';
 import { fromFormat, type InCode, toFormat } from '../../../shared/util/rename-keys.ts';
@@ -140,12 +140,12 @@ export const groupSchema = v.object({
   clocks: v.optional(v.record(v.string(), number)),
   /** The app has already warned about closing while invites are outstanding. */
   doorExplained: v.optional(v.boolean()),
-  /** The people who were refused because one of the user's invites was expired or used up, or the mailbox was full. */
+  /** The people whom one of the user's invites has turned away. */
   turnedAway: v.optional(
     v.array(
       v.object({
         invite: v.string(),
-        why: v.picklist(['used', 'expired', 'full']),
+        why: v.picklist(TURNED_AWAY_REASONS),
         who: v.string(),
         name: v.string(),
         state: v.picklist(TURNED_AWAY_STATES),

@@ -1,6 +1,6 @@
 /**
- * Collects the joining peers that were refused because one of this user's invites was expired or used up, or the mailbox was
- * full. They are reported in the status, and the app stores them.
+ * Collects the joining peers that were refused because one of this user's invites was expired or used up, the mailbox was
+ * full, or their app was too old. They are reported in the status, and the app stores them.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
@@ -34,12 +34,13 @@ export class TurnedAwayLog {
   }
 
   /** Call it for every refused admission; `name` must be authenticated by the key `admission.joiner`. */
-  track(admission: Admission, name: string): void {
+  track(admission: Admission, name: string, isTooOld = false): void {
     const roster = this.#deps.roster();
     if (!this.#isOwnInvitation(roster, admission)) return;
     const problem = roster.unverifiedAdmissionProblem(admission, wallNow());
-    const why = problem === null && this.#deps.isMailboxFull() ? 'full' : problem;
-    if (why !== 'used' && why !== 'expired' && why !== 'full') return;
+    if (problem !== null && problem !== 'used' && problem !== 'expired') return;
+    const why = isTooOld ? 'too-old' : (problem ?? (this.#deps.isMailboxFull() ? 'full' : null));
+    if (why === null) return;
     const guest: TurnedAway = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
     if (!isWorthAdding(this.#all, guest) || !verifyAdmission(admission, verifySignature)) return;

@@ -206,6 +206,8 @@ function assembleAdmission(
       if (isByThisPeer) pushSender.onAdmitted(admission.joiner, subscription);
     },
     onBrowserBanned: () => bans.post(),
+    onTooOld: ({ admission, keys }) =>
+      common.group.turnedAway.track(admission, keys.member.name, true),
     onTurnedAway: (request, isFull) => {
       refusals.add(request.admission, request.groupId, isFull);
       common.group.turnedAway.track(request.admission, request.keys.member.name);

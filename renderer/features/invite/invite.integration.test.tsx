@@ -152,6 +152,16 @@ test('in a full group, “Make room” leads an admin to removing a silent membe
   await screen.findByRole('button', { name: t.person.remove });
 });
 
+test('the inviter is told of an app that is too old, and is offered no new invitation', async () => {
+  const turnedAway = [{ invite: keyOf(50), why: 'too-old', who: keyOf(11), name: 'Kim' }] as const;
+  const fake = createFakeBridge({ app: appView({ groups: [groupCard({ turnedAway })] }) });
+  renderApp(fake);
+  await screen.findByText(t.invite.turnedAway.tooOld('Kim', 1));
+  expect(screen.queryByText(t.invite.turnedAway.makeRoom)).toBeNull();
+  await press(t.header.dismiss);
+  expect(asked(fake, 'dismissTurnedAway')).toMatchObject([{ args: { state: 'answered' } }]);
+});
+
 test('dismissing the notice mutes the invitation', async () => {
   const fake = withTurnedAway();
   await press(t.header.dismiss);

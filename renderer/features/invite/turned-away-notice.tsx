@@ -1,4 +1,4 @@
-/** Names the people who could not join because the user's invite was expired or used up, or the group full, and offers the remedy. */
+/** Names the people who could not join because the user's invite was expired or used up, the group full, or their app too old, and offers the remedy. */
 import { UserX } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -32,7 +32,10 @@ function Notice() {
   const app = useChat((state) => state.app);
   const status = useChat((state) => state.status);
   const [step, setStep] = useState<'asking' | 'making' | 'copied'>('asking');
-  const people = stillOutside({ app, status });
+  const outside = stillOutside({ app, status });
+  // A new invitation would not help those with an old app, so they are named only when nobody else is left.
+  const isTooOld = outside.every(({ why }) => why === 'too-old');
+  const people = outside.filter(({ why }) => isTooOld || why !== 'too-old');
   const names = people
     .slice(0, NAMES_MAX)
     .map(({ name }) => sanitizeLine(name) || t.common.somebody);
@@ -53,6 +56,14 @@ function Notice() {
     openDialog({ kind: 'invite' });
   }
 
+  if (isTooOld) {
+    return (
+      <NoticeBanner kind="turned-away" Icon={UserX} role="status">
+        <p>{texts.tooOld(who, people.length)}</p>
+        <DismissButton onClick={() => void dismissTurnedAway({ state: 'answered' })} />
+      </NoticeBanner>
+    );
+  }
   const isFull = status?.mailbox?.isFull === true;
   const areAll = (why: TurnedAway['why']): boolean => people.every((person) => person.why === why);
   const why = isFull || areAll('full') ? 'full' : areAll('expired') ? 'expired' : 'used';

@@ -95,6 +95,8 @@ export const invite = {
         `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist abgelaufen.`,
       full: (who, people) =>
         `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Die Gruppe war voll.`,
+      tooOld: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Die App ist zu alt für diese Gruppe. Bitte ${who}, Lockstep zu aktualisieren.`,
       inviteAgain: 'Neu einladen',
       makeRoom: 'Platz schaffen',
       copied: (who) => `Eine neue Einladung ist kopiert. Schick sie an ${who}.`,

@@ -96,6 +96,8 @@ export const invite = {
       expired: (who: string, _people: number) =>
         `${who} could not join: your invitation has ended.`,
       full: (who: string, _people: number) => `${who} could not join: the group was full.`,
+      tooOld: (who: string, _people: number) =>
+        `${who} could not join: their Lockstep is too old for this group. Ask them to update it.`,
       inviteAgain: 'Invite again',
       makeRoom: 'Make room',
       copied: (who: string) => `A new invitation is copied. Send it to ${who}.`,

@@ -43,6 +43,8 @@ export interface MailAdmitterDeps extends Pick<
   readonly onBrowserBanned: () => void;
   /** A request was refused, because its invite is no longer valid or the mailbox is full. */
   readonly onTurnedAway: (request: ReceivedRequest, isFull: boolean) => void;
+  /** A request is left unanswered, because its app is too old for the group. */
+  readonly onTooOld: (request: JoinRequest) => void;
   /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
@@ -160,7 +162,8 @@ export class MailAdmitter {
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(skipsDelays: boolean): Promise<number | null> {
-    const { group, onAdmitted, onBrowserBanned, onTurnedAway, outbox, runner } = this.#deps;
+    const { group, onAdmitted, onBrowserBanned, onTooOld, onTurnedAway, outbox, runner } =
+      this.#deps;
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
@@ -180,6 +183,7 @@ export class MailAdmitter {
       // Mail has no refusal that says so. The request is repeated, and succeeds once the app is updated.
       if (this.#isTooOld(request)) {
         this.#requests.delete(admission.joiner);
+        onTooOld(request);
         continue;
       }
       const verdict = this.#openInvites.has(admission.invite.key)
