@@ -3,12 +3,12 @@ import { stripPicture } from '../../shared/files/strip-metadata.ts';
 import { photoOf } from '../../shared/files/testing/photo.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { DevicesView } from '../../shared/ipc/devices.ts';
-import { personsOf } from '../../shared/persons.ts';
+import { personKeyOf } from '../../shared/persons.ts';
 import type { Schedule } from '../../shared/record/schedule.ts';
 import { assertNever, must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
-import type { Club, Device } from './club.ts';
+import type { Club, Device, Person } from './club.ts';
 import type { Action, Crash } from './events.ts';
 import type { App } from './host/app.ts';
 import { advance } from './host/clock.ts';
@@ -140,7 +140,7 @@ function trackRetirement(club: Club, device: Device): void {
 }
 
 /** A retirement by another device goes first, because the key may be stolen. It voids the changes that are not final by then. */
-function trackRetirementByOther(club: Club, device: Device): void {
+export function trackRetirementByOther(club: Club, device: Device): void {
   trackRetirement(club, device);
   for (const { author, id, payload } of device.screen?.conversation.pending ?? []) {
     if (author !== device.owner.key) continue;
@@ -170,11 +170,13 @@ async function devicesAt(app: App): Promise<DevicesView> {
 
 function newText({ club, device }: Visit): string {
   const text = `text ${club.texts.length + 1} from ${device.name}`;
-  const removed = personsOf(device.screen?.status?.members ?? []).filter(
-    ({ excluded }) => excluded === true,
-  );
+  const devices = device.screen?.status?.members ?? [];
+  const isExcluded = ({ key }: Person): boolean => {
+    const own = devices.filter((member) => personKeyOf(member) === key);
+    return own.length > 0 && own.every(({ excluded }) => excluded === true);
+  };
   const secretFrom = [...club.people.values()].filter(
-    (person) => person.standing === 'removed' && removed.some(({ key }) => key === person.key),
+    (person) => person.standing === 'removed' && isExcluded(person),
   );
   const settled = club.active.filter(({ stage }) => stage === 'settled');
   const dueAt = new Set(device.stage === 'settled' && club.isMailReliable ? settled : []);
@@ -235,7 +237,7 @@ async function moveEvent({ app, club, device }: Visit): Promise<void> {
   );
 }
 
-async function write(visit: Visit): Promise<void> {
+export async function write(visit: Visit): Promise<void> {
   const group = groupOf(visit.device);
   accepted(await visit.app.ask('sendText', { group, text: newText(visit), replyTo: null }));
 }

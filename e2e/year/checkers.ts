@@ -17,6 +17,8 @@ type Violations = Generator<string, void>;
 /** What must hold whenever a window is open. Also tracks the numbers and ticks that it shows. */
 export function* checkAlways(club: Club, device: Device): Violations {
   const { name, numbers, owner, screen, seen } = device;
+  for (const { secretFrom = [], text } of [...club.texts, ...club.directTexts])
+    if (secretFrom.includes(owner) && seen.has(text)) yield `removal: ${name} shows “${text}”`;
   if (screen?.phase.kind !== 'open') return;
   if (device.isRepairing) numbers.clear();
   if (screen.status?.diverged === false) device.isRepairing = false;
@@ -27,8 +29,6 @@ export function* checkAlways(club: Club, device: Device): Violations {
       yield `numbers: #${seq} has changed on ${name}`;
     numbers.set(seq, id);
   }
-  for (const { secretFrom, text } of club.texts)
-    if (secretFrom.includes(owner) && seen.has(text)) yield `removal: ${name} shows “${text}”`;
   yield* checkTicks(club, device, screen);
   yield* checkNothingReturns(device, screen);
 }
@@ -70,7 +70,8 @@ function* checkTicks(club: Club, { name, owner }: Device, screen: ChatState): Vi
 export function* checkVisit(club: Club, device: Device): Violations {
   const { name, owner, screen, seen } = device;
   if (!club.isMailReliable) return;
-  if (owner.standing === 'removed' && !showsRemoval(screen)) yield `removal: ${name} is not told`;
+  const isTold = showsRemoval(screen) || (owner.isLockedOut === true && screen === null);
+  if (owner.standing === 'removed' && !isTold) yield `removal: ${name} is not told`;
   if (!club.active.includes(device)) return;
   if (club.vacancy?.takenBy === device && screen?.status?.established !== true)
     yield `taps: the takeover of ${name} has not ended the stall`;
@@ -138,6 +139,9 @@ function* checkEvent(club: Club, name: string, screen: ChatState): Violations {
   const list = textsOf(screen).find(({ id }) => id === club.list)?.finalList;
   if (club.eventStart !== null && list?.event?.start !== club.eventStart)
     yield `events: ${name} shows the wrong time`;
+  for (const { heir, option, place } of club.inheritedPlaces)
+    if (!list?.options[option - 1]?.by.slice(0, place + 1).some((who) => who === heir.key))
+      yield `seats: on ${name} the heir of ${heir.name} lacks the place on option ${option}`;
   const notices = rowsOf(screen).flatMap(({ content }) =>
     content.kind === 'seat-notice' ? content : [],
   );

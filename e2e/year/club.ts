@@ -18,10 +18,16 @@ import { Restores } from './restores.ts';
 /** The days until a takeover is offered to an admin, and to any member if no admin is active. */
 export const STALL_DAYS = { admin: 7, member: 30 };
 
+/** The second group, which some members are added to. */
+export const COMMITTEE = 'Committee';
+
 export interface Person {
-  readonly name: string;
+  /** An heir takes the earlier person's. */
+  name: string;
   key: PersonKey | null;
   standing: 'member' | 'left' | 'removed';
+  /** Removed by the retirement of all devices, which then forget their groups. */
+  isLockedOut?: true;
   isAdmin: boolean;
   appointedBy: Person | null;
   /** The time of the last text, milliseconds since 1970. */
@@ -70,10 +76,11 @@ interface Text {
   deletion: MessageId | null;
 }
 
-/** A text in a chat of two, or the caption of a file, with the devices that must get it. */
+/** A text in a chat of two or the committee, or the caption of a file, with the devices that must get it. */
 interface Addressed {
   readonly text: string;
   readonly to: readonly Device[];
+  readonly secretFrom?: readonly Person[];
 }
 
 interface Picture {
@@ -109,6 +116,13 @@ export class Club {
   readonly picks = new Map<string, boolean | 'unknown'>();
   /** The seq up to which a person was seen in a waiting line, by `name option`. */
   readonly waitingSince = new Map<string, number>();
+  /** Until the club has settled: where the person whom an heir replaces stood on each option, from 0. */
+  readonly inheritedPlaces: {
+    readonly heir: Person;
+    readonly option: number;
+    readonly place: number;
+  }[] = [];
+  readonly committee = new Set<Person>();
   /** The list is an event, which was last moved to this time; null if that move may be void. */
   eventStart: number | null = null;
   /** The records that were pending on a device when it was retired. */

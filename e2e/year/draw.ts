@@ -1,6 +1,6 @@
 /** Draws a year's events from a seed: life events, each amid everyday ones and faults, and followed by rounds of visits. */
 import { DAY_MS } from '../../shared/util/durations.ts';
-import type { Random } from '../../shared/util/random.ts';
+import { Random } from '../../shared/util/random.ts';
 import type { Club, Device } from './club.ts';
 import { type Action, type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
 import { elapsedMs } from './host/clock.ts';
@@ -22,6 +22,8 @@ const NAMES = [
 ];
 const DEVICES_MAX = 12;
 const LIFE_EVENTS = 7;
+/** Makes a second random stream from a seed, so that whether a year ends with somebody coming back depends on nothing else. */
+const LATE_STREAM = 12 << 16;
 
 type Events = Generator<YearEvent, void>;
 
@@ -36,7 +38,7 @@ interface Draw {
 }
 
 /** Ends early at a violation. */
-export function* drawYear(club: Club, random: Random): Events {
+export function* drawYear(club: Club, random: Random, seed: number): Events {
   const phones = NAMES.slice(1, random.between(3, 6)).map((name): DeviceName => `${name}.phone`);
   const hasServer = random.chance(0.3);
   if (hasServer) yield { kind: 'server', does: 'start' };
@@ -62,6 +64,8 @@ export function* drawYear(club: Club, random: Random): Events {
     yield SETTLE;
   }
   if (club.violations.size === 0) yield* lastRemoval(club);
+  const late = new Random(seed ^ LATE_STREAM);
+  if (club.violations.size === 0 && late.chance(0.5)) yield* comingBack(club, late);
 }
 
 /** Shows that the admins have kept their rights. */
@@ -71,6 +75,31 @@ function* lastRemoval({ active }: Club): Events {
   const member = active.find(({ owner }) => !owner.isAdmin && !voters.has(owner));
   if (admin === undefined || member === undefined) return;
   yield { kind: 'remove', on: admin.name, who: member.owner.name };
+  yield SETTLE;
+}
+
+/** An admin starts a committee. One of its members loses all devices, and comes back as a newcomer. */
+function* comingBack(club: Club, random: Random): Events {
+  const voters = new Set(club.active.filter(isVoter).map(({ owner }) => owner));
+  const admin = random.pick(club.active.filter(({ owner }) => owner.isAdmin));
+  const others = club.active.filter(({ owner }) => owner !== admin.owner);
+  const lost = others.find(({ owner }) => !voters.has(owner));
+  const heir = NAMES[club.people.size];
+  if (lost === undefined || heir === undefined) return;
+  const [device, who] = [admin.name, lost.owner.name];
+  yield { kind: 'pick', on: lost.name, option: random.between(1, 2) };
+  for (const name of new Set([who, random.pick(others).owner.name]))
+    yield { kind: 'add', device, people: [name] };
+  yield { kind: 'invite', on: device };
+  yield { kind: 'join', on: `${heir}.phone` };
+  yield SETTLE;
+  if (club.violations.size > 0) return;
+  for (const { name, owner } of others)
+    if (owner === lost.owner) yield { kind: 'lose', device: name };
+  if (random.chance(0.3)) yield* fault(club, random);
+  yield { kind: 'bring-back', device, who, heir };
+  if (random.chance(0.3)) yield* fault(club, random);
+  yield { kind: 'visit', on: lost.name };
   yield SETTLE;
 }
 

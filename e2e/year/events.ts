@@ -78,6 +78,15 @@ export type YearEvent =
       readonly device: DeviceName;
       readonly admin: 'waits' | 'chooses-relays';
     }
+  /** The user of `device` starts the committee with these contacts, or adds them to it, and writes there. They accept at their next visit. */
+  | { readonly kind: 'add'; readonly device: DeviceName; readonly people: readonly string[] }
+  /** The admin on `device` locks out `who`, and confirms the member `heir` as that person. From then on the heir is called `who`. */
+  | {
+      readonly kind: 'bring-back';
+      readonly device: DeviceName;
+      readonly who: string;
+      readonly heir: string;
+    }
   | { readonly kind: 'lose' | 'find'; readonly device: DeviceName }
   /** No device is opened for this long. */
   | { readonly kind: 'pass'; readonly days: number }

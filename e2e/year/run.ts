@@ -90,7 +90,10 @@ const isDue = (seed: number): boolean =>
 
 for (let seed = firstSeed; isDue(seed); seed++) {
   if (stories === null && groups === null)
-    print(`--seed ${seed}`, await runYear({ seed, isLogged, events: drawYear }));
+    print(
+      `--seed ${seed}`,
+      await runYear({ seed, isLogged, events: (club, random) => drawYear(club, random, seed) }),
+    );
   for (const [name, events] of Object.entries(STORIES))
     if (stories?.some((story) => story === 'all' || story === name) === true)
       print(

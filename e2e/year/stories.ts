@@ -626,6 +626,21 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'lose', device: 'Ben.phone' },
     SETTLE,
   ],
+  // Ben's lost phone stays switched on. He comes back as Eva's phone, since names need not match.
+  'coming-back': [
+    ...THREE_PHONES,
+    { kind: 'pick', on: 'Ben.phone', option: 1 },
+    { kind: 'add', device: 'Ada.phone', people: ['Ben'] },
+    { kind: 'pick', on: 'Cleo.phone', option: 1 },
+    { kind: 'add', device: 'Ada.phone', people: ['Cleo'] },
+    { kind: 'join', on: 'Eva.phone' },
+    SETTLE,
+    { kind: 'lose', device: 'Ben.phone' },
+    { kind: 'bring-back', device: 'Ada.phone', who: 'Ben', heir: 'Eva' },
+    { kind: 'write', on: 'Cleo.phone' },
+    { kind: 'visit', on: 'Ben.phone' },
+    SETTLE,
+  ],
   'crashes-and-outages': [
     ...LAPTOP_AND_TWO,
     { kind: 'relay', index: 0, does: 'stop' },

@@ -4,7 +4,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { checkAlways, checkVisit } from './checkers.ts';
-import type { Club, Device } from './club.ts';
+import { type Club, COMMITTEE, type Device } from './club.ts';
 import { App } from './host/app.ts';
 import { advance } from './host/clock.ts';
 import { crash } from './host/folders.ts';
@@ -93,14 +93,16 @@ async function lookAtAll(club: Club): Promise<void> {
   for (const device of openDevices(club)) club.report(...checkAlways(club, device));
 }
 
-/** Reads the chats of two, then the club. */
+/** Accepts all invitations. Reads the chats of two and the committee, then the club. */
 async function look(club: Club, device: Device): Promise<void> {
   const app = open(device);
-  const { direct, groups } = await app.ask('getApp', {});
+  const { direct, groups, people } = await app.ask('getApp', {});
   for (const { chat } of direct?.invitations ?? [])
     await app.ask('answerChatInvitation', { chat, answer: 'accept' });
-  for (const { isDirect, ref } of groups) if (isDirect === true) await read(device, ref);
-  const others = groups.filter(({ isDirect }) => isDirect !== true);
+  for (const { id } of people?.invitations ?? [])
+    await app.ask('answerGroupInvitation', { id, answer: 'accept' });
+  const others = groups.filter(({ isDirect, name }) => isDirect !== true && name !== COMMITTEE);
+  for (const card of groups) if (!others.includes(card)) await read(device, card.ref);
   // A restored chat of two shows as a nameless join until the partner's next visit.
   const nameless = new Set<string>([t.common.newGroup, t.joining.unnamed]);
   const group = (others.find(({ name }) => !nameless.has(name)) ?? others[0])?.ref;

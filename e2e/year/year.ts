@@ -8,6 +8,7 @@ import { Random } from '../../shared/util/random.ts';
 import { act, crashDuringVisit, giveUp } from './actions.ts';
 import { checkSettled } from './checkers.ts';
 import { Club, type Device, STALL_DAYS, today } from './club.ts';
+import { addToCommittee, bringBack } from './contacts.ts';
 import type { YearEvent } from './events.ts';
 import { applyToFolder, applyToRelay, applyToServer, endOutages } from './faults.ts';
 import { installPlatform } from './host/platform.ts';
@@ -90,6 +91,8 @@ async function apply(club: Club, event: YearEvent, random: Random): Promise<void
   const device = club.device(event.device);
   if (event.kind === 'move-club') return moveClub(club, device);
   if (event.kind === 'move-fails') return failMove(club, device, event.admin);
+  if (event.kind === 'add') return addToCommittee(club, device, event.people);
+  if (event.kind === 'bring-back') return bringBack(club, device, event);
   if (event.kind === 'lose') return giveUp(club, device, 'lost');
   if (event.kind === 'find') {
     // Its mail may have expired.
@@ -117,6 +120,7 @@ async function settle(club: Club, random: Random): Promise<void> {
   if (violations.length > 0) return;
   club.vacancy = null;
   club.failedRelays.clear();
+  club.inheritedPlaces.length = 0;
   club.restores.trackSettled(club.active);
   for (const device of club.active) club.mayAskToFollow.delete(device);
   for (const device of club.devices.values()) {
