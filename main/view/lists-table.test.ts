@@ -8,10 +8,11 @@ test('a departure is stored with its released kind, and read back', () => {
   const statement = {
     run: (_, step) => stored.push(step),
     all: () => stored,
+    get: () => undefined,
     pluck: () => statement,
   };
   const table = new ListsTable({ prepare: () => statement });
-  table.trackMemberLeft(keyOf(2), 7);
+  table.trackMemberLeft({ kind: 'member-left', author: keyOf(2) }, 7);
   expect(stored).toEqual([`{"kind":"gone","author":"${keyOf(2)}"}`]);
   expect(table.of({ id: idOf(1), seq: 1 }, 7)).toEqual([{ kind: 'member-left', author: keyOf(2) }]);
 });

@@ -8,7 +8,7 @@ const pending = (id: number) => [keyOf(id), { seq: null, record: messageOf(id, 1
 const coloursOf = (
   admittedDevices: (ReturnType<typeof final> | ReturnType<typeof pending>)[],
   personOf = (key: string) => key,
-) => memberColoursOf({ admittedDevices: new Map(admittedDevices), personOf });
+) => memberColoursOf({ admittedDevices: new Map(admittedDevices), heirs: new Map(), personOf });
 
 test('the first twelve members have twelve colours, which later members do not change', () => {
   const all = Array.from({ length: 30 }, (_, i) => final(100 - i, 1 + 3 * i));

@@ -22,6 +22,8 @@ function olgas(
     admins: new Set(),
     excluded: new Map(),
     departed: new Set(),
+    heirs: new Map(),
+    claimOf: () => undefined,
   };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
   const directories = new Directories(group);
@@ -40,7 +42,7 @@ function olgas(
   );
 }
 
-const LATER_FEATURES = (1 << FEATURE.mailPush) | (1 << FEATURE.succession);
+const LATER_FEATURES = (1 << FEATURE.mailPush) | (1 << FEATURE.succession) | (1 << FEATURE.people);
 
 test.each([
   [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~LATER_FEATURES],

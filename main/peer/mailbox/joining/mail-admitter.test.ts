@@ -28,7 +28,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
     runner: { commitIndex: 1, isCaughtUp: true },
     group: {
       knownGroup: { id, roots: { fork: null } },
-      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
+      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }), isTooOld: () => false },
       roster: {
         admittedDevices: new Map(),
         invites: new Map([[invite.key, invite]]),
