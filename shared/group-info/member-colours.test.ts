@@ -33,3 +33,16 @@ test('a further device takes no colour', () => {
     [keyOf(3), 1],
   ]);
 });
+
+test('the oldest device’s proof gives the colour, and heirs pass it on', () => {
+  const roster = {
+    admittedDevices: new Map([1, 2, 3, 4, 5].map((id) => final(id, id))),
+    personOf: (key: string) => (key === keyOf(3) ? keyOf(2) : key),
+    heirs: new Map([
+      [keyOf(2), keyOf(4)],
+      [keyOf(4), keyOf(5)],
+    ]),
+  };
+  const proven = { [keyOf(2)]: 7, [keyOf(3)]: 8, [keyOf(5)]: 9 };
+  expect([...memberColoursOf(roster, (key) => proven[key]).values()]).toEqual([0, 7, 7, 7]);
+});
