@@ -72,6 +72,7 @@ describe('linking', () => {
     await laptop.say('Choir', 'Before the link');
     laptop.group('Family').setNotificationLevel({ notificationLevel: 'off' });
     const commit = await until(() => {
+      expect(laptop.status('Choir').members[0].deviceId).toBeDefined();
       expect(laptop.status('Choir').pendingCount).toBe(0);
       return laptop.status('Choir').commit;
     });

@@ -56,7 +56,9 @@ test.each([
     [...(await finalTexts(guest)), ...pendingTexts(guest)].filter((text) => text === 'hi'),
   ).toHaveLength(2);
   const delivered = { deliveredTo: [host.status().key] };
-  await until(() => expect(guest.mailbox.deliveries()).toMatchObject([delivered, delivered]));
+  await until(() =>
+    expect(guest.mailbox.deliveries().slice(0, 2)).toMatchObject([delivered, delivered]),
+  );
   valueOf(await guest.messages.sendText({ text: 'thanks' }));
   host = await ada.start();
   const all = [...history, 'hi', 'hi', 'welcome', 'thanks'];

@@ -47,6 +47,8 @@ test('a photo takes one envelope, and its deletion after a restart erases it on 
 test('a text after ten photos is posted within a relay’s burst', async () => {
   const world = await World.create();
   const people = await world.pairByMail();
+  // She numbers the record in which Ben has announced his features.
+  await quit(await people[0].startAndRead());
   const posted = world.watch();
   const ada = await people[0].startAndRead();
   for (let n = 0; n < 10; n++) await sendPhoto(ada, `photo ${n}`, webpOfSize(640, 480, 10 * 1024));
