@@ -15,7 +15,17 @@ beforeEach(() => {
   return () => vi.useRealTimers();
 });
 
-function start({ peers = 1, isLeader = false, features = OWN_FEATURES } = {}) {
+/** `voters` maps the seq of each voter set to its ids. */
+function start({
+  peers = 1,
+  isLeader = false,
+  features = OWN_FEATURES,
+  voters = { 1: [1, 2] },
+} = {}) {
+  const voterSets = Object.entries(voters).map(([seq, ids]) => ({
+    seq: Number(seq),
+    voters: ids.map((id) => ({ id, key: `k${id}` })),
+  }));
   const [sent, confirmed, uncommitted] = [[], [], []];
   const hashAt = (seq) => (seq <= 6 ? hashOf(seq) : undefined);
   const runner = {
@@ -24,7 +34,7 @@ function start({ peers = 1, isLeader = false, features = OWN_FEATURES } = {}) {
     replica: {
       leader: isLeader ? 1 : 2,
       status: () => ({ established: false }),
-      inspect: () => ({ hashAt, leading: isLeader ? EPOCH : null }),
+      inspect: () => ({ commitIndex: 5, hashAt, leading: isLeader ? EPOCH : null, voterSets }),
     },
   };
   const sendFrame = (to, _, content) => sent.push({ to, ...decodeStorageReceipt(content) });
@@ -103,7 +113,32 @@ const ack = { kind: 'ack', seq: 4, epoch: EPOCH };
 
 test.each([
   ['a heartbeat of an app that sends receipts', {}, heartbeat, []],
-  ['an older app’s heartbeat', { features: OLDER }, heartbeat, [4]],
+  ['an older app’s heartbeat, if every quorum has it', { features: OLDER }, heartbeat, [4]],
+  [
+    'the same, if others are a quorum',
+    { features: OLDER, voters: { 1: [1, 2, 3] } },
+    heartbeat,
+    [],
+  ],
+  ['the same, if it has no vote', { features: OLDER, voters: { 1: [3] } }, heartbeat, []],
+  [
+    'the same, if others were a quorum then',
+    { features: OLDER, voters: { 1: [1, 2, 3], 5: [1, 2] } },
+    heartbeat,
+    [],
+  ],
+  [
+    'the same, if the voters of that time are unknown',
+    { features: OLDER, voters: { 5: [1, 2] } },
+    heartbeat,
+    [],
+  ],
+  [
+    'the same, beyond the final log',
+    { features: OLDER },
+    { ...heartbeat, commitIndex: 6, commitHash: hashOf(6) },
+    [],
+  ],
   ['an older follower’s heartbeat', { features: OLDER, isLeader: true }, heartbeat, []],
   ['an older follower’s ACK', { features: OLDER, isLeader: true }, ack, [4]],
   [

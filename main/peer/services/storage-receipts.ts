@@ -13,7 +13,8 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
-import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';
+import { isQuorum } from '../../../shared/protocol/quorum.ts';
+import type { ConnectedPeer, Inspection, Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, compareEpochs, type Message } from '../../../shared/protocol/types.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../util/clock.ts';
@@ -150,8 +151,8 @@ export class StorageReceipts {
   };
 
   /**
-   * An older app sends no receipts. Its leader has its ACKs, which follow the fsync. Other peers have its commit index, up to which a
-   * quorum has stored the log.
+   * An older app sends no receipts. Its leader has its ACKs, which follow the fsync. Other peers have only its commit index, which may be
+   * ahead of its own disk unless every quorum includes it.
    */
   onProtocolFrame(from: PeerId, key: PeerKey, frame: ProtocolFrame): void {
     if ((frame.kind !== 'ack' && frame.kind !== 'heartbeat') || this.#recipients.has(from)) return;
@@ -160,7 +161,8 @@ export class StorageReceipts {
     const log = this.#deps.runner.replica?.inspect();
     if (log === undefined) return;
     if (frame.kind === 'heartbeat') {
-      if (log.leading === null) this.#compare(key, { seq, hash: frame.commitHash });
+      if (log.leading === null && isInEveryQuorum(key, seq, log))
+        this.#compare(key, { seq, hash: frame.commitHash });
     } else if (log.leading !== null && compareEpochs(log.leading, frame.epoch) === 0) {
       const hash = log.hashAt(seq);
       if (hash !== undefined) this.#compare(key, { seq, hash });
@@ -199,4 +201,11 @@ export class StorageReceipts {
     this.#confirmedTo.set(from, seq);
     this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids: [] });
   }
+}
+
+/** Whether the entry at `seq` is final here, and could not become so before this device had stored it. */
+function isInEveryQuorum(device: PeerKey, seq: Seq, log: Inspection): boolean {
+  if (seq > log.commitIndex) return false;
+  const voters = log.voterSets.findLast((voterSet) => voterSet.seq <= seq)?.voters;
+  return voters !== undefined && !isQuorum(voters, ({ key }) => key !== device);
 }
