@@ -79,6 +79,18 @@ test('elections and voter-set changes are summarised on the next row', () => {
   expect(state.protocolEventsAfter).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
+test('a summary keeps the two leaders before its last one', () => {
+  const formerLeadersOf = (...leaders) => {
+    const log = story([1, 2, 3], ...leaders.map(() => 'leader'))
+      .slice(1)
+      .map((entry, index) => ({ ...entry, epoch: { number: index + 1, leader: leaders[index] } }));
+    return foldEntries(foldStateAfter(1), log, () => true).state.protocolEventsAfter.formerLeaders;
+  };
+  expect(formerLeadersOf(3, 3)).toBeUndefined();
+  expect(formerLeadersOf(2, 3, 3)).toEqual([2]);
+  expect(formerLeadersOf(3, 1, 2, 3)).toEqual([1, 2]);
+});
+
 test('a re-election leaves the last change of the leader as it was', () => {
   const changeAfter = (...leaders) => {
     const log = story([1, 2], ...leaders.map(() => 'leader'))

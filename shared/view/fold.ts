@@ -384,7 +384,15 @@ function addRow(
 
 function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {
   const { elections, ...others } = summary ?? emptySummaryAt(seq);
-  return { ...others, to: seq, elections: elections + 1, leader: [epoch.number, epoch.leader] };
+  const previous = others.leader?.[1] ?? epoch.leader;
+  const formerLeaders = [...(others.formerLeaders ?? []).slice(-1), previous];
+  return {
+    ...others,
+    to: seq,
+    elections: elections + 1,
+    leader: [epoch.number, epoch.leader],
+    ...(previous !== epoch.leader && { formerLeaders }),
+  };
 }
 
 /** A voter that leaves and returns within one summary appears in neither list. */

@@ -2,7 +2,7 @@
  * The rows of a conversation as the user sees them, each with a consecutive row index. Not every log entry produces
  * a row, and a row's index never changes. The renderer knows these types; it never sees the log.
  */
-import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
+import type { EpochPair, MessageId, PeerId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
 
@@ -102,6 +102,8 @@ export interface ProtocolSummary {
   readonly elections: number;
   /** The last of the leaders elected; null if there was no election. */
   readonly leader: EpochPair | null;
+  /** The last two leaders that were elected and replaced within this summary, oldest first. */
+  readonly formerLeaders?: readonly PeerId[];
   /** Voters that returned within this summary. */
   readonly returnedVoters: readonly PeerKey[];
   /** Voters that dropped out within this summary. */

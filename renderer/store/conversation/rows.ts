@@ -374,14 +374,15 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
   return t.rows.invited(names, authorName(status, by));
 }
 
-/** “3 elections · Ben leads · epoch 4 · Ann is away”. */
+/** “3 elections · Ann led · Ben leads · epoch 4 · Ann is away”. The count is omitted if each election's winner is named. */
 export function describeProtocolSummary(
   status: PeerStatus | null,
   summary: ProtocolSummary,
 ): string {
-  const { droppedVoters, returnedVoters, elections, leader } = summary;
+  const { droppedVoters, returnedVoters, elections, formerLeaders = [], leader } = summary;
   const parts = [
-    ...(elections > 1 ? [t.rows.elections(elections)] : []),
+    ...(elections > 1 + formerLeaders.length ? [t.rows.elections(elections)] : []),
+    ...formerLeaders.map((id) => t.rows.led(nameOf(status, id))),
     ...(leader === null ? [] : [t.rows.leads(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
     ...(returnedVoters.length > 0 ? [t.rows.back(namesIn(status, returnedVoters))] : []),
     ...(droppedVoters.length > 0 ? [t.rows.away(namesIn(status, droppedVoters))] : []),

@@ -55,6 +55,7 @@ export const conversation = {
     memberName: (was: string, name: string) => `${was} heißt jetzt ${name}`,
     numbers: (from: number, to: number) => `#${from} bis #${to}`,
     elections: (elections: number) => `${elections} Wahlen`,
+    led: (name: string) => `${name} hat geleitet`,
     leads: (name: string) => `${name} leitet`,
     epoch: (epoch: number) => `Epoche ${epoch}`,
     back: (people: readonly string[]) =>

@@ -54,6 +54,7 @@ export const conversation = {
     memberName: (was: string, name: string) => `${was} is now called ${name}`,
     numbers: (from: number, to: number) => `#${from} to #${to}`,
     elections: (elections: number) => `${elections} elections`,
+    led: (name: string) => `${name} led`,
     leads: (name: string) => `${name} leads`,
     epoch: (epoch: number) => `epoch ${epoch}`,
     back: (people: readonly string[]) =>
