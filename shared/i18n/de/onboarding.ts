@@ -49,7 +49,7 @@ export const onboarding = {
     },
     address: {
       title: 'Über eine Adresse beitreten',
-      body: 'Alle in der Gruppe sehen ihre Adresse neben dem Chat. Frag sie danach.',
+      body: 'Frag jemanden aus der Gruppe nach der Adresse unter „Status“, neben dem Chat. Die Person lässt dich dann herein.',
       button: 'Beitreten',
       door: 'Über eine Adresse beitreten',
     },

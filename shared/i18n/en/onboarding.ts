@@ -45,7 +45,7 @@ export const onboarding = {
     },
     address: {
       title: 'Join by address',
-      body: 'Everybody in the group sees their address beside the chat. They let you in with one click.',
+      body: 'Ask somebody in the group for the address under “Status”, beside their chat. They then let you in.',
       button: 'Join',
       door: 'Join by address',
     },
