@@ -1,8 +1,7 @@
 /** The form for polls, tasks, lists and queues, each with its own defaults, and the form that adds an option. */
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
-import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { personsOf } from '../../../shared/persons.ts';
 import {
   type List,
   type ListStyle,
@@ -16,7 +15,7 @@ import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions } from './list-draft.ts';
 import type { ListFormDraft, OptionDraft } from '../../store/chat-state.ts';
-import { authorName } from '../../store/selectors.ts';
+import { namesWithOlderApps } from '../../store/group-info.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -213,13 +212,9 @@ function Options(props: {
 /** Names the members whose app is too old to display lists. */
 export function OlderAppsHint() {
   const status = useChat((state) => state.status);
-  const older = membersWithout(FEATURE.lists, personsOf(status?.members ?? []));
+  const older = namesWithOlderApps(status, FEATURE.lists);
   if (older.length === 0) return null;
-  return (
-    <p className="field-hint">
-      {t.lists.form.older(older.map(({ key }) => authorName(status, key)))}
-    </p>
-  );
+  return <p className="field-hint">{t.lists.form.older(older)}</p>;
 }
 
 /**

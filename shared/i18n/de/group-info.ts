@@ -2,7 +2,7 @@
 import type { groupInfo as english } from '../en/group-info.ts';
 import { grammarOf } from '../grammar.ts';
 
-const { and } = grammarOf('de');
+const { and, plural } = grammarOf('de');
 
 export const groupInfo: typeof english = {
   groupInfo: {
@@ -19,7 +19,7 @@ export const groupInfo: typeof english = {
     adminsOnly: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
     restrict: 'Das dürfen nur Admins',
     olderApps: (names) =>
-      `Bei ${and(names)} sind angeheftete Nachrichten, Beschreibung und Bilder erst nach einem Update von Lockstep zu sehen.`,
+      `${and(names)} ${plural(names.length, { one: 'sieht', other: 'sehen' })} angeheftete Nachrichten, Beschreibung und Bilder erst nach einem Update von Lockstep.`,
     firstRelease:
       'Jemand hier hat das allererste Lockstep. Bitte um ein Update, oder versuche es wieder, wenn die meisten online sind.',
     rows: {
