@@ -7,6 +7,7 @@ import type { InlineConfig, Plugin } from 'vite';
 import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { classicScript } from './classic-script.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
+import { onlyUsedTexts } from './used-texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -165,7 +166,7 @@ export const webPeerConfig: InlineConfig = {
   ],
   worker: {
     format: 'es',
-    plugins: () => [entryIsNotImported(), noiseAtStart(), withoutEntities()],
+    plugins: () => [entryIsNotImported(), noiseAtStart(), withoutEntities(), onlyUsedTexts()],
     rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
   },
   build: {

@@ -5,7 +5,7 @@ import { finalTexts, groupOnSite, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { Phone } from './phone.ts';
 
-const FIRST_LOAD_BYTES_MAX = 1_530_000;
+const FIRST_LOAD_BYTES_MAX = 1_500_000;
 
 test('a name and one tap lead to the first message by mailbox, and the page then opens offline', async () => {
   const { ada, relays, site, url } = await groupOnSite(launcher);
