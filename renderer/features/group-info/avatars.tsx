@@ -1,5 +1,5 @@
 /** The avatars of a member and of a group: the picture once it is on this disk, and until then the initials. */
-import type { ComponentProps } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -10,6 +10,7 @@ import { memberPictureOf } from '../../store/group-info.ts';
 import { authorName, groupColours, isSelfPerson, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
+import './dialogs.css';
 
 type AvatarSize = ComponentProps<typeof Avatar>['size'];
 
@@ -55,5 +56,16 @@ export function GroupAvatar({
       picture={url}
       isGroup={group.isDirect !== true}
     />
+  );
+}
+
+/** A group's large picture and its name, above `children`. */
+export function GroupPortrait(props: { readonly group: GroupCard; readonly children: ReactNode }) {
+  return (
+    <div className="portrait">
+      <GroupAvatar group={props.group} size="huge" />
+      <bdi className="portrait-name">{sanitizeLine(props.group.name)}</bdi>
+      {props.children}
+    </div>
   );
 }

@@ -3,7 +3,6 @@ import { useRef, useState } from 'react';
 import type { DescriptionView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
@@ -15,13 +14,12 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { GroupAvatar } from './avatars.tsx';
+import { GroupPortrait } from './avatars.tsx';
 import { BrowsersToggle } from './browsers-toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { InternetJoinToggle } from './internet-join-toggle.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
-import './dialogs.css';
 import { useToday } from '../../hooks/use-today.ts';
 
 export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
@@ -42,9 +40,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       title={isTouch && !isDirect ? t.groupInfo.settings : t.groupInfo.title}
       onClose={onClose}
     >
-      <div className="portrait">
-        <GroupAvatar group={group} size="huge" />
-        <bdi className="portrait-name">{sanitizeLine(group.name)}</bdi>
+      <GroupPortrait group={group}>
         {picture?.isDownloaded === false && (
           <p className="info-small">{t.delivery.download.later}</p>
         )}
@@ -54,7 +50,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
             <Button onClick={() => run('name-group')}>{t.group.rename}</Button>
           )}
         </div>
-      </div>
+      </GroupPortrait>
       <Description key={group.ref} group={group.ref} description={description} mayEdit={mayEdit} />
       <p className="info-small">
         {infoRestricted ? t.groupInfo.adminsOnly : t.groupInfo.everybodyMay}

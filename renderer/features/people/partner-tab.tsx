@@ -3,24 +3,20 @@ import { partnerOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
-import { groupTitle, selectedGroup } from '../../store/selectors.ts';
+import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { GroupAvatar } from '../group-info/avatars.tsx';
+import { GroupPortrait } from '../group-info/avatars.tsx';
 import { InternetJoinToggle } from '../group-info/internet-join-toggle.tsx';
-import '../group-info/dialogs.css';
 
 export function PartnerTab({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const group = useChat(({ app }) => selectedGroup(app));
-  const name = useChat(groupTitle);
   const { listens } = useCapabilities();
   if (group === undefined || health === null) return null;
   const partner = health.state.kind === 'stopped' ? null : partnerOf(health.status);
   return (
-    <div className="portrait">
-      <GroupAvatar group={group} size="huge" />
-      <bdi className="portrait-name">{name}</bdi>
+    <GroupPortrait group={group}>
       <p className="details-note">{partner?.departed === true ? health.detail : health.label}</p>
       <Button onClick={() => openDialog({ kind: 'gallery' })}>{t.gallery.title}</Button>
       {partner !== null && partner.departed !== true && (
@@ -32,6 +28,6 @@ export function PartnerTab({ health }: { readonly health: GroupHealth | null }) 
           <InternetJoinToggle />
         </details>
       )}
-    </div>
+    </GroupPortrait>
   );
 }

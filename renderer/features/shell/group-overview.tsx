@@ -1,14 +1,12 @@
 /** The top of a group's info in touch mode, above its members: picture, name, description, media and coming events. */
 import { Images, Settings2 } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { ListButton } from '../../ui/menu/list-button.tsx';
 import { ListLinks, useOpenLists } from '../lists/open-lists.tsx';
-import { GroupAvatar } from '../group-info/avatars.tsx';
-import '../group-info/dialogs.css';
+import { GroupPortrait } from '../group-info/avatars.tsx';
 
 export function GroupOverview() {
   const { run } = useActions();
@@ -17,13 +15,11 @@ export function GroupOverview() {
   if (group === undefined || group.isDirect === true) return null;
   return (
     <div className="group-overview">
-      <div className="portrait">
-        <GroupAvatar group={group} size="huge" />
-        <bdi className="portrait-name">{sanitizeLine(group.name)}</bdi>
+      <GroupPortrait group={group}>
         {group.description !== undefined && (
           <PreviewLine className="info-small" text={group.description} />
         )}
-      </div>
+      </GroupPortrait>
       <div>
         <ListButton Icon={Images} label={t.gallery.title} onClick={() => run('gallery')} />
         <ListButton
