@@ -1140,6 +1140,14 @@ test('a fatal error is shown with its remedy', async () => {
   expect(asked(fake, 'reopenGroup')).toEqual([{ group: 'here' }]);
 });
 
+test('the copy of a member who has left offers to join again, and reports no fault', async () => {
+  const error = { code: 'BAD_OPTION', message: 'Use --data.', fatal: true, hasLeft: true } as const;
+  show({ snapshot: snapshot({ phase: { kind: 'ended', error }, status: null }) });
+  await screen.findByRole('heading', { name: t.endings.left.title });
+  screen.getByRole('button', { name: t.cards.joinAgain });
+  expect([screen.queryByRole('alert'), screen.queryByText(/--data/)]).toEqual([null, null]);
+});
+
 test('a click on a notification jumps to its message, even in another group', async () => {
   const app = appView({ groups: [groupCard(), groupCard({ ref: 'b' })] });
   const fake = show({ app, snapshot: snapshot({ conversation: conversationOf(textRows(1, 12)) }) });

@@ -510,8 +510,8 @@ export function endsGroup({ code }: Pick<PeerError, 'code'>): boolean {
 }
 
 /** True for a fatal error that reopening cannot fix: the user must rejoin under a new identity. */
-export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
-  return code === 'CORRUPT' || meansInvalidInvite(code);
+export function requiresRejoin({ code, hasLeft }: Pick<PeerError, 'code' | 'hasLeft'>): boolean {
+  return hasLeft === true || code === 'CORRUPT' || meansInvalidInvite(code);
 }
 
 /** A fork that left some members behind: its first entry, and the device that created it. */

@@ -65,6 +65,7 @@ export function EndedCard(props: {
       void selectGroup({ group: null });
     },
   };
+  if (error.hasLeft === true) return <PhaseCard isCalm {...t.endings.left} {...rejoining} />;
   return (
     <PhaseCard
       {...fatalErrorTextOf(error)}
