@@ -139,7 +139,7 @@ test('a chat that is not accepted yet invites nobody', async () => {
   expect(screen.queryAllByRole('button', { name: new RegExp(t.header.invite) })).toEqual([]);
 });
 
-test('the other person has one colour in the list and in the chat', async () => {
+test('the other person has one colour in the list and in the chat, and no face is beside their state', async () => {
   const app = appView({
     groups: [groupCard({ isDirect: true, name: ben.name, colours: { own: 2, partner: 9 } })],
   });
@@ -155,6 +155,7 @@ test('the other person has one colour in the list and in the chat', async () => 
     'var(--face-9)',
     'var(--face-9)',
   ]);
+  expect(document.querySelector('.header .faces')).toBeNull();
 });
 
 test('before the chat is accepted, only a text that has left beside the invitation has a tick', async () => {

@@ -106,10 +106,10 @@ export function TraceSubscribersButton() {
   );
 }
 
-/** Avatars of the online members. */
+/** Avatars of the online members. A chat of two has none: the words beside them are about the other person only. */
 function Avatars() {
   const status = useChat((state) => state.status);
-  if (status === null) return null;
+  if (status === null || status.direct !== undefined) return null;
   const { online } = peopleOf(status);
   if (online.length === 0) return null;
   return (
