@@ -185,6 +185,15 @@ test.each([
   await expect.poll(() => textsOf('.text')[1]).toMatch(words);
 });
 
+test('a lost seat is shown as a warning', async () => {
+  show(eventRow(1));
+  await screen.findByRole('group', { name: t.events.name });
+  const event = { kind: 'unseated', label: '', more: 0 } as const;
+  act(() => fake.emit('list-notice', { message: 'm1', seq: 1, question: 'Tour 1', event }));
+  const text = await screen.findByText(t.lists.turns.unseated('Tour 1', 0));
+  expect(text.parentElement?.className).toBe('notice');
+});
+
 test('the line about a seat replaces the banner, and is announced', async () => {
   show(eventRow(1));
   await screen.findByRole('group', { name: t.events.name });

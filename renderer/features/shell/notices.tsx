@@ -147,8 +147,13 @@ function ListNoticeBanner() {
     goTo(seq);
   }
 
+  const isNews = notice.event.kind !== 'unseated';
   return (
-    <NoticeBanner kind="turn" Icon={ListChecks} className="notice-news" role="status">
+    <NoticeBanner
+      kind="turn"
+      {...(isNews && { Icon: ListChecks, className: 'notice-news' })}
+      role="status"
+    >
       <p>{describeListNotification(notice.event, notice.question)}</p>
       <Button onClick={() => show(notice.seq)}>{t.lists.show}</Button>
       <DismissButton onClick={dismissListNotice} />
