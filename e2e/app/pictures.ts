@@ -54,6 +54,7 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
   await dina.say('The new sensor is calibrated.');
   await mia.conversation.getByText('calibrated').waitFor();
   const invitation = await start(mia, 'Mia', 'Hiking club');
+  await openToWifi(mia);
   await noah.say('The new sheets are in the cupboard.');
   await noah.say('Who has the key?');
   await mia.group('Choir').getByText('Who has the key?').waitFor();
@@ -71,13 +72,23 @@ async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }
     await final.nth(index).waitFor();
   }
   await sara.app.conversation.getByText('half past two').waitFor();
+  // The status panel has this line only while the leader has never changed.
+  await mia.page.getByText(t.status.explained).waitFor();
   return { laptop: mia, phone: sara.app };
 }
 
-async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
+/** Reopens the group, which listens on loopback only. Other voters would elect a new leader meanwhile, so call it before they join. */
+async function openToWifi(host: AppDriver): Promise<void> {
   await joinWifi(host, '192.0.2.7');
   await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await host.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  await host.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+  await host.page.getByRole('img', { name: t.phones.code }).waitFor();
+  await host.page.keyboard.press('Escape');
+}
+
+async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
+  await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await host.page.getByRole('tab', { name: t.invite.ways.phones }).click();
   const phone = await Phone.open(desk, await scanCode(host));
   await phone.join(name);
