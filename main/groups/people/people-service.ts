@@ -8,7 +8,11 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { InvitationThrottle } from '../direct/invitation-throttle.ts';
 import { notReady } from '../error-text.ts';
-import { type ActiveMembership, allActiveMemberships } from '../user/active-membership.ts';
+import {
+  type ActiveMembership,
+  activeMembershipOf,
+  allActiveMemberships,
+} from '../user/active-membership.ts';
 import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type Contact, foundThrough } from '../user/through-carrier.ts';
@@ -111,7 +115,12 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   getContacts({ to }: Args<'getContacts'>): ResponseTo<'getContacts'> {
-    const context = this.#context();
+    // The persons and names of a reported status are cached. A command checks again with a fresh one.
+    const context = this.#context(
+      this.#deps.manager
+        .list()
+        .flatMap((session) => activeMembershipOf(session, session.lastStatus) ?? []),
+    );
     const target = context.book.groups.find(({ session }) => session.ref === to) ?? null;
     return contactViewsOf(context, target);
   }
@@ -197,8 +206,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return null;
   }
 
-  #context(): PeopleContext {
-    const memberships = allActiveMemberships(this.#deps.manager);
+  #context(memberships = allActiveMemberships(this.#deps.manager)): PeopleContext {
     return { ...this.#deps, store: this.#store, book: new AddressBook(memberships), memberships };
   }
 
