@@ -14,6 +14,7 @@ import { isQuorumOfEach } from '../quorum-view.ts';
 import type { PeerStatus } from '../status/peer.ts';
 import { soleVoterOf, STALLED_AFTER_MS, stallOf } from '../succession.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
+import type { ForkStanding } from './forks.ts';
 import {
   type Doubt,
   isRepairing,
@@ -25,30 +26,11 @@ import {
 /** How long after the first answer a restored voter waits for the others. */
 const ANSWERS_AWAITED_MS = DAY_MS;
 
-/** How an announced fork compares with this peer's own, if neither descends from the other. */
-export interface Rivalry {
-  readonly hasLowerId: boolean;
-  /** At the last entry that both share, so that both sides judge alike. */
-  readonly isByAdmin: boolean;
-  readonly isOwnByAdmin: boolean;
-  /** The author of this peer's fork has followed it. This log may be too short to show why. */
-  readonly hasOwnAuthor: boolean;
-  /** An admin has gone on to a fork that descends from it. Only that one is compared, or three forks could each prevail over the next. */
-  readonly isOutlived: boolean;
-}
-
 /** A fork that a member has announced. */
-export interface SeenFork extends ForkAnnouncement {
+export interface SeenFork extends ForkAnnouncement, ForkStanding {
   readonly sharedTo: Seq;
   /** See `ForkObservations.partedAt`. */
   readonly partedAt: number | null;
-  /** Null if it descends from this peer's fork. */
-  readonly rivalry: Rivalry | null;
-  /** A present member is known to be in it. */
-  readonly hasMembers: boolean;
-  /** See `TakeoverObservations.isEntitled`. */
-  readonly isEntitled: boolean;
-  readonly author: 'member' | 'dismissed' | 'removed';
   readonly reported: ForkReaction | null;
 }
 

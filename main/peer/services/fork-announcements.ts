@@ -1,9 +1,10 @@
 /** Collects members' claims that the group has forked without this peer. shared/recovery/stance.ts decides what follows from them. */
 import type { ForkAnnouncement, ForkReaction } from '../../../shared/fork-policy.ts';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import type { Rivalry, SeenFork } from '../../../shared/recovery/stance.ts';
+import { type ForkClaim, judgeForks } from '../../../shared/recovery/forks.ts';
+import type { SeenFork } from '../../../shared/recovery/stance.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { decodeFork } from '../data-folder/fork.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -21,12 +22,8 @@ type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'runner'>;
 const CLAIMS_MAX = 16;
 const NEWS_MS = 60_000;
 
-interface Claim extends ForkAnnouncement {
-  readonly fork: GroupIdentity;
+interface Claim extends ForkAnnouncement, ForkClaim<GroupIdentity> {
   readonly evidence: Uint8Array;
-  /** The last seq that this peer's history shares with the fork. */
-  readonly sharedTo: Seq;
-  /** The members that have shown that they are in the fork. */
   readonly followers: Set<PeerKey>;
   heardAt: number;
   reported: ForkReaction | null;
@@ -105,32 +102,31 @@ export class ForkAnnouncements {
     };
     this.#claims.set(by, claim);
     for (const key of [...this.#claims.keys()].slice(0, -CLAIMS_MAX)) this.#claims.delete(key);
-    const rivals = [...this.#claims.values()].filter((each) => this.#rivalryOf(each) !== null);
+    const rivals = this.observe(null).filter(({ rivalry }) => rivalry !== null);
     if (!this.#deps.group.hasTypedIds)
       knownGroup.forkEvidence.setRivals(rivals.map((rival) => rival.fork.id));
     return claim;
   }
 
   /** The announced forks, the best first. `successor` is the device to which the sole voter has handed over. */
-  observe(successor: PeerKey | null): readonly SeenFork[] {
-    const { roster, self } = this.#deps.group;
-    const mayTakeOver = (key: PeerKey): boolean =>
-      roster.mayChooseServers(key) || (key === successor && roster.isAuthorised(key));
-    const standingOf = (key: PeerKey): SeenFork['author'] => {
-      if (roster.excluded.has(key)) return 'removed';
-      return key !== self && roster.isDismissed(key) ? 'dismissed' : 'member';
-    };
-    return [...this.#claims.values()]
-      .sort((a, b) => (supersedes(a.fork, b.fork) ? -1 : 1))
-      .map((claim) => ({
-        ...claim,
-        partedAt: this.#disconnectedAt.get(claim.by) ?? null,
-        rivalry: this.#rivalryOf(claim),
-        hasMembers: this.#speakerOf(claim) !== undefined,
-        // This folder may be an old copy of the fork's author.
-        isEntitled: claim.by === self || [claim.by, ...claim.followers].some(mayTakeOver),
-        author: standingOf(claim.by),
-      }));
+  observe(successor: PeerKey | null): readonly (Claim & SeenFork)[] {
+    const { knownGroup, roster, self } = this.#deps.group;
+    const claims = [...this.#claims.values()].map((claim) => ({
+      ...claim,
+      partedAt: this.#disconnectedAt.get(claim.by) ?? null,
+    }));
+    return judgeForks(claims, {
+      self,
+      own: knownGroup?.roots.fork ? { fork: knownGroup, by: knownGroup.roots.fork.by } : null,
+      successor: successor !== null && roster.isAuthorised(successor) ? successor : null,
+      descends: (fork, from) => hasHadId(fork, from.id) && !bytesEqual(fork.id, from.id),
+      supersedes,
+      isMember: (key) => roster.isCurrentMember(key),
+      isAdmin: (key) => roster.mayChooseServers(key),
+      wasAdminAt: (key, seq) => roster.wasAdminAt(key, seq),
+      isDismissed: (key) => roster.isDismissed(key),
+      isRemoved: (key) => roster.excluded.has(key),
+    });
   }
 
   /** Tells the host of this author's fork, once for each reaction. */
@@ -151,23 +147,5 @@ export class ForkAnnouncements {
   #speakerOf({ by, followers }: Claim): PeerKey | undefined {
     const { roster } = this.#deps.group;
     return roster.excluded.has(by) ? [...followers].find((key) => roster.isCurrentMember(key)) : by;
-  }
-
-  #rivalryOf({ by, followers, fork, sharedTo }: Claim): Rivalry | null {
-    const { knownGroup, roster } = this.#deps.group;
-    if (!knownGroup?.roots.fork || hasHadId(fork, knownGroup.id)) return null;
-    const own = knownGroup.roots.fork.by;
-    return {
-      hasLowerId: supersedes(fork, knownGroup),
-      isByAdmin: roster.wasAdminAt(by, sharedTo),
-      isOwnByAdmin: roster.wasAdminAt(own, sharedTo),
-      hasOwnAuthor: own !== by && followers.has(own),
-      isOutlived: [...this.#claims.values()].some(
-        (heir) =>
-          !hasHadId(fork, heir.fork.id) &&
-          hasHadId(heir.fork, fork.id) &&
-          [heir.by, ...heir.followers].some((key) => roster.mayChooseServers(key)),
-      ),
-    };
   }
 }

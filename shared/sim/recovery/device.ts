@@ -1,6 +1,7 @@
 /** One person's device: a disk, and while it runs what a peer's host does with the reducer and the stance. */
 import type { MemberDevice, PeerId, PeerKey, RemotePeerStatus } from '../../model.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
+import { judgeForks } from '../../recovery/forks.ts';
 import { Overruled } from '../../recovery/overruled.ts';
 import {
   cutOf,
@@ -321,41 +322,32 @@ export class Device {
     };
   }
 
-  #claimedForks(): readonly Fork[] {
-    return [...this.running.claims.keys()].sort((a, b) => (supersedes(a, b) ? -1 : 1));
-  }
-
   #seenForks(roster: Roster): readonly SeenFork[] {
-    const own = this.disk.fork;
-    return this.#claimedForks().map((fork) => {
+    const { fork: own, log } = this.disk;
+    const claims = [...this.running.claims].map(([fork, followers]) => {
       const { by, from } = fork;
-      const followers = [...(this.running.claims.get(fork) ?? [])];
-      const sharedTo = lastSharedSeq(own, fork);
-      const { roster: shared } = this.disk.log[sharedTo - 1] ?? endOf(this.disk.log);
-      const rivalry = {
-        hasLowerId: fork.id < own.id,
-        isByAdmin: isAdminIn(shared, by),
-        isOwnByAdmin: isAdminIn(shared, own.by),
-        hasOwnAuthor: own.by !== by && followers.includes(own.by),
-        isOutlived: [...this.running.claims].some(
-          ([heir, keys]) => descends(heir, fork) && [...keys].some((key) => isAdminIn(roster, key)),
-        ),
-      };
-      const isRival = own.base !== null && !descends(fork, own);
-      const isDismissed = by !== this.key && roster.values.get(by) === 'member';
+      const times = { since: 0, heardAt: 0, partedAt: null };
       return {
         by,
         from,
-        since: 0,
-        heardAt: 0,
-        partedAt: null,
+        fork,
+        followers,
+        sharedTo: lastSharedSeq(own, fork),
         reported: null,
-        sharedTo,
-        rivalry: isRival ? rivalry : null,
-        hasMembers: followers.some((key) => isMemberIn(roster, key)),
-        isEntitled: by === this.key || followers.some((key) => isAdminIn(roster, key)),
-        author: roster.removed.has(by) ? 'removed' : isDismissed ? 'dismissed' : 'member',
+        ...times,
       };
+    });
+    return judgeForks(claims, {
+      self: this.key,
+      own: own.base === null ? null : { fork: own, by: own.by },
+      successor: null,
+      descends,
+      supersedes,
+      isMember: (key) => isMemberIn(roster, key),
+      isAdmin: (key) => isAdminIn(roster, key),
+      wasAdminAt: (key, seq) => isAdminIn((log[seq - 1] ?? endOf(log)).roster, key),
+      isDismissed: (key) => roster.values.get(key) === 'member',
+      isRemoved: (key) => roster.removed.has(key),
     });
   }
 
@@ -454,7 +446,7 @@ export class Device {
 
   follow(by: PeerKey, askedAt: number | null): void {
     const fork = must(
-      this.#claimedForks().find((claimed) => claimed.by === by),
+      [...this.running.claims.keys()].find((claimed) => claimed.by === by),
       'the stance names an announced fork',
     );
     const { log } = this.disk;

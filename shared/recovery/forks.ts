@@ -1,0 +1,90 @@
+/** What a peer makes of the forks that members have announced: their order, and the standing of their authors. stance.ts acts on it. */
+import type { PeerKey, Seq } from '../model.ts';
+
+/** How an announced fork compares with this peer's own, if neither descends from the other. */
+export interface Rivalry {
+  readonly hasLowerId: boolean;
+  /** At the last entry that both share, so that both sides judge alike. */
+  readonly isByAdmin: boolean;
+  readonly isOwnByAdmin: boolean;
+  /** The author of this peer's fork has followed it. This log may be too short to show why. */
+  readonly hasOwnAuthor: boolean;
+  /** An admin has gone on to a fork that descends from it. Only that one is compared, or three forks could each prevail over the next. */
+  readonly isOutlived: boolean;
+}
+
+export interface ForkStanding {
+  /** Null if it descends from this peer's fork. */
+  readonly rivalry: Rivalry | null;
+  /** A present member is known to be in it. */
+  readonly hasMembers: boolean;
+  /** See `TakeoverObservations.isEntitled`. */
+  readonly isEntitled: boolean;
+  readonly author: 'member' | 'dismissed' | 'removed';
+}
+
+export interface ForkClaim<Fork> {
+  readonly fork: Fork;
+  readonly by: PeerKey;
+  /** The last seq that this peer's history shares with the fork. */
+  readonly sharedTo: Seq;
+  /** The members that have shown that they are in the fork. */
+  readonly followers: ReadonlySet<PeerKey>;
+}
+
+/** What a peer knows of its group. */
+export interface ForkJudge<Fork> {
+  readonly self: PeerKey;
+  /** This peer's fork; null if its group was never forked. */
+  readonly own: Pick<ForkClaim<Fork>, 'by' | 'fork'> | null;
+  /** The device to which the sole voter has handed over, unless it was removed. */
+  readonly successor: PeerKey | null;
+  readonly descends: (fork: Fork, from: Fork) => boolean;
+  /** Whether `fork` descends from `other`, or is its rival and has the lower id. */
+  readonly supersedes: (fork: Fork, other: Fork) => boolean;
+  readonly isMember: (key: PeerKey) => boolean;
+  readonly isAdmin: (key: PeerKey) => boolean;
+  readonly wasAdminAt: (key: PeerKey, seq: Seq) => boolean;
+  readonly isDismissed: (key: PeerKey) => boolean;
+  readonly isRemoved: (key: PeerKey) => boolean;
+}
+
+/** The claims with their standing, the best first. */
+export function judgeForks<Fork, Claim extends ForkClaim<Fork>>(
+  claims: readonly Claim[],
+  judge: ForkJudge<Fork>,
+): readonly (Claim & ForkStanding)[] {
+  const { isAdmin, isDismissed, isMember, isRemoved, self, successor, supersedes } = judge;
+  const mayTakeOver = (key: PeerKey): boolean => isAdmin(key) || key === successor;
+  const standingOf = (key: PeerKey): ForkStanding['author'] => {
+    if (isRemoved(key)) return 'removed';
+    return key !== self && isDismissed(key) ? 'dismissed' : 'member';
+  };
+  return claims
+    .toSorted((a, b) => (supersedes(a.fork, b.fork) ? -1 : 1))
+    .map((claim) => ({
+      ...claim,
+      rivalry: rivalryOf(claim, claims, judge),
+      hasMembers: !isRemoved(claim.by) || [...claim.followers].some(isMember),
+      // This folder may be an old copy of the fork's author.
+      isEntitled: claim.by === self || [claim.by, ...claim.followers].some(mayTakeOver),
+      author: standingOf(claim.by),
+    }));
+}
+
+function rivalryOf<Fork>(
+  { by, followers, fork, sharedTo }: ForkClaim<Fork>,
+  claims: readonly ForkClaim<Fork>[],
+  { descends, isAdmin, own, supersedes, wasAdminAt }: ForkJudge<Fork>,
+): Rivalry | null {
+  if (own === null || descends(fork, own.fork)) return null;
+  return {
+    hasLowerId: supersedes(fork, own.fork),
+    isByAdmin: wasAdminAt(by, sharedTo),
+    isOwnByAdmin: wasAdminAt(own.by, sharedTo),
+    hasOwnAuthor: own.by !== by && followers.has(own.by),
+    isOutlived: claims.some(
+      (heir) => descends(heir.fork, fork) && [heir.by, ...heir.followers].some(isAdmin),
+    ),
+  };
+}
