@@ -37,7 +37,8 @@ export function checkWaiting(
     const held = other.disk.log[entry.seq - 1];
     const isLost = held !== undefined && other.disk.log[entry.seq - 2] === log[entry.seq - 2];
     if (!isLost || other.disk.fork !== device.disk.fork) continue;
-    if (!isMemberIn(device.roster, other.key)) continue;
+    // A member that has stopped has given up its numbers, and serves no entries.
+    if (!isMemberIn(device.roster, other.key) || other.differs) continue;
     const wasActive = (activeAt.get(other.key) ?? Infinity) > madeAt - STALLED_AFTER_MS;
     const isUnheard = wasActive && device.isWitness(other.key) && !device.answered.has(other.key);
     const isOwed = device.running.links.has(other) || (isUnheard && entry.at < at + DAY_MS);
@@ -61,8 +62,12 @@ export function unrestOf(members: readonly Device[]): string | null {
   return null;
 }
 
-/** `held`: the records that the members' disks had when everybody came back. */
-export function checkRecords(log: Log, held: ReadonlySet<ModelRecord>): void {
+/** `held`: the records that the disks of the `members` had when everybody came back. */
+export function checkRecords(
+  log: Log,
+  held: ReadonlySet<ModelRecord>,
+  members: readonly Device[],
+): void {
   const records = log.flatMap(({ record }) => record ?? []);
   demand(new Set(records).size === records.length, () => 'messages: a record has two numbers');
   for (const record of held)
@@ -77,7 +82,7 @@ export function checkRecords(log: Log, held: ReadonlySet<ModelRecord>): void {
   }
   for (const [subject, { author, content, id, sentAt }] of latest) {
     // Only its author can repeat a decision.
-    if (content.kind !== 'decision' || !isMemberIn(roster, author)) continue;
+    if (content.kind !== 'decision' || !members.some(({ key }) => key === author)) continue;
     // It holds, or it was repeated once, or a repeat has crossed it on the way, like any other change.
     const holds = (other: ModelRecord): boolean =>
       other.content.kind === 'decision' &&

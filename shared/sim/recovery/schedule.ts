@@ -348,10 +348,14 @@ class Schedule implements World {
     const tapped = new Set<string>();
     this.#waitingSince = this.now;
     const founder = this.deviceOf(FOUNDER);
+    // A restore may have erased a departure from the disks of all who stay, so that they still list its author.
     const members = (): readonly Device[] =>
       this.#all.filter(
-        ({ isErased, key, roster }) =>
-          !isErased && isMemberIn(founder.roster, key) && !roster.removed.has(key),
+        ({ disk, isErased, key, roster }) =>
+          !isErased &&
+          !disk.recovery.hasLeft &&
+          isMemberIn(founder.roster, key) &&
+          !roster.removed.has(key),
       );
     let unrest: string | null = 'history: nobody was online';
     for (let day = 0; day < ENDING_DAYS && unrest !== null; day++) {
@@ -371,7 +375,7 @@ class Schedule implements World {
       const { log, pending } = must(held.get(device), 'nobody joins at the end');
       return [...log.flatMap(({ record }) => record ?? []), ...pending];
     });
-    checkRecords(founder.disk.log, new Set(records));
+    checkRecords(founder.disk.log, new Set(records), members());
   }
 
   #tapOnce(members: readonly Device[], tapped: Set<string>): boolean {
