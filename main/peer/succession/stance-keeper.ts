@@ -3,6 +3,8 @@ import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { MailInput, Ready } from '../../../shared/protocol/ready.ts';
+import { DEPARTURE } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   doubtsAtStart,
   needsChallenge,
@@ -14,6 +16,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { wallNow, yieldToEventLoop } from '../../util/clock.ts';
 import { promiseAfterRefusal } from '../data-folder/rejoin.ts';
+import { uncommittedOnDisk } from '../group/history.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import { now } from '../mailbox/now.ts';
@@ -79,7 +82,8 @@ export class StanceKeeper implements StatusExtension {
     const { group, mailbox, metadata, options, recovery, store } = this.#deps;
     const { stale } = metadata.current;
     const since = mailbox.lastContactAt;
-    const commit = store.stored.durable?.commitIndex ?? 0;
+    const { durable } = store.stored;
+    const commit = durable?.commitIndex ?? 0;
     recovery.dispatch({
       kind: 'started',
       isNewCopy: Boolean(stale) && stale !== 'restored',
@@ -92,7 +96,11 @@ export class StanceKeeper implements StatusExtension {
     const hasMailExpired = awayMs > RETENTION_MS || (reliesOnMail && mailbox.wasUnconfirmed);
     for (const why of doubtsAtStart({ isStale: Boolean(stale), awayMs, hasMailExpired }))
       recovery.dispatch({ kind: 'doubted', why, since });
-    if (group.roster.departed.has(group.self)) this.#departure = 'own';
+    // A departure that was taken back counts again from its commit until that of the name record after it.
+    const isDeparting = (durable === null ? [] : uncommittedOnDisk(durable)).some(
+      ({ author, body }) => author === group.self && recordTypeOf(body) === DEPARTURE,
+    );
+    if (isDeparting || group.roster.departed.has(group.self)) this.#departure = 'own';
     this.#applied = this.#decide();
     if (stale) await metadata.update({ stale: 'restored' });
   }

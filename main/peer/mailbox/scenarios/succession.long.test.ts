@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { hasUsableRelay } from '../../../../shared/mailbox/availability.ts';
 import { APP_FOUNDER_ID } from '../../../../shared/model.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import { admit, PHONE } from './testing/blobs.ts';
 import { club } from './testing/club.ts';
@@ -51,6 +52,32 @@ test('a voter that has handed over assigns no seq, even if its folder is opened 
   valueOf(await peer.messages.sendText({ text: 'Back again' }));
   await peer.mailbox.flush();
   expect([peer.status().established, pendingTexts(peer)]).toEqual([false, ['Back again']]);
+});
+
+test('a leave that was taken back stays so, although the departure becomes final first', async () => {
+  const world = await World.create();
+  const { ada, ben, cleo } = await club(world);
+  const inApp = { staysOpenIfExcluded: true };
+  const listsAsGone = (peer: Peer): boolean =>
+    peer.status().members.some(({ departed }) => departed);
+  await (await cleo.startAndRead()).stop('depart');
+  const voter = await ada.start(PHONE);
+  await until(() => expect([listsAsGone(voter), voter.status().pendingCount]).toEqual([true, 0]));
+  const { commit } = voter.status();
+  await quit(voter);
+  const witness = await ben.start();
+  await until(() => expect(witness.status().commit).toBe(commit));
+  for (const relay of world.relays) relay.disappear();
+  const offline = await cleo.start(inApp);
+  await until(() => expect(listsAsGone(offline)).toBe(false));
+  await offline.close();
+  for (const relay of world.relays) relay.reappear();
+  const port = ben.events.find((event) => event.kind === 'ready')?.port;
+  const peer = await cleo.startAndRead({ ...inApp, seeds: [`127.0.0.1:${port}`] });
+  await until(() => expect(peer.status().commit).toBe(commit));
+  await ada.start(PHONE);
+  await finalAt(peer, peer.messages.sendText({ text: 'Still here' }));
+  expect(listsAsGone(peer)).toBe(false);
 });
 
 test('a voter that returns after a week assigns no seq while the relays are away', async () => {
