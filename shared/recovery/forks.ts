@@ -42,6 +42,7 @@ export interface ForkJudge<Fork> {
   readonly descends: (fork: Fork, from: Fork) => boolean;
   /** Whether `fork` descends from `other`, or is its rival and has the lower id. */
   readonly supersedes: (fork: Fork, other: Fork) => boolean;
+  readonly lastSharedSeq: (a: Fork, b: Fork) => Seq;
   readonly isMember: (key: PeerKey) => boolean;
   readonly isAdmin: (key: PeerKey) => boolean;
   readonly wasAdminAt: (key: PeerKey, seq: Seq) => boolean;
@@ -54,14 +55,15 @@ export function judgeForks<Fork, Claim extends ForkClaim<Fork>>(
   claims: readonly Claim[],
   judge: ForkJudge<Fork>,
 ): readonly (Claim & ForkStanding)[] {
-  const { isAdmin, isDismissed, isMember, isRemoved, self, successor, supersedes } = judge;
-  const mayTakeOver = (key: PeerKey): boolean => isAdmin(key) || key === successor;
+  const { isAdmin, isDismissed, isMember, isRemoved, self, successor } = judge;
+  const mayTakeOver = (key: PeerKey): boolean =>
+    (isAdmin(key) || key === successor) && !isDismissed(key);
   const standingOf = (key: PeerKey): ForkStanding['author'] => {
     if (isRemoved(key)) return 'removed';
     return key !== self && isDismissed(key) ? 'dismissed' : 'member';
   };
   return claims
-    .toSorted((a, b) => (supersedes(a.fork, b.fork) ? -1 : 1))
+    .toSorted((a, b) => (isBetter(a, b, judge) ? -1 : 1))
     .map((claim) => ({
       ...claim,
       rivalry: rivalryOf(claim, claims, judge),
@@ -70,6 +72,20 @@ export function judgeForks<Fork, Claim extends ForkClaim<Fork>>(
       isEntitled: claim.by === self || [claim.by, ...claim.followers].some(mayTakeOver),
       author: standingOf(claim.by),
     }));
+}
+
+/** As their members will judge, so that a peer that has joined neither needs to follow only once. */
+function isBetter<Fork>(
+  a: ForkClaim<Fork>,
+  b: ForkClaim<Fork>,
+  { descends, lastSharedSeq, supersedes, wasAdminAt }: ForkJudge<Fork>,
+): boolean {
+  const areRivals = !descends(a.fork, b.fork) && !descends(b.fork, a.fork);
+  const sharedTo = lastSharedSeq(a.fork, b.fork);
+  const isByAdmin = wasAdminAt(a.by, sharedTo);
+  return areRivals && isByAdmin !== wasAdminAt(b.by, sharedTo)
+    ? isByAdmin
+    : supersedes(a.fork, b.fork);
 }
 
 function rivalryOf<Fork>(

@@ -1,16 +1,20 @@
 /** Ada's log has 100 final entries. Ben has another hash at 90, and Cleo has Ada's. */
-import { avoids, HEALTHY, reduce } from './recovery.ts';
+import { avoids, HEALTHY, reduce, rivalsOf } from './recovery.ts';
 import { expect, test } from 'vitest';
 
 const NOW = 1_000;
 const cut = { kind: 'cut', after: 50, now: NOW };
 const conflicting = (differs) => ({ ...HEALTHY, conflict: { seq: 90, by: ['ben'], differs } });
-const avoided = (state, commit = 50) =>
-  ['ben', 'cleo'].filter((key) => avoids(state, key, commit, NOW));
+const avoided = (state, commit = 50, isMember = () => true) =>
+  ['ben', 'cleo'].filter((key) => avoids(state, key, { commit, isMember, now: NOW }));
 
 test('an admin who chooses their order does not fetch her own again', () => {
   const state = reduce(conflicting(false), cut);
   expect([avoided(state), avoided(state, 90)]).toEqual([['cleo'], []]);
+});
+
+test('she keeps away from nobody once the members with that order are gone', () => {
+  expect(avoided(reduce(conflicting(false), cut), 50, (key) => key !== 'ben')).toEqual([]);
 });
 
 test("a repair towards the quorum's order fetches from anybody, until a cut gets no further", () => {
@@ -20,7 +24,26 @@ test("a repair towards the quorum's order fetches from anybody, until a cut gets
 });
 
 test('a repair that has followed a fork keeps away from nobody', () => {
-  const followed = { kind: 'followed', by: 'cleo', keptTo: 50, differs: false, askedAt: null };
+  const followed = {
+    kind: 'followed',
+    by: 'cleo',
+    left: 'ada’s',
+    keptTo: 50,
+    differs: false,
+    askedAt: null,
+  };
   const state = reduce(reduce(conflicting(false), cut), followed);
   expect([avoided(state), state.repair?.cuts]).toEqual([[], 1]);
+});
+
+test('a HELLO, which is heard before its sender is authorised, only updates a device that has contradicted this log', () => {
+  for (const state of [reduce(HEALTHY, { kind: 'refused' }), conflicting(false), conflicting(true)])
+    for (const hasYielded of [false, true])
+      expect(reduce(state, { kind: 'heard', by: 'stranger', hasYielded })).toBe(state);
+});
+
+test.each(['excluded', 'departed'])('a device that is %s is no rival', (standing) => {
+  const state = reduce(conflicting(false), { kind: 'heard', by: 'ben', hasYielded: false });
+  const rivalsWith = (ben) => rivalsOf(state, { key: 'ada', members: [{ key: 'ben', ...ben }] });
+  expect([rivalsWith({}), rivalsWith({ [standing]: true })]).toEqual([['ben'], []]);
 });

@@ -58,6 +58,8 @@ export interface Repair {
   readonly after: Seq;
   /** Set if other devices would bring back what was cut: they have done so before, or no quorum has stopped them. */
   readonly wanted?: Pick<Conflict, 'by' | 'seq'>;
+  /** The ids of the last forks that this peer has left since. */
+  readonly left?: readonly string[];
 }
 
 export interface Recovery {
@@ -83,6 +85,8 @@ export type RecoveryEvent =
   /** `isNewCopy`: the first start of a restored folder. */
   | { readonly kind: 'started'; readonly isNewCopy: boolean; readonly commit: Seq }
   | { readonly kind: 'doubted'; readonly why: Doubt['kind']; readonly since: number }
+  /** A member remembers a higher promise of this peer than its folder holds (S7). */
+  | { readonly kind: 'refused' }
   | { readonly kind: 'challenged'; readonly challenge: Doubt['challenge'] }
   /** `isFresh`: over a connection, or with a receipt for the challenge. */
   | {
@@ -131,6 +135,8 @@ interface Following {
   readonly kind: 'followed';
   /** The fork's author. */
   readonly by: PeerKey;
+  /** The group id that this peer has had until now. */
+  readonly left: string;
   readonly keptTo: Seq;
   /** The hash at `keptTo` is not the one from which the fork begins. */
   readonly differs: boolean;
@@ -140,6 +146,7 @@ interface Following {
 
 const FIRST_CUT_ENTRIES = 32;
 const CUT_GROWTH = 8;
+const LEFT_FORKS_MAX = 16;
 /**
  * The user's request covers this many cuts within this time. By mail, each waits for another member's visit. It doesn't end sooner, since
  * no agreement shows that a repair is over: another device may have brought back the history that was cut.
@@ -168,6 +175,9 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
         doubt: { kind, since, challenge: null, answers: {}, firstAnswerAt: null },
       };
     }
+    case 'refused':
+      // The copy may have run since it came back, so its last contact doesn't tell its age.
+      return reduce(state, { kind: 'doubted', why: 'restored', since: 0 });
     case 'challenged':
       return doubt === null ? state : { ...state, doubt: { ...doubt, challenge: event.challenge } };
     case 'answered': {
@@ -198,7 +208,8 @@ export function reduce(state: Recovery, event: RecoveryEvent): Recovery {
     case 'cut': {
       const { after, now } = event;
       const last = runningRepairOf(state, now);
-      const repair = { askedAt: last?.askedAt ?? now, cuts: (last?.cuts ?? 0) + 1, after };
+      const cuts = (last?.cuts ?? 0) + 1;
+      const repair = { askedAt: last?.askedAt ?? now, cuts, after, left: last?.left ?? [] };
       const isRepeated = last !== null && last.cuts > 0 && after >= last.after;
       const isContested = isRepeated || state.conflict?.differs === false;
       const wanted = (isContested || last?.wanted !== undefined) && state.conflict;
@@ -270,17 +281,22 @@ function withoutRival(state: Recovery, key: PeerKey): Recovery {
   return { ...state, conflict: by.length === 0 ? null : { ...conflict, by, rivals } };
 }
 
-function onFollowed(state: Recovery, { askedAt, by, differs, keptTo }: Following): Recovery {
+function onFollowed(state: Recovery, { askedAt, by, differs, keptTo, left }: Following): Recovery {
   const { doubt, repair } = state;
   // The fork decides the order now, and not the devices that a repair has waited for.
-  const running = repair && { askedAt: repair.askedAt, cuts: repair.cuts, after: repair.after };
+  const running = repair && {
+    askedAt: repair.askedAt,
+    cuts: repair.cuts,
+    after: repair.after,
+    left: [...(repair.left ?? []), left].slice(-LEFT_FORKS_MAX),
+  };
   return {
     ...state,
     // Answers about another fork count for nothing.
     doubt: doubt && { ...doubt, answers: {}, firstAnswerAt: null },
     conflict: differs ? { seq: keptTo, by: [by], differs } : null,
     // Who chooses a fork chooses its order, however far back that differs.
-    repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo },
+    repair: askedAt === null ? running : { askedAt, cuts: 0, after: keptTo, left: [left] },
   };
 }
 
@@ -325,10 +341,15 @@ export function isRepairing(state: Recovery, commit: Seq, now: number): boolean 
   return commit <= (runningRepairOf(state, now)?.after ?? -1);
 }
 
-/** Whether a repair keeps away from a device, until it has the order that it was asked for. */
-export function avoids(state: Recovery, key: PeerKey, commit: Seq, now: number): boolean {
+/** Whether a repair keeps away from a device: until it has the order that it was asked for, and while a member can give that. */
+export function avoids(
+  state: Recovery,
+  key: PeerKey,
+  { commit, isMember, now }: { commit: Seq; now: number; isMember: (key: PeerKey) => boolean },
+): boolean {
   const wanted = runningRepairOf(state, now)?.wanted;
-  return wanted !== undefined && commit < wanted.seq && !wanted.by.includes(key);
+  if (wanted === undefined || commit >= wanted.seq) return false;
+  return !wanted.by.includes(key) && wanted.by.some(isMember);
 }
 
 /**

@@ -9,8 +9,8 @@ const BACKUP = NOW - 100 * DAY_MS;
 const IDS = { ada: 4, ben: 3, cleo: 2, dan: 1 };
 
 function describeStance({ self = 'ada', voters = ['ada'], status = {}, ...rest }) {
-  const { doubt: raised = null, hasLeft = false, repairedAfter: after, ...changes } = rest;
-  const repair = after === undefined ? null : { askedAt: NOW, cuts: 1, after };
+  const { doubt: raised = null, hasLeft = false, repairedAfter: after, left, ...changes } = rest;
+  const repair = after === undefined ? null : { askedAt: NOW, cuts: 1, after, left };
   const members = Object.entries(IDS).map(([key, id]) => ({
     id,
     key,
@@ -56,7 +56,7 @@ const restored = (answers = {}, changes = {}) => doubting('restored', answers, c
 
 function forked(changes = {}) {
   const fork = { by: 'cleo', from: 11, sharedTo: 10, since: 0, heardAt: 60_000, partedAt: null };
-  const standing = { rivalry: null, hasMembers: changes.author !== 'removed' };
+  const standing = { id: 'cleo’s', rivalry: null, hasMembers: changes.author !== 'removed' };
   return { forks: [{ ...fork, ...standing, isEntitled: true, author: 'member', ...changes }] };
 }
 
@@ -159,6 +159,21 @@ test.each([
     'the same, after a tap for the group’s order',
     { ...forked({ sharedTo: 9 }), repairedAfter: 5 },
     'forking, up to 9, follow',
+  ],
+  [
+    'a dismissed admin’s fork that an admin has followed, after such a tap',
+    { ...forked({ author: 'dismissed' }), repairedAfter: 5 },
+    FOLLOWS,
+  ],
+  [
+    'a rival that a short log can’t judge',
+    { ...rival({ hasOwnAuthor: true }), status: { commit: 9 } },
+    FOLLOWS,
+  ],
+  [
+    'the same, if the repair has left that rival',
+    { ...rival({ hasOwnAuthor: true }), status: { commit: 9 }, repairedAfter: 5, left: ['cleo’s'] },
+    'ask',
   ],
   ['a fork that the store has refused', { ...forked(), hasForkFailed: true }, 'ask'],
   ['a fork with typed ids', { ...forked(), hasTypedIds: true }, 'ask'],

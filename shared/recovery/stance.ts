@@ -28,6 +28,8 @@ const ANSWERS_AWAITED_MS = DAY_MS;
 
 /** A fork that a member has announced. */
 export interface SeenFork extends ForkAnnouncement, ForkStanding {
+  /** Its group id. */
+  readonly id: string;
   readonly sharedTo: Seq;
   /** See `ForkObservations.partedAt`. */
   readonly partedAt: number | null;
@@ -207,9 +209,12 @@ function reactionTo(situation: Situation, fork: SeenFork): ForkReaction {
       reported ?? reactionToFork(fork, { now: now.monotonic, withoutQuorumSince, partedAt, status })
     );
   if (!prevails(fork, status)) return 'forget';
-  if (hasForkFailed || author === 'dismissed') return 'ask';
+  const repair = runningRepairOf(situation.recovery, now.wall);
+  // The order of rivals can go in a circle: each pair is judged at another entry, and a cut makes the log too short to judge.
+  if (hasForkFailed || repair?.left?.includes(fork.id) === true) return 'ask';
   // The user has asked for the group's order, and an admin has since said which one that is.
-  if (isEntitled && runningRepairOf(situation.recovery, now.wall) !== null) return 'follow';
+  if (isEntitled && repair !== null) return 'follow';
+  if (author === 'dismissed') return 'ask';
   return reactionToTakeover({ isEntitled, lastMessageSeq, sharedTo, status });
 }
 

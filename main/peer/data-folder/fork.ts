@@ -14,7 +14,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { recordId } from '../../../shared/record/record.ts';
 import { type RecoveryEvent, reduce } from '../../../shared/recovery/recovery.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import { compareBytes } from '../../util/bytes.ts';
+import { compareBytes, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import {
   decodeRoots,
@@ -100,6 +100,7 @@ export async function forkGroup(
       : {
           kind: 'followed',
           by: fork.by,
+          left: hexOf(currentGroup.id),
           keptTo: lastKeptSeq,
           differs,
           askedAt: request.isAutomatic ? null : wallNow(),

@@ -1,6 +1,9 @@
 /** Keeps the value of shared/recovery/recovery.ts in the log's database, where it is written in order with the log. */
 import { files } from '#platform/files';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { Roster } from '../../../shared/record/roster/roster.ts';
 import {
+  avoids,
   DOUBT_KINDS,
   HEALTHY,
   type Recovery,
@@ -8,6 +11,7 @@ import {
   reduce,
 } from '../../../shared/recovery/recovery.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
+import { wallNow } from '../../util/clock.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import * as v from 'valibot';
@@ -49,6 +53,14 @@ export class RecoveryStore {
   /** Such a peer posts nothing, and sends no read receipt: its numbers mean other messages. */
   get differs(): boolean {
     return this.#current.conflict?.differs === true;
+  }
+
+  /** See {@link avoids}. */
+  avoids(key: PeerKey, commit: Seq, roster: Pick<Roster, 'excluded' | 'departed'>): boolean {
+    // A cut log may lack a member's admission.
+    const isMember = (other: PeerKey): boolean =>
+      !roster.excluded.has(other) && !roster.departed.has(other);
+    return avoids(this.#current, key, { commit, isMember, now: wallNow() });
   }
 
   /** The new value is on the disk before anything that is written later. */

@@ -3,9 +3,7 @@ import { FEATURE, hasFeature, hasLearnerFlag, hasStoppedFlag } from '../../../sh
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
-import { avoids } from '../../../shared/recovery/recovery.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { wallNow } from '../../util/clock.ts';
 import { BROWSERS_FORBIDDEN_REFUSAL, WAIT } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
@@ -68,7 +66,7 @@ export class ConnectionAuthoriser {
   refusalAfterHandshake(peer: ConnectedPeer): Refusal | null {
     if (this.#outdatedPeers.has(peer.key)) return LACKS_MULTI_DEVICE;
     const { group, recovery, runner } = this.#deps;
-    if (avoids(recovery.current, peer.key, runner.commitIndex, wallNow())) return WAIT;
+    if (recovery.avoids(peer.key, runner.commitIndex, group.roster)) return WAIT;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
   }
 

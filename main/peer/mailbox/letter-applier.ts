@@ -13,7 +13,6 @@ import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { MailInput } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { avoids } from '../../../shared/recovery/recovery.ts';
 import { soleVoterOf } from '../../../shared/succession.ts';
 import { KeyedTokenBuckets } from '../../../shared/util/token-bucket.ts';
 import { orderBacklog } from '../../../shared/view/backlog-order.ts';
@@ -105,17 +104,12 @@ export class LetterApplier {
 
   /** What a letter means in this peer's fork of the group. With typed ids, forks are separate groups. A repair takes no numbers from a device that it avoids. */
   #inOwnFork(mail: ReceivedLetter): ReceivedLetter | null {
-    const { hasTypedIds, knownGroup } = this.#deps.group;
+    const { hasTypedIds, knownGroup, roster } = this.#deps.group;
     if (knownGroup === null) return null;
     const other = otherForkOf(mail.letter, knownGroup);
     const { commitIndex } = this.#deps.runner;
     if (other === null) {
-      const isAvoided = avoids(
-        this.#deps.recovery.current,
-        mail.letter.sender.key,
-        commitIndex,
-        wallNow(),
-      );
+      const isAvoided = this.#deps.recovery.avoids(mail.letter.sender.key, commitIndex, roster);
       return isAvoided ? acrossFork(mail, { prevails: true, sharedTo: commitIndex }) : mail;
     }
     return hasTypedIds ? null : acrossFork(mail, other);

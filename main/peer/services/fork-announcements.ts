@@ -5,6 +5,7 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { type ForkClaim, judgeForks } from '../../../shared/recovery/forks.ts';
 import type { SeenFork } from '../../../shared/recovery/stance.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { decodeFork } from '../data-folder/fork.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -34,7 +35,7 @@ export class ForkAnnouncements {
   readonly #disconnectedAt = new Map<PeerKey, number>();
   /** Null while there is a quorum. */
   #withoutQuorumSince: number | null = monotonicNow();
-  /** Each author's newest fork. */
+  /** Each author's best fork. One that was restored, or has followed a rival, may have made several that don't descend from each other. */
   readonly #claims = new Map<PeerKey, Claim>();
   #heardAt = 0;
 
@@ -85,8 +86,8 @@ export class ForkAnnouncements {
     const isByFormerMember = isFromMember && roster.excluded.has(by);
     if (!isByFormerMember && !knownGroup.forkEvidence.isByMember(by, evidence)) return null;
     const earlier = this.#claims.get(by);
-    if (earlier !== undefined && !hasHadId(fork, earlier.fork.id)) return null;
     if (earlier !== undefined && bytesEqual(fork.id, earlier.fork.id)) return earlier;
+    if (earlier !== undefined && !supersedes(fork, earlier.fork)) return null;
     const sharedTo = lastSharedSeq(lineageOf(knownGroup), lineageOf(fork));
     const since = monotonicNow();
     const claim: Claim = {
@@ -110,9 +111,10 @@ export class ForkAnnouncements {
 
   /** The announced forks, the best first. `successor` is the device to which the sole voter has handed over. */
   observe(successor: PeerKey | null): readonly (Claim & SeenFork)[] {
-    const { knownGroup, roster, self } = this.#deps.group;
+    const { hasTypedIds, knownGroup, roster, self } = this.#deps.group;
     const claims = [...this.#claims.values()].map((claim) => ({
       ...claim,
+      id: hexOf(claim.fork.id),
       partedAt: this.#disconnectedAt.get(claim.by) ?? null,
     }));
     return judgeForks(claims, {
@@ -121,9 +123,11 @@ export class ForkAnnouncements {
       successor: successor !== null && roster.isAuthorised(successor) ? successor : null,
       descends: (fork, from) => hasHadId(fork, from.id) && !bytesEqual(fork.id, from.id),
       supersedes,
+      lastSharedSeq: (a, b) => lastSharedSeq(lineageOf(a), lineageOf(b)),
       isMember: (key) => roster.isCurrentMember(key),
       isAdmin: (key) => roster.mayChooseServers(key),
-      wasAdminAt: (key, seq) => roster.wasAdminAt(key, seq),
+      // With typed ids only the id ranks a fork.
+      wasAdminAt: (key, seq) => !hasTypedIds && roster.wasAdminAt(key, seq),
       isDismissed: (key) => roster.isDismissed(key),
       isRemoved: (key) => roster.excluded.has(key),
     });

@@ -236,7 +236,7 @@ export class StanceKeeper implements StatusExtension {
 
   /** Handles a member's claim that this peer has made higher promises (M8). Returns false if the peer may have to take a new id (S11). */
   keepsIdAfter({ key, promised }: ConnectionRefused): boolean {
-    const { group, lifecycle, mailbox, recovery, runner } = this.#deps;
+    const { group, lifecycle, recovery, runner } = this.#deps;
     if (key === null || runner.commitIndex === 0) return false;
     const { current } = recovery;
     const { hasTypedIds } = group;
@@ -253,7 +253,7 @@ export class StanceKeeper implements StatusExtension {
       this.hold !== null ||
       mayRefuseFatally(key, group.self, runner.knownPeers);
     if (reaction === 'restart-as-old-copy' && isCredible) {
-      recovery.dispatch({ kind: 'doubted', why: 'restored', since: mailbox.lastContactAt });
+      recovery.dispatch({ kind: 'refused' });
       lifecycle.failAsRolledBack(OLD_COPY_ERROR, { promised, keepsId: true });
     }
     return reaction !== 'take-new-id';

@@ -4,6 +4,7 @@ import { RETENTION_MS } from '../../mailbox/state.ts';
 import { judgeForks } from '../../recovery/forks.ts';
 import { Overruled } from '../../recovery/overruled.ts';
 import {
+  avoids,
   cutOf,
   doubtsAtStart,
   HEALTHY,
@@ -174,6 +175,13 @@ export class Device {
     return (isAuthor || endOf(log).signers.has(key)) && !endOf(log).roster.removed.has(key);
   }
 
+  avoids(key: PeerKey): boolean {
+    const { log, recovery } = this.disk;
+    const isMember = (other: PeerKey): boolean =>
+      !this.roster.removed.has(other) && !this.roster.departed.has(other);
+    return avoids(recovery, key, { commit: log.length, isMember, now: this.#world.now });
+  }
+
   save(change: Partial<Disk>): void {
     this.disk = Object.assign({ ...this.disk }, change);
     this.#world.onChange();
@@ -326,7 +334,7 @@ export class Device {
     const { fork: own, log } = this.disk;
     const claims = [...this.running.claims].map(([fork, followers]) => {
       const { by, from } = fork;
-      const times = { since: 0, heardAt: 0, partedAt: null };
+      const seen = { id: String(fork.id), since: 0, heardAt: 0, partedAt: null };
       return {
         by,
         from,
@@ -334,7 +342,7 @@ export class Device {
         followers,
         sharedTo: lastSharedSeq(own, fork),
         reported: null,
-        ...times,
+        ...seen,
       };
     });
     return judgeForks(claims, {
@@ -343,6 +351,7 @@ export class Device {
       successor: null,
       descends,
       supersedes,
+      lastSharedSeq,
       isMember: (key) => isMemberIn(roster, key),
       isAdmin: (key) => isAdminIn(roster, key),
       wasAdminAt: (key, seq) => isAdminIn((log[seq - 1] ?? endOf(log)).roster, key),
@@ -416,7 +425,7 @@ export class Device {
     if (reaction === 'promise-again') this.running.leader = null;
     else if (reaction === 'take-new-id') this.save({ id: this.#world.nextNumber() });
     else {
-      this.dispatch({ kind: 'doubted', why: 'restored', since: this.disk.lastContactAt });
+      this.dispatch({ kind: 'refused' });
       this.save({ stale: 'restored' });
     }
     if (reaction !== 'promise-again') this.start();
@@ -449,13 +458,13 @@ export class Device {
       [...this.running.claims.keys()].find((claimed) => claimed.by === by),
       'the stance names an announced fork',
     );
-    const { log } = this.disk;
-    const keptTo = Math.min(log.length, lastSharedSeq(this.disk.fork, fork));
+    const { fork: left, log } = this.disk;
+    const keptTo = Math.min(log.length, lastSharedSeq(left, fork));
     const differs = keptTo === fork.from - 1 && log[keptTo - 1] !== fork.base;
     this.#world.log(`  ${this.key} follows ${fork.id} of ${by}, and keeps ${keptTo}`);
     this.#cut(keptTo);
     this.save({ fork });
-    this.dispatch({ kind: 'followed', by, keptTo, differs, askedAt });
+    this.dispatch({ kind: 'followed', by, left: String(left.id), keptTo, differs, askedAt });
     this.start();
   }
 

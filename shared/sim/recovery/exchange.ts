@@ -2,7 +2,7 @@
 import { RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
 import { isQuorumOfEach } from '../../quorum-view.ts';
-import { avoids, hasYielded } from '../../recovery/recovery.ts';
+import { hasYielded } from '../../recovery/recovery.ts';
 import type { Device, Disk, World } from './device.ts';
 import {
   agree,
@@ -61,8 +61,7 @@ export function read(reader: Device, letter: Letter, world: World): void {
   }
   if (sentAt > reader.activeAt(by))
     reader.save({ activeAt: new Map(reader.disk.activeAt).set(by, sentAt) });
-  const isAvoided = avoids(reader.disk.recovery, by, reader.disk.log.length, now);
-  if (disk.fork !== reader.disk.fork || isAvoided) return reader.receive(letter.records);
+  if (disk.fork !== reader.disk.fork || reader.avoids(by)) return reader.receive(letter.records);
   if (sender === reader && disk.promised > reader.disk.promised)
     reader.save({ promised: disk.promised });
   if (!agree(reader.disk.log, disk.log)) return readOtherHistory(reader, letter, world);
@@ -97,7 +96,7 @@ function announce(to: Device, fork: Fork, follower: PeerKey, onChange: () => voi
   const { claims } = to.running;
   for (const earlier of claims.keys()) {
     if (earlier.by !== fork.by || earlier === fork) continue;
-    if (!descends(fork, earlier)) return;
+    if (!supersedes(fork, earlier)) return;
     claims.delete(earlier);
   }
   const followers = claims.get(fork) ?? new Set([fork.by]);
@@ -137,7 +136,7 @@ export function connect(a: Device, b: Device, { log, now, onChange }: World): vo
     }
     return;
   }
-  if (pairs.some(([{ disk }, { key }]) => avoids(disk.recovery, key, disk.log.length, now))) return;
+  if (pairs.some(([one, { key }]) => one.avoids(key))) return;
   for (const [one, other] of pairs) {
     const met = one.disk.remembered.get(other.key);
     if (met?.id === other.disk.id && met.promised > other.disk.promised)

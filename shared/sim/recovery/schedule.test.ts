@@ -2,7 +2,19 @@
 import { runRecoverySchedule } from './schedule.ts';
 import { expect, test } from 'vitest';
 
-test.for([5_226, 14_037, 18_165])('no device goes round between forks, with seed %i', (seed) => {
+test.for([5_226, 14_037, 18_165, 207_806])(
+  'no device goes round between forks, with seed %i',
+  (seed) => {
+    expect(runRecoverySchedule(seed).failure).toBeNull();
+  },
+);
+
+test.for([
+  ['a tap covers a dismissed admin’s fork that an admin has followed', 18_666],
+  ['a snapshot that is refused late awaits all witnesses', 200_259],
+  ['a repair does not wait for a member whom the admin has removed', 313_151],
+  ['the first tap leads to the rival that prevails', 313_939],
+])('%s', ([, seed]) => {
   expect(runRecoverySchedule(seed).failure).toBeNull();
 });
 
