@@ -23,7 +23,8 @@ export function demand(holds: boolean, failure: () => string): asserts holds {
 }
 
 /**
- * A copy that knows what it is gives no number again that a member holds who is connected or, on the first day, a lately active witness that has not answered.
+ * A copy that knows what it is gives no number again that a connected member holds or, on the first day, a lately active witness that has
+ * not answered. After that day its doubt may end, and from the next start on it is a peer like any other.
  * That is checked while it is the only old data that has come back, apart from its own earlier copies.
  */
 export function checkWaiting(
@@ -41,7 +42,9 @@ export function checkWaiting(
     if (!isMemberIn(device.roster, other.key) || other.differs) continue;
     const wasActive = (activeAt.get(other.key) ?? Infinity) > madeAt - STALLED_AFTER_MS;
     const isUnheard = wasActive && device.isWitness(other.key) && !device.answered.has(other.key);
-    const isOwed = device.running.links.has(other) || (isUnheard && entry.at < at + DAY_MS);
+    const isConnected = device.running.links.has(other);
+    const isOwed =
+      entry.at < at + DAY_MS ? isConnected || isUnheard : isConnected && device.running.hasDoubted;
     demand(!isOwed, () => `waiting: ${device.key} gives #${entry.seq}, which ${other.key} holds`);
   }
 }

@@ -90,6 +90,7 @@ class Process {
   /** The processes with another history. The core reports each once. */
   readonly contradicted = new Set<Process>();
   hasTurned = false;
+  hasDoubted = false;
   /** Null while the peer is healthy. */
   stance: Stance | null = null;
   mail: Situation['mail'] = 'off';
@@ -372,6 +373,7 @@ export class Device {
     const isHealthy = (conflict ?? doubt ?? repair) === null && !hasLeft;
     this.running.stance = null;
     this.running.hasTurned = true;
+    this.running.hasDoubted ||= doubt !== null;
     if (isHealthy && this.running.claims.size === 0) return this.#repeatOverruled();
     const stance = stanceOf(this.#situation());
     this.running.stance = stance;
