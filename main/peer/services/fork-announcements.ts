@@ -117,7 +117,7 @@ export class ForkAnnouncements {
       id: hexOf(claim.fork.id),
       partedAt: this.#disconnectedAt.get(claim.by) ?? null,
     }));
-    return judgeForks(claims, {
+    return judgeForks<GroupIdentity, (typeof claims)[number]>(claims, {
       self,
       own: knownGroup?.roots.fork ? { fork: knownGroup, by: knownGroup.roots.fork.by } : null,
       successor: successor !== null && roster.isAuthorised(successor) ? successor : null,
