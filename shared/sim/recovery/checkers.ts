@@ -23,7 +23,8 @@ export function demand(holds: boolean, failure: () => string): asserts holds {
 }
 
 /**
- * A copy that knows what it is gives no number again that a member holds who is connected or, on the first day, a lately active witness that has not answered.
+ * A copy that knows what it is gives no number again that a connected member holds or, on the first day, a lately active witness that has
+ * not answered. After that day its doubt may end, and from the next start on it is a peer like any other.
  * That is checked while it is the only old data that has come back, apart from its own earlier copies.
  */
 export function checkWaiting(
@@ -37,10 +38,13 @@ export function checkWaiting(
     const held = other.disk.log[entry.seq - 1];
     const isLost = held !== undefined && other.disk.log[entry.seq - 2] === log[entry.seq - 2];
     if (!isLost || other.disk.fork !== device.disk.fork) continue;
-    if (!isMemberIn(device.roster, other.key)) continue;
+    // A member that has stopped has given up its numbers, and serves no entries.
+    if (!isMemberIn(device.roster, other.key) || other.differs) continue;
     const wasActive = (activeAt.get(other.key) ?? Infinity) > madeAt - STALLED_AFTER_MS;
     const isUnheard = wasActive && device.isWitness(other.key) && !device.answered.has(other.key);
-    const isOwed = device.running.links.has(other) || (isUnheard && entry.at < at + DAY_MS);
+    const isConnected = device.running.links.has(other);
+    const isOwed =
+      entry.at < at + DAY_MS ? isConnected || isUnheard : isConnected && device.running.hasDoubted;
     demand(!isOwed, () => `waiting: ${device.key} gives #${entry.seq}, which ${other.key} holds`);
   }
 }
@@ -61,8 +65,12 @@ export function unrestOf(members: readonly Device[]): string | null {
   return null;
 }
 
-/** `held`: the records that the members' disks had when everybody came back. */
-export function checkRecords(log: Log, held: ReadonlySet<ModelRecord>): void {
+/** `held`: the records that the disks of the `members` had when everybody came back. */
+export function checkRecords(
+  log: Log,
+  held: ReadonlySet<ModelRecord>,
+  members: readonly Device[],
+): void {
   const records = log.flatMap(({ record }) => record ?? []);
   demand(new Set(records).size === records.length, () => 'messages: a record has two numbers');
   for (const record of held)
@@ -77,7 +85,7 @@ export function checkRecords(log: Log, held: ReadonlySet<ModelRecord>): void {
   }
   for (const [subject, { author, content, id, sentAt }] of latest) {
     // Only its author can repeat a decision.
-    if (content.kind !== 'decision' || !isMemberIn(roster, author)) continue;
+    if (content.kind !== 'decision' || !members.some(({ key }) => key === author)) continue;
     // It holds, or it was repeated once, or a repeat has crossed it on the way, like any other change.
     const holds = (other: ModelRecord): boolean =>
       other.content.kind === 'decision' &&

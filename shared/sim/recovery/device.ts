@@ -1,8 +1,10 @@
 /** One person's device: a disk, and while it runs what a peer's host does with the reducer and the stance. */
 import type { MemberDevice, PeerId, PeerKey, RemotePeerStatus } from '../../model.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
+import { judgeForks } from '../../recovery/forks.ts';
 import { Overruled } from '../../recovery/overruled.ts';
 import {
+  avoids,
   cutOf,
   doubtsAtStart,
   HEALTHY,
@@ -88,6 +90,7 @@ class Process {
   /** The processes with another history. The core reports each once. */
   readonly contradicted = new Set<Process>();
   hasTurned = false;
+  hasDoubted = false;
   /** Null while the peer is healthy. */
   stance: Stance | null = null;
   mail: Situation['mail'] = 'off';
@@ -171,6 +174,13 @@ export class Device {
     const { fork, log } = this.disk;
     const isAuthor = fork.by === key || fork.former.some(({ by }) => by === key);
     return (isAuthor || endOf(log).signers.has(key)) && !endOf(log).roster.removed.has(key);
+  }
+
+  avoids(key: PeerKey): boolean {
+    const { log, recovery } = this.disk;
+    const isMember = (other: PeerKey): boolean =>
+      !this.roster.removed.has(other) && !this.roster.departed.has(other);
+    return avoids(recovery, key, { commit: log.length, isMember, now: this.#world.now });
   }
 
   save(change: Partial<Disk>): void {
@@ -321,41 +331,33 @@ export class Device {
     };
   }
 
-  #claimedForks(): readonly Fork[] {
-    return [...this.running.claims.keys()].sort((a, b) => (supersedes(a, b) ? -1 : 1));
-  }
-
   #seenForks(roster: Roster): readonly SeenFork[] {
-    const own = this.disk.fork;
-    return this.#claimedForks().map((fork) => {
+    const { fork: own, log } = this.disk;
+    const claims = [...this.running.claims].map(([fork, followers]) => {
       const { by, from } = fork;
-      const followers = [...(this.running.claims.get(fork) ?? [])];
-      const sharedTo = lastSharedSeq(own, fork);
-      const { roster: shared } = this.disk.log[sharedTo - 1] ?? endOf(this.disk.log);
-      const rivalry = {
-        hasLowerId: fork.id < own.id,
-        isByAdmin: isAdminIn(shared, by),
-        isOwnByAdmin: isAdminIn(shared, own.by),
-        hasOwnAuthor: own.by !== by && followers.includes(own.by),
-        isOutlived: [...this.running.claims].some(
-          ([heir, keys]) => descends(heir, fork) && [...keys].some((key) => isAdminIn(roster, key)),
-        ),
-      };
-      const isRival = own.base !== null && !descends(fork, own);
-      const isDismissed = by !== this.key && roster.values.get(by) === 'member';
+      const seen = { id: String(fork.id), since: 0, heardAt: 0, partedAt: null };
       return {
         by,
         from,
-        since: 0,
-        heardAt: 0,
-        partedAt: null,
+        fork,
+        followers,
+        sharedTo: lastSharedSeq(own, fork),
         reported: null,
-        sharedTo,
-        rivalry: isRival ? rivalry : null,
-        hasMembers: followers.some((key) => isMemberIn(roster, key)),
-        isEntitled: by === this.key || followers.some((key) => isAdminIn(roster, key)),
-        author: roster.removed.has(by) ? 'removed' : isDismissed ? 'dismissed' : 'member',
+        ...seen,
       };
+    });
+    return judgeForks(claims, {
+      self: this.key,
+      own: own.base === null ? null : { fork: own, by: own.by },
+      successor: null,
+      descends,
+      supersedes,
+      lastSharedSeq,
+      isMember: (key) => isMemberIn(roster, key),
+      isAdmin: (key) => isAdminIn(roster, key),
+      wasAdminAt: (key, seq) => isAdminIn((log[seq - 1] ?? endOf(log)).roster, key),
+      isDismissed: (key) => roster.values.get(key) === 'member',
+      isRemoved: (key) => roster.removed.has(key),
     });
   }
 
@@ -371,6 +373,7 @@ export class Device {
     const isHealthy = (conflict ?? doubt ?? repair) === null && !hasLeft;
     this.running.stance = null;
     this.running.hasTurned = true;
+    this.running.hasDoubted ||= doubt !== null;
     if (isHealthy && this.running.claims.size === 0) return this.#repeatOverruled();
     const stance = stanceOf(this.#situation());
     this.running.stance = stance;
@@ -424,7 +427,7 @@ export class Device {
     if (reaction === 'promise-again') this.running.leader = null;
     else if (reaction === 'take-new-id') this.save({ id: this.#world.nextNumber() });
     else {
-      this.dispatch({ kind: 'doubted', why: 'restored', since: this.disk.lastContactAt });
+      this.dispatch({ kind: 'refused' });
       this.save({ stale: 'restored' });
     }
     if (reaction !== 'promise-again') this.start();
@@ -454,16 +457,16 @@ export class Device {
 
   follow(by: PeerKey, askedAt: number | null): void {
     const fork = must(
-      this.#claimedForks().find((claimed) => claimed.by === by),
+      [...this.running.claims.keys()].find((claimed) => claimed.by === by),
       'the stance names an announced fork',
     );
-    const { log } = this.disk;
-    const keptTo = Math.min(log.length, lastSharedSeq(this.disk.fork, fork));
+    const { fork: left, log } = this.disk;
+    const keptTo = Math.min(log.length, lastSharedSeq(left, fork));
     const differs = keptTo === fork.from - 1 && log[keptTo - 1] !== fork.base;
     this.#world.log(`  ${this.key} follows ${fork.id} of ${by}, and keeps ${keptTo}`);
     this.#cut(keptTo);
     this.save({ fork });
-    this.dispatch({ kind: 'followed', by, keptTo, differs, askedAt });
+    this.dispatch({ kind: 'followed', by, left: String(left.id), keptTo, differs, askedAt });
     this.start();
   }
 
