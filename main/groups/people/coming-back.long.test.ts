@@ -90,7 +90,11 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
   await ben.join(await linkTo(ada, 'Club'), 'Club', 'Benjamin');
 
   const standings = await confirm(ada, placeOf(lost, 'Club', ada), ben, true);
-  expect(standings.map(({ admins, isAdmin, reach }) => [reach, isAdmin, admins]).sort()).toEqual([
+  expect(
+    standings
+      .map(({ admins, isAdmin, reach }) => [reach, isAdmin, admins])
+      .sort((a, b) => String(a).localeCompare(String(b))),
+  ).toEqual([
     ['covered', false, []],
     ['covered', true, []],
     ['other-admins', false, ['Cleo']],

@@ -35,9 +35,8 @@ export function applyInvitation(
   inbox: PeopleInbox,
   { status }: ActiveMembership,
   author: PeerKey,
-  { kind: _, ...invitation }: NoteOfKind<'invitation'>,
+  { earlier, group, id, link, until }: NoteOfKind<'invitation'>,
 ): void {
-  const { id, link, until } = invitation;
   if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return;
   if (inbox.invitations.some((known) => known.id === id)) return;
   const sender = personOf(author, status.members);
@@ -45,7 +44,7 @@ export function applyInvitation(
     .filter((known) => personOf(known.author, status.members) === sender)
     .slice(0, 1 - STORED_PER_SENDER_MAX);
   const kept = inbox.invitations.filter((known) => !dropped.includes(known));
-  inbox.invitations = [...kept, { ...invitation, author, isOpen: true }];
+  inbox.invitations = [...kept, { id, group, link, until, earlier, author, isOpen: true }];
 }
 
 /** Call {@link closeSettled} first, and load the direct chats, which have the blocks. */
