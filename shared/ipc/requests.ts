@@ -229,8 +229,11 @@ export const PEOPLE_REQUESTS = {
   getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
   /** Invites contacts to this group. */
   addPeople: groupRequest({ people }, orError<null>),
-  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. */
-  startGroupWith: appRequest({ groupName: shortString, people }, orError<null>),
+  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. */
+  startGroupWith: appRequest(
+    { groupName: shortString, name: v.optional(shortString), people },
+    orError<null>,
+  ),
   /** Takes back one of `PeopleView.sent`. */
   withdrawInvitation: appRequest({ id: shortString }, orError<null>),
   /** Answers one of `PeopleView.invitations`. Its sender gets no reply, and only sees whether the user joins. */

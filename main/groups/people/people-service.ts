@@ -125,13 +125,17 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     });
   }
 
-  startGroupWith({ groupName, people }: Args<'startGroupWith'>): Promise<Outcome> {
+  startGroupWith({
+    groupName,
+    name = this.profile.name,
+    people,
+  }: Args<'startGroupWith'>): Promise<Outcome> {
     return this.#command(async (context) => {
       const contacts = addressees(context, people, null);
       if (!contacts.ok) return contacts;
       const carrier = bestCarrierFor(contacts.value);
       if (carrier === undefined) return notReady(t.errors.notPossible);
-      const founded = await foundThrough(context, carrier, { groupName, name: this.profile.name });
+      const founded = await foundThrough(context, carrier, { groupName, name });
       if (!founded.ok) return founded;
       context.windows.show(founded.value.session.ref);
       return this.#invite(founded.value, contacts.value);
