@@ -28,7 +28,7 @@ import { useShortcuts } from './hooks/use-shortcuts.ts';
 import { saveDrafts } from './store/before-unload.ts';
 import { chatAwaitingAdmissionId } from './store/direct.ts';
 import { titleOf } from './store/role.ts';
-import { useChat } from './store/store-context.tsx';
+import { useActions, useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
@@ -112,6 +112,13 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     if (inviteLink === '') return;
     setTyped((before) => ({ ...before, mode: 'invite', inviteLink }));
   }, [inviteLink]);
+  const { proposeGroup } = useActions();
+  const proposal = useChat((state) => state.groupProposal);
+  useEffect(() => {
+    if (proposal === null) return;
+    setTyped({ mode: 'start', ...proposal });
+    proposeGroup(null);
+  }, [proposal, proposeGroup]);
   // Reset the form for the next group.
   useEffect(() => {
     if (phase.kind === 'open') setTyped({});

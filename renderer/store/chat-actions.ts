@@ -4,7 +4,7 @@ import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState, GroupListSearchState } from './chat-state.ts';
+import type { DialogState, GroupListSearchState, GroupProposal } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { ShownText } from './conversation/rows.ts';
@@ -31,6 +31,8 @@ export interface ChatActions
   /** Selects a group and jumps to a message in it, final or pending. */
   readonly openMessage: (group: GroupRef, messageId: MessageId) => void;
   readonly setGroupListSearch: (change: Partial<GroupListSearchState>) => void;
+  /** Fills in the start card, which calls this with null once it has taken the values. */
+  readonly proposeGroup: (proposal: GroupProposal | null) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
    * Jumps to the row with this sequence number and highlights it briefly. With `keepsReturnPosition` the jump continues a series,

@@ -10,6 +10,7 @@ import type {
   ListNotice,
   PresenceView,
 } from '../../shared/ipc/contract.ts';
+import type { PersonInGroup } from '../../shared/ipc/people.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
 import type { MessageId, PeerError, PersonKey, TopicId } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
@@ -45,7 +46,7 @@ export type DialogState =
   | { readonly kind: 'always-on' | 'safety-number' | 'gallery' | 'fork' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle | 'event'; readonly question?: string }
-  | { readonly kind: 'bookmarks' }
+  | { readonly kind: 'bookmarks' | 'profile' }
   | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
   | { readonly kind: 'pins' | 'group-info' }
@@ -53,7 +54,16 @@ export type DialogState =
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly messageId: MessageId }
   | { readonly kind: 'move-event' | 'cancel-event'; readonly messageId: MessageId }
-  | { readonly kind: 'person'; readonly who: PersonKey }
+  | { readonly kind: 'person' | 'only-admin'; readonly who: PersonKey }
+  /** The newcomer `who` is an earlier member with a new device. */
+  | { readonly kind: 'coming-back'; readonly who: PersonKey; readonly earlier?: PersonKey }
+  /** `reporter` has said that the person's device is lost. */
+  | {
+      readonly kind: 'lock-out';
+      readonly person: PersonInGroup;
+      readonly name: string;
+      readonly reporter?: string;
+    }
   /** If `file` is given, the import dialog reads it as soon as it opens. */
   | { readonly kind: 'import'; readonly file?: File }
   /** Text and files from another app's share sheet, until the user picks a group. */
@@ -109,6 +119,12 @@ export interface ListFormDraft {
   /** A task's only option. It is apart from `options`, so that a change of style loses nothing. */
   readonly task: OptionDraft;
   readonly isSingle: boolean;
+}
+
+/** Values for the start card. */
+export interface GroupProposal {
+  readonly groupName: string;
+  readonly people: readonly PersonInGroup[];
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */
@@ -187,6 +203,8 @@ export interface ChatState {
   readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;
+  /** Null unless the start card has yet to take it. */
+  readonly groupProposal: GroupProposal | null;
   /** Null while no dialog is open. */
   readonly dialog: DialogState | null;
   /** The latest list notification for this user, until it is dismissed. */

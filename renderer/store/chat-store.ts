@@ -144,6 +144,7 @@ function createActions(requests: IpcRequests, store: StateStore) {
       // A repeated command keeps the object, by which the open dialog will close itself.
       if (!shallow(dialog, store.getState().dialog)) store.setFields({ dialog });
     },
+    proposeGroup: (groupProposal) => store.setFields({ groupProposal }),
     closeDialog: (dialog) => {
       if (store.getState().dialog === dialog) store.setFields({ dialog: null });
     },

@@ -83,6 +83,7 @@ type PlainField =
   | 'discardedRecording'
   | 'textToAppend'
   | 'groupListSearch'
+  | 'groupProposal'
   | 'highlightedQuery'
   | 'isCached'
   | 'warning'
@@ -120,6 +121,7 @@ export const INITIAL_STATE: ChatState = {
   discardedRecording: null,
   unsavedSettingsCount: 0,
   groupListSearch: { query: '', isFocusRequested: false },
+  groupProposal: null,
   dialog: null,
   app: {
     groups: [],

@@ -14,6 +14,7 @@ import type {
   GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
 import { EMPTY_LISTING, type MessageListing } from '../../shared/ipc/overview.ts';
+import type { ContactView, ProfileView, StandingView } from '../../shared/ipc/people.ts';
 import {
   type Handlers,
   type LockstepBridge,
@@ -49,6 +50,10 @@ export interface FakeAnswers {
   invite: Result<InviteLinkInfo, FormError>;
   /** The open invites. */
   invites: readonly InviteView[];
+  profile: ProfileView;
+  contacts: readonly ContactView[];
+  /** The standings of any member. */
+  standings: readonly StandingView[];
   code: SafetyNumber;
   findings: readonly Finding[];
   probes: readonly ServerProbe[];
@@ -105,6 +110,9 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       existingGroup: null,
     }),
     invites: [inviteView()],
+    profile: { name: 'Ann', colour: 0, picture: null, otherNames: [] },
+    contacts: [],
+    standings: [],
     code: safetyNumber(),
     refusal: null,
     ...given,
@@ -168,6 +176,9 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
         address: '192.168.1.11:6001',
         until: Date.now() + 600_000,
       }),
+    getProfile: () => answers.profile,
+    getContacts: () => answers.contacts,
+    getStandings: () => answers.standings,
     getSafetyNumber: () => answers.code,
     confirmSafetyNumber: () => [keyOf(1), keyOf(2)],
     runDiagnostics: () => answers.findings,

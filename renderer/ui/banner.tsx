@@ -19,6 +19,8 @@ const PRIORITY = [
   'forked',
   'conflict',
   // Questions and news.
+  'lost-device',
+  'group-invitation',
   'turned-away',
   'chat-invitation',
   'turn',

@@ -104,8 +104,6 @@ export interface GroupCard {
   readonly description?: string;
   /** The record of the group's picture; absent unless its file is on this disk. */
   readonly picture?: MessageId;
-  /** Like `picture`, for the user's own picture in this group. */
-  readonly ownPicture?: MessageId;
   readonly phase: GroupPhase['kind'];
   /** A direct chat between two people. `name` is then the other person's name. */
   readonly isDirect?: true;

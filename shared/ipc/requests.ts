@@ -404,14 +404,12 @@ export const TOPIC_REQUESTS = {
 export const GROUP_INFO_REQUESTS = {
   /** Renames the group for all members. */
   renameGroup: groupRequest({ name: shortString }, orError<MessageId>),
-  /** Changes the user's name in the group. */
-  renameSelf: groupRequest({ name: shortString }, orError<MessageId>),
   pinMessage: groupRequest({ message, isOn: v.boolean() }, orError<MessageId>),
   /** An empty text removes the description. */
   setGroupDescription: groupRequest({ text }, orError<MessageId>),
-  /** Replaces the user's or the group's picture; null removes it. */
+  /** Replaces the group's picture; null removes it. */
   setPicture: groupRequest(
-    { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
+    { of: v.literal('group'), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
     orError<MessageId>,
   ),
   /** Restricts pins, the description and the group's picture to admins, or lifts that restriction. Admins only. */
@@ -426,10 +424,10 @@ export const MEMBERSHIP_REQUESTS = {
   makeJoinCode: groupRequest({}, orError<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites for new people, since the member
-   * may hold any of them; otherwise only the one that they joined with. `replacedBy` is the namesake as whom they have joined again.
+   * may hold any of them; otherwise only the one that they joined with.
    */
   removeMember: groupRequest(
-    { who: key, revokesInvites: v.optional(v.boolean()), replacedBy: v.optional(key) },
+    { who: key, revokesInvites: v.optional(v.boolean()) },
     orError<MessageId>,
   ),
   /** Grants or revokes the admin role. Admins only. */

@@ -11,7 +11,7 @@ import {
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { devicesOf, selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import { selfMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
 import type { Conversation } from '../conversation/conversation.ts';
@@ -57,7 +57,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ref,
     crossDeviceId: settings?.origin ?? target?.groupId ?? '',
     name: title === '' ? standInTitle(source) : title,
-    ...(phase.kind === 'open' && status !== null && picturesOf(status)),
+    ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     phase: phase.kind,
     ...source.directChat,
@@ -111,14 +111,10 @@ function clubMoveOf({ settings, status }: CardSource): Pick<GroupCard, 'clubMove
 }
 
 /** A chat of two shows the other person's picture. */
-function picturesOf(status: PeerStatus): Pick<GroupCard, 'ownPicture' | 'picture'> {
+function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
   const other = status.members.find((member) => personKeyOf(member) !== personKeyOf(status));
   const picture = status.direct === undefined ? status.picture : other?.picture;
-  const own = devicesOf(personKeyOf(status), status.members)[0]?.picture;
-  return {
-    ...(picture?.isDownloaded === true && { picture: picture.message }),
-    ...(own?.isDownloaded === true && { ownPicture: own.message }),
-  };
+  return picture?.isDownloaded === true ? { picture: picture.message } : {};
 }
 
 /** A short description of the group's problem; null if it has none. */

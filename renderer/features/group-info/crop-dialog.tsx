@@ -2,8 +2,8 @@
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { SendOutcome } from '../../../shared/model.ts';
-import { err } from '../../../shared/util/result.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { decodePictureFile } from '../../store/files/file-metadata.ts';
 import { Button } from '../../ui/button.tsx';
@@ -20,7 +20,7 @@ const ENCODING = ['image/jpeg', 0.88] as const;
 interface CropDialogProps {
   readonly file: File;
   readonly isGroup: boolean;
-  readonly onSave: (bytes: Uint8Array) => Promise<SendOutcome>;
+  readonly onSave: (bytes: Uint8Array) => Promise<Result<unknown, PeerError>>;
   readonly onClose: () => void;
 }
 

@@ -6,15 +6,7 @@ import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import {
-  appView,
-  conversationOf,
-  groupCard,
-  keyOf,
-  snapshot,
-  status,
-  textRow,
-} from '../../testing/samples.ts';
+import { conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 afterEach(cleanup);
@@ -58,11 +50,4 @@ test('in a restricted group a member is offered nothing, and is told why and who
   expect(dialog.getByText(t.groupInfo.olderApps([members[1]!.name]))).toBeTruthy();
   for (const name of [t.pictures.add, t.groupInfo.editDescription])
     expect(dialog.queryByRole('button', { name })).toBeNull();
-});
-
-test('the user’s card offers the picture of another group', async () => {
-  const groups = [groupCard(), groupCard({ ref: 'choir', name: 'Choir', ownPicture: 'm9' })];
-  renderApp(createFakeBridge({ app: appView({ groups }), snapshot: snapshot() }));
-  await userEvent.click(await screen.findByRole('button', { name: 'Ann' }));
-  expect(await screen.findByRole('button', { name: t.pictures.reuse })).toBeTruthy();
 });

@@ -4,7 +4,7 @@ import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
-import { useActions } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
@@ -12,6 +12,7 @@ import './dialogs.css';
 
 export function OwnCardActions({ status }: { readonly status: PeerStatus }) {
   const { run } = useActions();
+  const hasSeveralGroups = useChat(({ app }) => app.groups.length > 1);
   if (!canSendToGroup(status)) return null;
   const hasPicture = memberPictureOf(status, personKeyOf(status)) !== undefined;
   return (
@@ -20,6 +21,7 @@ export function OwnCardActions({ status }: { readonly status: PeerStatus }) {
         <PictureEditor of="self" hasPicture={hasPicture} />
         <Button onClick={() => run('name-self')}>{t.pictures.changeName}</Button>
       </div>
+      {hasSeveralGroups && <p className="portrait info-small">{t.profile.onePicture}</p>}
       <OlderAppsHint />
     </>
   );

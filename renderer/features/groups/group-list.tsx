@@ -21,6 +21,7 @@ import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { OnDemand } from '../../ui/on-demand.tsx';
+import { ReceivedInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { InvitationLine } from '../direct/chat-invitation.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
@@ -33,6 +34,10 @@ import { useToday } from '../../hooks/use-today.ts';
 
 const GroupHits = lazy(async () => ({
   default: (await import('../overview/group-hits.tsx')).GroupHits,
+}));
+
+const ContactHits = lazy(async () => ({
+  default: (await import('../contacts/contact-hits.tsx')).ContactHits,
 }));
 
 /** Larger unread counts are capped. */
@@ -80,7 +85,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         />
       </header>
       <GroupListSearch />
-      <ListContent onChoose={choose} />
+      <ListContent onChoose={choose} onLeave={sides.closeOverlay} />
       <footer className="groups-foot">
         <IconButton
           Icon={Settings}
@@ -94,8 +99,12 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   );
 }
 
-/** The groups and the archive; during a search, the groups whose name or description matches, and the hits. */
-function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
+/** The groups and the archive; during a search, the groups whose name or description matches, the people, and the hits. */
+function ListContent(props: {
+  readonly onChoose: (group: GroupCard['ref']) => void;
+  readonly onLeave: () => void;
+}) {
+  const { onChoose } = props;
   const { direct, groups, selected } = useChat((state) => state.app);
   const query = useChat(({ groupListSearch }) => groupListSearch.query.trim());
   const lineOf = (group: GroupCard): ReactNode => (
@@ -118,6 +127,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
   const archived = query === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
     <div className="groups-scroller">
+      {query === '' && <ReceivedInvitationsSlot />}
       <ul className="groups-list" hidden={invitations.length + listed.length === 0}>
         {invitations.map((invitation) => (
           <InvitationLine
@@ -131,6 +141,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
       {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
       {query !== '' && (
         <OnDemand>
+          <ContactHits query={query} onOpened={props.onLeave} />
           <GroupHits query={query} />
         </OnDemand>
       )}

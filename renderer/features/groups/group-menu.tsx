@@ -31,10 +31,10 @@ import { Submenu } from '../../ui/menu/submenu.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isMailboxAvailable } from '../mailbox/use-mailbox.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
+import { OwnNameDialog } from '../people/own-name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { GroupListMenuItems, MuteMenu } from './group-list-menu-items.tsx';
 import '../../ui/menu/menu.css';
-import { selfMemberOf } from '../../../shared/persons.ts';
 import type { NotificationLevel } from '../../../shared/mute.ts';
 import { LeaveDialog } from './leave-dialog.tsx';
 
@@ -219,8 +219,7 @@ export function GroupDialog(props: {
   readonly onClose: () => void;
 }) {
   const { group, onClose, kind } = props;
-  const { renameGroup, renameSelf } = useActions();
-  const ownName = useChat(({ status }) => selfMemberOf(status)?.name ?? '');
+  const { renameGroup } = useActions();
   switch (kind) {
     case 'name-group':
       return (
@@ -232,14 +231,7 @@ export function GroupDialog(props: {
         />
       );
     case 'name-self':
-      return (
-        <NameDialog
-          {...t.renaming.self}
-          name={ownName}
-          onSave={(name) => renameSelf({ group: group.ref, name })}
-          onClose={onClose}
-        />
-      );
+      return <OwnNameDialog group={group} onClose={onClose} />;
     case 'leave-group':
       return <LeaveDialog group={group} onClose={onClose} />;
   }

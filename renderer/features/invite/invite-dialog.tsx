@@ -12,6 +12,7 @@ import { invitationWith, isLanOnlyLink, isMailLink, seedsIn } from '../../text/i
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { AddPeopleSlot, SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { ClubServerChoices } from '../mailbox/club-server-choices.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
@@ -59,10 +60,13 @@ export function InviteDialog(props: {
   );
   // Until the user has said where the invitees are, a loopback-only listener can invite only peers on this computer.
   const isLocal = reach === null && addressScopeOf([self.host]) === 'computer';
+  const isMailboxOn = useChat(({ status }) => status?.mailbox?.state === 'on');
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <FullGroupHint />
+      <SentInvitationsSlot />
+      {(!isLocal || isMailboxOn) && <AddPeopleSlot />}
       {isAsked && <LocationQuestion answer={reach} hasMailbox={hasMailbox} onAnswer={answer} />}
       {offersClubServers && <ClubServerChoices />}
       {problem !== null && <p role="alert">{problem}</p>}

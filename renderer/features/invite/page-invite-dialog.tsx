@@ -10,6 +10,7 @@ import { invitationWith, isLanOnlyLink, isMailLink, isSiteLink } from '../../tex
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
+import { AddPeopleSlot, SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import {
   canSwitchMailboxOn,
   explainMailbox,
@@ -32,6 +33,8 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
     <Dialog title={t.invite.title} onClose={onClose}>
       <Newcomers />
       <FullGroupHint />
+      <SentInvitationsSlot />
+      {!needsMailbox && <AddPeopleSlot />}
       {needsMailbox ? <MailboxFirst /> : <Invitations />}
     </Dialog>
   );

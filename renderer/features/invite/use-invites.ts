@@ -20,7 +20,11 @@ export function useInvites() {
   const status = useChat((state) => state.status);
   // Also reload when the site changes, because invite links begin with its URL.
   const site = useChat(({ app }) => app.settings.site);
-  const [invites, setInvites] = useState<readonly InviteView[] | null>(null);
+  const [loaded, setInvites] = useState<readonly InviteView[] | null>(null);
+  // An invite that was sent to a contact is for that person alone.
+  const sent = useChat(({ app }) => app.people?.sent) ?? [];
+  const invites =
+    loaded?.filter(({ key }) => sent.every(({ inviteKey }) => inviteKey !== key)) ?? null;
   const load = useCallback(async () => {
     const found = await getInvites();
     if (found !== null) setInvites(found);

@@ -6,6 +6,7 @@ import { LoaderCircle } from 'lucide-react';
 import {
   type ComponentProps,
   type FormEvent,
+  lazy,
   type RefObject,
   useEffect,
   useRef,
@@ -13,14 +14,15 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
+import type { FormError, StartForm, StartView } from '../../../shared/ipc/contract.ts';
 import { meansInvalidInvite } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
+import { OnDemand } from '../../ui/on-demand.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
@@ -40,6 +42,10 @@ import {
 import { PrivacyHint } from '../invite/privacy-hint.tsx';
 import { MoveOffer } from './move-offer.tsx';
 import '../shell/start-card.css';
+
+const StartPeople = lazy(async () => ({
+  default: (await import('../contacts/start-people.tsx')).StartPeople,
+}));
 
 interface StartCardProps {
   readonly start: StartView;
@@ -77,6 +83,7 @@ export function StartCard(props: StartCardProps) {
   const asksIfMember = invite?.isMovedClub === true && invite.existingGroup === null && !isNewcomer;
   const isSummaryInHeading =
     isPrefilled && !listens && groupName !== '' && invite?.existingGroup === null;
+  const tickedCount = tickedIn(form).length;
   const root = useCardFocus(`${mode} ${isPrefilled} ${asksIfMember}`, error);
 
   const fields: FieldsProps = {
@@ -123,9 +130,19 @@ export function StartCard(props: StartCardProps) {
             {offersRestore(error) && <RestoreOffer />}
             {listens && invite && <ReachHint invite={invite} />}
             {mode === 'address' && <PrivacyHint words={t.nearby.elsewhere} />}
-            <SubmitButton busy={attempt.busy} mode={mode} groupName={groupName} />
+            <SubmitButton
+              busy={attempt.busy}
+              mode={mode}
+              groupName={groupName}
+              tickedCount={tickedCount}
+            />
             {!listens && invite && <LocalPageHint link={form.inviteLink.trim()} invite={invite} />}
-            {listens && <AdvancedFields {...fields} version={start.version} />}
+            {/* With people ticked, the group gets the network settings of one that they are in. */}
+            {listens && (
+              <div className="start-optional" data-unused={tickedCount > 0}>
+                <AdvancedFields {...fields} version={start.version} />
+              </div>
+            )}
           </form>
         )}
       </div>
@@ -145,6 +162,10 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
   const isInGroup = useChat((state) => state.app.groups.length > 0);
   const form = { ...defaultStartForm(start, isInGroup), ...typed };
   return useCapabilities().startsGroups ? form : { ...form, mode: 'invite' };
+}
+
+function tickedIn({ mode, people = [] }: StartFormValues): NonNullable<StartFormValues['people']> {
+  return mode === 'start' ? people : [];
 }
 
 /** A returning member may have tried an old invite. The error of a refused request has its own next step. */
@@ -173,11 +194,12 @@ function SubmitButton(props: {
   readonly busy: boolean;
   readonly mode: StartMode;
   readonly groupName: string;
+  readonly tickedCount: number;
 }) {
-  const { busy, groupName, mode } = props;
+  const { busy, groupName, mode, tickedCount } = props;
   const label =
     groupName === ''
-      ? [t.start[mode].button]
+      ? [tickedCount > 0 ? t.contacts.startWith(tickedCount) : t.start[mode].button]
       : t.invitation.join(<bdi className="truncate">{groupName}</bdi>);
   return (
     <Button look="primary" className="start-go" type="submit" disabled={busy}>
@@ -190,7 +212,8 @@ function SubmitButton(props: {
 }
 
 function ModeFields(fields: ComponentProps<typeof InvitationField>) {
-  const { form } = fields;
+  const { change, form } = fields;
+  const isInGroup = useChat(({ app }) => app.groups.length > 0);
   return (
     <>
       {form.mode === 'start' && (
@@ -211,6 +234,11 @@ function ModeFields(fields: ComponentProps<typeof InvitationField>) {
       )}
       <Field label={t.start.name} {...bindField(fields, 'name')} />
       {form.mode === 'address' && <CodeField {...fields} />}
+      {form.mode === 'start' && isInGroup && (
+        <OnDemand>
+          <StartPeople ticked={tickedIn(form)} onChange={(people) => change({ people })} />
+        </OnDemand>
+      )}
     </>
   );
 }
@@ -304,7 +332,9 @@ function CodeField(fields: FieldsProps) {
 function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
-    const all = [...(root.current?.querySelectorAll('input') ?? [])];
+    const all = [
+      ...(root.current?.querySelectorAll<HTMLInputElement>('input:not(.contacts *)') ?? []),
+    ];
     const inputs = all.filter((input) => input.closest('[hidden]') === null);
     const first = inputs.find(({ value }) => value === '') ?? inputs[0];
     first?.focus();
@@ -323,7 +353,7 @@ function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLEl
 
 /** The attempt under way and the error of the last one. */
 function useAttempt(fromMain: FormError | null) {
-  const { joinGroup, startGroup } = useActions();
+  const { joinGroup, startGroup, startGroupWith } = useActions();
   const [error, setError] = useState<FormError | null>(fromMain);
   const [busy, setBusy] = useState(false);
 
@@ -336,11 +366,19 @@ function useAttempt(fromMain: FormError | null) {
     if (!result.ok) setError(result.error);
   }
 
+  async function start(values: StartForm, form: StartFormValues): Promise<Result<null, FormError>> {
+    const people = tickedIn(form);
+    if (people.length === 0) return startGroup(values);
+    const { groupName, name } = values;
+    const started = await startGroupWith({ groupName, name, people });
+    return started.ok ? started : err({ ...started.error, field: null });
+  }
+
   function submit(event: FormEvent, form: StartFormValues): void {
     event.preventDefault();
     if (form.mode === 'start') {
       const read = parseStartForm(form);
-      if (read.ok) void settle(startGroup(read.value));
+      if (read.ok) void settle(start(read.value, form));
       else setError(read.error);
     } else {
       const read = parseJoinForm(form);

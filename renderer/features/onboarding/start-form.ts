@@ -11,6 +11,7 @@ import type {
   StartForm,
   StartView,
 } from '../../../shared/ipc/contract.ts';
+import type { PersonInGroup } from '../../../shared/ipc/people.ts';
 import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -31,6 +32,8 @@ export interface StartFormValues {
   readonly id: string;
   readonly host: string;
   readonly port: string;
+  /** The contacts to invite to a new group. */
+  readonly people?: readonly PersonInGroup[];
 }
 
 /** Props shared by all field sets: the values, a change handler and per-field errors. */

@@ -1,5 +1,5 @@
 /** Rename dialog. A rejection is shown at the field. */
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -17,6 +17,8 @@ export function NameDialog(props: {
   /** Publishes the new name to the group. */
   readonly onSave: (name: string) => Promise<Result<unknown, PeerError>>;
   readonly onClose: () => void;
+  /** Further fields. */
+  readonly children?: ReactNode;
 }) {
   const { onClose, onSave } = props;
   const [name, setName] = useState(props.name);
@@ -54,6 +56,7 @@ export function NameDialog(props: {
             clear();
           }}
         />
+        {props.children}
         <div className="dialog-actions">
           <Button onClick={onClose}>{t.common.cancel}</Button>
           <Button type="submit" look="primary">

@@ -2,7 +2,6 @@
 import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
-import { APP_FOUNDER_ID } from '../../../shared/model.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { club, conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
@@ -70,25 +69,14 @@ test('the removal dialog identifies which of two members with the same name is r
   expect(question.textContent).toContain('Who took my bike?');
   await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });
-  expect(fake.requests.at(-1).args).not.toHaveProperty('replacedBy');
 });
 
-test('an admin replaces a member who has joined again, and the other invitations stay open', async () => {
-  const members = club().members.map((one) => ({
-    ...one,
-    admissionSeq: one.id,
-    id: one.id === 20 ? APP_FOUNDER_ID : one.id,
-  }));
-  const fake = await openClub({ ...club(), members });
-  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
-  await userEvent.click(screen.getByRole('button', { name: 'Replace the earlier Ben…' }));
-  const question = within(screen.getByRole('dialog', { name: 'Confirm Ben’s new device?' }));
+test('the removal dialog names the seats that become free', async () => {
+  await openClub();
+  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (id 2)' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
+  const question = within(screen.getByRole('dialog', { name: 'Remove Ben (id 2)?' }));
   expect((await question.findByRole('listitem')).textContent).toBe('Regatta');
-  await userEvent.click(question.getByRole('button', { name: 'Confirm' }));
-  expect(fake.requests.at(-1)).toMatchObject({
-    name: 'removeMember',
-    args: { who: keyOf(2), revokesInvites: false, replacedBy: keyOf(9) },
-  });
 });
 
 test.each([

@@ -21,6 +21,7 @@ import { formatSince } from '../../text/dates.ts';
 import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { SentInvitationsSlot } from '../contacts/invitation-slots.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { hasHeadline, HealthBox } from './health-box.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
@@ -100,6 +101,7 @@ function Members(props: { readonly status: PeerStatus; readonly health: GroupHea
             )}
           </section>
         )}
+        {query === '' && <SentInvitationsSlot />}
         {query === '' && <SilentPeople status={status} />}
       </div>
     </div>

@@ -1,9 +1,10 @@
 /** A member's card: picture, name, and what the user can do. How they joined and their last message are folded away. */
 import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
+import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
-import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
+import { isCurrentMember, type MemberPerson, type PersonKey } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
 import {
@@ -15,40 +16,35 @@ import {
   personEntryOf,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ListButton } from '../../ui/menu/list-button.tsx';
 import { DirectChatButton } from '../direct/direct-chat-button.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OwnCardActions } from '../group-info/own-card-actions.tsx';
+import { ComingBackPrompt, LostDeviceActions } from './lost-device-actions.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
 
 export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
-  const { onClose, who } = props;
+  const { onClose } = props;
   const { setAdmin, openDialog } = useActions();
   const status = useChat((state) => state.status);
+  const who = latestHeirOf(status, props.who);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
-  const [removing, setRemoving] = useState<PersonKey | null>(null);
+  const [isRemoving, setRemoving] = useState(false);
   const { problem, run } = useCommand();
   const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.excluded === true) return null;
   const name = authorName(status, who);
 
-  if (removing !== null) {
-    return (
-      <RemovalDialog
-        who={removing}
-        replacedBy={removing === who ? undefined : who}
-        onCancel={() => setRemoving(null)}
-        onClose={onClose}
-      />
-    );
-  }
+  if (isRemoving)
+    return <RemovalDialog who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
   const isOther = !isSelfPerson(status, who);
   const isTheirAdmin = member.admin === true;
+  const isLockedOut = isCurrentMember(member) && currentDevicesOf(who, status).length === 0;
   const marks = [
     isTheirAdmin && t.people.admin,
+    isLockedOut && t.contacts.lost.lockedOut,
     member.learner === true && t.browser.mark,
     isOther && isVerified && t.people.compared,
   ].filter(Boolean);
@@ -61,7 +57,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       {!isOther && <OwnCardActions status={status} />}
       <DirectChatButton status={status} who={who} name={name} onClose={onClose} />
       {member.uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
-      <ReplacePrompt member={member} onReplace={setRemoving} />
+      <ComingBackPrompt status={status} member={member} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div>
         {isOther && member.uninvited !== true && !isVerified && (
@@ -71,6 +67,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
             onClick={() => openDialog({ kind: 'safety-number' })}
           />
         )}
+        <LostDeviceActions status={status} member={member} />
         {isOther && isAdmin(status) && (
           <>
             <ListButton
@@ -83,7 +80,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
               Icon={UserMinus}
               label={t.person.remove}
               data-danger
-              onClick={() => setRemoving(who)}
+              onClick={() => setRemoving(true)}
             />
           </>
         )}
@@ -93,25 +90,10 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   );
 }
 
-/** A member who has lost their device joins again as a new person. An admin can then remove the earlier one, which frees the name. */
-function ReplacePrompt(props: {
-  readonly member: MemberPerson;
-  readonly onReplace: (earlier: PersonKey) => void;
-}) {
-  const { member, onReplace } = props;
-  const status = useChat((state) => state.status);
-  if (status === null || !isAdmin(status) || hasTypedIds(status)) return null;
-  const earlier = seniorNamesakeOf(status.members, member);
-  if (earlier === null || isSelfPerson(status, earlier.key)) return null;
-  // A removal revokes the removed member's invite, on which a pending admission may depend.
-  if (member.admissionSeq === undefined && member.invitedWith === earlier.invitedWith) return null;
-  const name = authorName(status, earlier.key);
-  return (
-    <div className="dialog-note">
-      <p>{t.person.isBack(name)}</p>
-      <Button onClick={() => onReplace(earlier.key)}>{t.person.replace(name)}</Button>
-    </div>
-  );
+/** The messages of a person who has come back stand under one name, and so lead to one card. */
+function latestHeirOf(status: PeerStatus | null, who: PersonKey): PersonKey {
+  const { isInherited, replacedBy } = personEntryOf(status, who) ?? {};
+  return isInherited && replacedBy !== undefined ? latestHeirOf(status, replacedBy) : who;
 }
 
 function Facts({ member, name }: { readonly member: MemberPerson; readonly name: string }) {

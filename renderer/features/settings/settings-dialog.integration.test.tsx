@@ -14,7 +14,7 @@ test('the first page begins with the user, and leads to their name and picture',
   await userEvent.click(await screen.findByRole('button', { name: t.settings.title }));
   const page = screen.getByRole('tabpanel', { name: t.settings.pages.general });
   await userEvent.click(await within(page).findByRole('button', { name: /^Ann Your name and/ }));
-  const card = screen.getByRole('dialog', { name: 'Ann' });
+  const card = await screen.findByRole('dialog', { name: 'Ann' });
   expect(within(card).getByRole('button', { name: t.pictures.changeName })).toBeDefined();
 });
 

@@ -4,13 +4,11 @@ import { HardDrive, MessageCircle, Settings as Gear, Wrench } from 'lucide-react
 import { use, useState } from 'react';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
-import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import type { SettingsPage } from '../../store/chat-state.ts';
-import { authorName, groupTitle } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ListButton } from '../../ui/menu/list-button.tsx';
@@ -20,9 +18,9 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
-import { MemberAvatar } from '../group-info/avatars.tsx';
 import { BackupSection } from '../recovery/backup-section.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
+import { ProfileRow } from './profile-row.tsx';
 import { SettingToggle } from './setting-toggle.tsx';
 import { SiteField } from './site-field.tsx';
 import { StayingOnline } from './staying-online.tsx';
@@ -60,7 +58,7 @@ export function SettingsDialog(props: {
           <shown.Content />
         ) : (
           <div>
-            <Profile />
+            <ProfileRow />
             {PAGES.map(({ Icon, page }) => (
               <ListButton
                 key={page}
@@ -86,30 +84,12 @@ export function SettingsDialog(props: {
         </Tabs.List>
         {PAGES.map(({ Content, page }) => (
           <Tabs.Panel key={page} className="settings" value={page}>
-            {page === 'general' && <Profile />}
+            {page === 'general' && <ProfileRow />}
             <Content />
           </Tabs.Panel>
         ))}
       </Tabs.Root>
     </Dialog>
-  );
-}
-
-/** Leads to the user's own card. Name and picture belong to one group, so it names the selected one. */
-function Profile() {
-  const { openDialog } = useActions();
-  const status = useChat((state) => state.status);
-  const group = useChat(groupTitle);
-  if (status === null || selfMemberOf(status)?.excluded === true) return null;
-  const who = personKeyOf(status);
-  return (
-    <ListButton
-      label={authorName(status, who)}
-      hint={t.settings.profile(group)}
-      onClick={() => openDialog({ kind: 'person', who })}
-    >
-      <MemberAvatar who={who} size="large" />
-    </ListButton>
   );
 }
 

@@ -12,6 +12,7 @@ import { isInClosedTopic } from '../../store/topics.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
+import { ReceivedInvitationBanner } from '../contacts/invitation-slots.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
 import { ReplacedPartner } from '../direct/replaced-partner.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
@@ -84,6 +85,7 @@ export function ChatWindow(props: {
         <InfoBar />
         <TopicBar />
         <Notices health={health} />
+        {!sides.groups.shown && <ReceivedInvitationBanner />}
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
           {/* Protocol rows and the language change row heights, so they remount the list. */}

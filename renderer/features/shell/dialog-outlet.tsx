@@ -40,6 +40,16 @@ const ChangeEventDialog = lazy(async () => ({
   default: (await import('../lists/event-form.tsx')).ChangeEventDialog,
 }));
 
+const ComingBackDialog = lazy(async () => ({
+  default: (await import('../lost-devices/coming-back-dialog.tsx')).ComingBackDialog,
+}));
+const LockOutDialog = lazy(async () => ({
+  default: (await import('../lost-devices/lock-out-dialog.tsx')).LockOutDialog,
+}));
+const OnlyAdminDialog = lazy(async () => ({
+  default: (await import('../lost-devices/only-admin-dialog.tsx')).OnlyAdminDialog,
+}));
+
 /** The dialogs that take no prop but `onClose`. */
 const SIMPLE_DIALOGS = {
   'always-on': AlwaysOnDialog,
@@ -58,6 +68,9 @@ const SIMPLE_DIALOGS = {
   })),
   pins: lazy(async () => ({
     default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
+  })),
+  profile: lazy(async () => ({
+    default: (await import('../settings/profile-dialog.tsx')).ProfileDialog,
   })),
   recovery: lazy(async () => ({
     default: (await import('../recovery/make-dialog.tsx')).MakeRecoveryFileDialog,
@@ -104,6 +117,12 @@ function OpenDialog() {
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
+    case 'coming-back':
+      return <ComingBackDialog {...dialog} onClose={close} />;
+    case 'lock-out':
+      return <LockOutDialog {...dialog} onClose={close} />;
+    case 'only-admin':
+      return <OnlyAdminDialog who={dialog.who} onClose={close} />;
     case 'picture':
       return <ConversationLightbox messageId={dialog.messageId} />;
     case 'update':

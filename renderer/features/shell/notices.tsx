@@ -25,6 +25,7 @@ import { ChatInvitationNotice } from '../direct/chat-invitation.tsx';
 import { ConflictNotice } from '../groups/conflict-notice.tsx';
 import { StallNotice } from '../groups/stall-notice.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
+import { LostDeviceNotice } from '../lost-devices/lost-device-notice.tsx';
 import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
@@ -70,6 +71,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       <AdmittingNotice />
       <ExpiredMailNotice />
       <StallNotice />
+      <LostDeviceNotice />
       <ChatInvitationNotice />
       <TurnedAwayNotice />
       <ListNoticeBanner />

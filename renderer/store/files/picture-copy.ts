@@ -1,4 +1,4 @@
-/** Decodes a picture for the clipboard or for another group, so that none of the file's metadata is copied. */
+/** Decodes a picture for the clipboard, so that none of the file's metadata is copied. */
 
 import { type Args, COPIED_PIXELS_MAX } from '../../../shared/ipc/requests.ts';
 
@@ -19,11 +19,6 @@ async function drawPictureAt(address: string): Promise<OffscreenCanvasRenderingC
   context.imageSmoothingQuality = 'high';
   context.drawImage(picture, 0, 0, width, height);
   return context;
-}
-
-export async function pictureFileAt(address: string): Promise<File> {
-  const blob = await (await drawPictureAt(address)).canvas.convertToBlob();
-  return new File([blob], 'picture.png', { type: blob.type });
 }
 
 export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {

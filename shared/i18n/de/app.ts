@@ -112,7 +112,6 @@ export const app = {
       data: 'Geräte und Backup',
       advanced: 'Erweitert',
     },
-    profile: (group: string) => `Dein Name und Bild in „${group}“`,
     appearance: 'Aussehen',
     theme: 'Farben',
     themes: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },

@@ -46,7 +46,6 @@ export const groupInfo: typeof english = {
   },
   pictures: {
     add: 'Bild hinzufügen',
-    reuse: 'Mein übliches Bild',
     change: 'Bild ändern',
     remove: 'Bild entfernen',
     changeName: 'Namen ändern',

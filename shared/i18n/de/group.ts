@@ -40,8 +40,8 @@ export const group = {
     },
     self: {
       title: 'Deinen Namen ändern',
-      label: 'Dein Name in dieser Gruppe',
-      hint: 'Alle in der Gruppe sehen den neuen Namen, auch neben dem, was du schon gesagt hast.',
+      label: 'Dein Name',
+      hint: 'Die anderen sehen den neuen Namen, auch neben dem, was du schon gesagt hast.',
     },
   },
 
@@ -146,20 +146,12 @@ export const group = {
     namesake: 'Noch jemand hier heißt so. Diese Person entfernst du:',
     isBack: (name: string) =>
       `Ist das ${name} mit neuem Gerät oder Browser? Frag zur Sicherheit nach.`,
-    replace: (name: string) => `Früheren Eintrag von ${name} ersetzen …`,
     uninvited: (name: string) =>
       `Niemand aus der Gruppe hat ${name} eingeladen. Diese Person kann alles lesen, was hier gesagt wird. Frag die anderen, und lass sie von einem Admin entfernen.`,
     appoint: 'Zum Admin machen',
     dismiss: 'Admin-Rechte entziehen',
     remove: 'Entfernen …',
     freedSeats: 'Diese Plätze werden frei oder gehen an die Nächsten in der Reihe:',
-    replacing: {
-      title: (name: string) => `Neues Gerät von ${name} bestätigen?`,
-      namesake: 'Das ist der frühere Eintrag:',
-      body: (name: string) =>
-        `Die früheren Geräte bekommen nichts Neues, und Chats zu zweit mit ihnen werden geschlossen. Der erste Einladungslink von ${name} gilt nicht mehr. Das lässt sich nicht zurücknehmen.`,
-      remove: 'Bestätigen',
-    },
     removing: {
       title: (name: string) => `${name} entfernen?`,
       body: (name: string) =>

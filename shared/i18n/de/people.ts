@@ -1,9 +1,23 @@
 /** Texts about people across groups: the profile, adding, and coming back after a lost device. */
 import { grammarOf } from '../grammar.ts';
 
-const { and } = grammarOf('de');
+const { and, count, or, plural } = grammarOf('de');
+
+const persons = (n: number): string =>
+  plural(n, { one: '1 Person', other: `${count(n)} Personen` });
 
 export const people = {
+  profile: {
+    title: 'Dein Profil',
+    about: 'Dein Name und Bild, für alle Gruppen',
+    onePicture: 'Ein neues Bild gilt für alle deine Gruppen.',
+    otherNames: 'Wo du anders heißt',
+    use: (name: string) => `„${name}“ verwenden`,
+    useIn: (name: string, group: string) => `„${name}“ verwenden in ${group}`,
+    onlyInGroup: 'Nur in dieser Gruppe',
+    onlyInChat: 'Nur in diesem Chat',
+    otherwiseAll: 'Sonst bekommt dein Profil diesen Namen.',
+  },
   contacts: {
     invites: (name: string) => `${name} lädt dich in eine Gruppe ein.`,
     notSaved: 'Dieser Computer konnte das nicht speichern. Ist der Speicher voll?',
@@ -11,5 +25,108 @@ export const people = {
       'Eine dieser Personen kann nicht mehr hinzugefügt werden. Niemand wurde eingeladen.',
     noHeir: 'Das neue Gerät ist nicht mehr in dieser Gruppe oder gehört zur selben Person.',
     refusedIn: (groups: readonly string[]) => `Das ging nicht in ${and(groups)}.`,
+    title: 'Leute aus deinen Gruppen',
+    tickOrWrite: 'Zum Einladen ankreuzen, oder jemandem schreiben',
+    more: (n: number) => `Mehr zeigen (${count(n)})`,
+    typeOn: (n: number) => `Noch ${count(n)}. Tippe mehr vom Namen.`,
+    startWith: (n: number) => `Mit ${persons(n)} gründen`,
+    add: (n: number) => (n === 0 ? 'Zum Einladen ankreuzen' : `${persons(n)} einladen`),
+    obstacles: {
+      'too-old': 'Hat eine ältere App. Schick einen Link.',
+      unreachable: 'So nicht erreichbar. Schick einen Link.',
+      'no-browsers': 'Nutzt einen Browser, was diese Gruppe nicht erlaubt.',
+      lost: 'Dieses Gerät ist vielleicht verloren.',
+    },
+    sent: {
+      title: 'Von dir eingeladen',
+      notJoined: 'Noch nicht beigetreten',
+      returnsAs: (name: string) => `Noch nicht als ${name} zurück`,
+      takeBack: (name: string) => `Zurücknehmen: Einladung an ${name}`,
+    },
+    received: {
+      title: (sender: string, group: string) => `${sender} lädt dich in „${group}“ ein`,
+      body: (sender: string, shared: string) =>
+        `Ihr seid beide in ${shared}. Für den Namen der Gruppe bürgt nur ${sender}. Nimmst du an, sehen ihre Mitglieder deinen Namen und dein Bild.`,
+      unnamed: 'Gruppe ohne Namen',
+      back: {
+        title: (sender: string, name: string) => `${sender} sagt, dass du ${name} bist`,
+        body: (groups: readonly string[], sender: string, shared: string) =>
+          `Hol dir Namen und Plätze in ${and(groups)} zurück. ${sender} ist Admin von ${shared}.`,
+        yes: 'Ja, das bin ich',
+        no: 'Nein',
+      },
+    },
+    standing: {
+      as: (group: string, name: string) => `${group}, als ${name}`,
+      otherAdmins: (name: string, admins: readonly string[]) =>
+        `Hier kannst du ${name} nicht entfernen. Frag ${or(admins)}.`,
+      onlyAdmin: (name: string) => `${name} ist hier Admin und kann nicht entfernt werden.`,
+      further: (name: string) =>
+        `Vielleicht ist ${name} in weiteren Gruppen, die diese App nicht sieht.`,
+      removeFrom: 'Entfernen aus',
+      noneTicked: 'Kreuze mindestens eine Gruppe an.',
+    },
+    lost: {
+      isNamesake: (name: string) => `Ja, das ist ${name} …`,
+      lockedOut: 'Geräte gesperrt',
+      warning: (by: string, name: string, group: string) =>
+        `Laut ${by} hat ${name} ein Gerät verloren, das in ${group} noch mitliest.`,
+      review: 'Sperren …',
+      onlyWord: (by: string, name: string) => `Das sagt nur ${by}. Frag ${name} zur Sicherheit.`,
+      groups: 'Gruppen',
+      readsOn: 'Das verlorene Gerät liest weiter mit.',
+      told: 'Die Admins erfahren es und entscheiden.',
+      voteNeeded: (name: string) =>
+        `Die Reihenfolge der Nachrichten hängt am Gerät von ${name}. Du stimmst zu, dass die Gruppe ohne es weitermacht.`,
+      invited: (name: string, people: readonly string[]) =>
+        `Prüfe, wen ${name} eingeladen hat: ${and(people)}.`,
+      appointed: (name: string, people: readonly string[]) =>
+        `Prüfe, wen ${name} zum Admin gemacht hat: ${and(people)}.`,
+      lockOut: {
+        open: 'Verlorene Geräte sperren …',
+        title: (name: string) => `Geräte von ${name} sperren?`,
+        points: (name: string) => [
+          `In den angekreuzten Gruppen bekommt kein Gerät von ${name} mehr etwas Neues. Was sie haben, behalten sie. Das lässt sich nicht zurücknehmen.`,
+          `${name} behält die Plätze und kann mit neuem Gerät und neuem Link zurückkommen.`,
+          'Chats zu zweit bleiben offen.',
+        ],
+        olderApps: (name: string, people: readonly string[]) =>
+          `Wegen der älteren App von ${and(people)} wird ${name} hier vielleicht entfernt und verliert die Plätze.`,
+        confirm: 'Sperren',
+      },
+      comeBack: {
+        open: 'Ist ein Mitglied mit neuem Gerät …',
+        who: (newcomer: string) => `Wer ist ${newcomer}?`,
+        pick: 'Wähle das Mitglied, das ein Gerät verloren hat. Frag zur Sicherheit persönlich nach.',
+        tooOld: (newcomer: string) =>
+          `Das Lockstep von ${newcomer} ist dafür zu alt. Bitte zuerst um ein Update.`,
+        title: (name: string) => `Neues Gerät von ${name} bestätigen?`,
+        becomes: (newcomer: string, name: string) => `${newcomer} tritt an die Stelle von ${name}`,
+        points: (name: string) => [
+          `In den angekreuzten Gruppen bekommen die früheren Geräte von ${name} ab jetzt nichts Neues. Was sie haben, behalten sie. Das lässt sich nicht zurücknehmen.`,
+          `${name} bekommt eine Einladung. Ist sie angenommen und war dein Gerät wieder an, hat ${name} Namen, Plätze, Warteplätze und Antworten zurück.`,
+          `Dann schließen Chats zu zweit mit den alten Geräten, und der erste Link von ${name} gilt nicht mehr. Das neue Gerät bekommt keinen alten Chat zu zweit.`,
+        ],
+        olderApps: (name: string, people: readonly string[]) =>
+          `Hier werden die Plätze von ${name} stattdessen frei, wegen der älteren App von ${and(people)}.`,
+        passRights: (groups: readonly string[]) =>
+          `Auch die Admin-Rechte in ${and(groups)} zurückgeben`,
+        confirm: 'Bestätigen',
+      },
+      onlyAdmin: {
+        open: 'Gerät verloren?',
+        title: (name: string) => `Hat ${name} ein Gerät verloren?`,
+        body: (name: string) =>
+          `Nur ${name} ist Admin, also kann kein Mitglied ${name} entfernen. Das verlorene Gerät liest weiter mit.`,
+        helps: 'Was hilft',
+        recovery: (name: string) =>
+          `${name} kommt mit einer Rettungsdatei oder einem anderen verknüpften Gerät zurück und meldet das verlorene ab.`,
+        operator: (name: string) =>
+          `Ist der Server der Gruppe Admin, kann, wer ihn betreibt, mit „lockstep admin“ jemanden zum Admin machen oder ${name} mit „lockstep remove“ entfernen.`,
+        newGroup: (name: string) =>
+          `Du gründest eine neue Gruppe mit allen außer ${name}. Die alten Nachrichten bleiben hier.`,
+        start: 'Neue Gruppe mit denselben Leuten',
+      },
+    },
   },
 };

@@ -107,7 +107,6 @@ export const app = {
   settings: {
     title: 'Settings',
     pages: { general: 'General', chats: 'Chats', data: 'Devices and backup', advanced: 'Advanced' },
-    profile: (group: string) => `Your name and picture in “${group}”`,
     appearance: 'Appearance',
     theme: 'Theme',
     themes: { system: 'Like the system', light: 'Light', dark: 'Dark' },

@@ -45,7 +45,6 @@ export const groupInfo = {
   },
   pictures: {
     add: 'Add a picture',
-    reuse: 'Use my usual picture',
     change: 'Change picture',
     remove: 'Remove picture',
     changeName: 'Change name',

@@ -42,8 +42,8 @@ export const group = {
     },
     self: {
       title: 'Change your name',
-      label: 'Your name in this group',
-      hint: 'Everybody in the group sees the new name, also beside what you have said.',
+      label: 'Your name',
+      hint: 'The others see the new name, also beside what you have said.',
     },
   },
 
@@ -153,20 +153,12 @@ export const group = {
     wroteLast: (day: string, text: string) => `Last message, ${day}: “${text}”`,
     namesake: 'Somebody else here has the same name. This is the person you are removing:',
     isBack: (name: string) => `Is this ${name} on a new device or browser? Ask ${name} to be sure.`,
-    replace: (name: string) => `Replace the earlier ${name}…`,
     uninvited: (name: string) =>
       `Nobody in the group has invited ${name}. They can read everything that is said here. Ask the others, and let an admin remove them.`,
     appoint: 'Make admin',
     dismiss: 'Remove admin rights',
     remove: 'Remove…',
     freedSeats: 'These seats become free, or go to the next in line:',
-    replacing: {
-      title: (name: string) => `Confirm ${name}’s new device?`,
-      namesake: 'This is the earlier entry:',
-      body: (name: string) =>
-        `The earlier devices get nothing new, and chats of two with them close. The link that ${name} first came with stops working. You can’t undo this.`,
-      remove: 'Confirm',
-    },
     removing: {
       title: (name: string) => `Remove ${name}?`,
       body: (name: string) =>

@@ -1,14 +1,128 @@
 /** Texts about people across groups: the profile, adding, and coming back after a lost device. */
 import { grammarOf } from '../grammar.ts';
 
-const { and } = grammarOf('en-GB');
+const { and, count, or, plural } = grammarOf('en-GB');
+
+const persons = (n: number): string => plural(n, { one: '1 person', other: `${count(n)} people` });
 
 export const people = {
+  profile: {
+    title: 'Your profile',
+    about: 'Your name and picture, for all groups',
+    onePicture: 'A new picture is for all your groups.',
+    otherNames: 'Where you have another name',
+    use: (name: string) => `Use “${name}”`,
+    useIn: (name: string, group: string) => `Use “${name}” in ${group}`,
+    onlyInGroup: 'Only in this group',
+    onlyInChat: 'Only in this chat',
+    otherwiseAll: 'Otherwise your profile gets this name.',
+  },
   contacts: {
     invites: (name: string) => `${name} invites you to a group.`,
     notSaved: 'This computer could not save that. Is its disk full?',
     notAddable: 'One of these people can’t be added any more. Nobody was invited.',
     noHeir: 'The new device is no longer in this group, or belongs to the same person.',
     refusedIn: (groups: readonly string[]) => `That was not possible in ${and(groups)}.`,
+    title: 'People from your groups',
+    tickOrWrite: 'Tick people to invite, or write to one',
+    more: (n: number) => `Show more (${count(n)})`,
+    typeOn: (n: number) => `${count(n)} more. Type more of the name.`,
+    startWith: (n: number) => `Start and invite ${persons(n)}`,
+    add: (n: number) => (n === 0 ? 'Tick people to invite' : `Invite ${persons(n)}`),
+    obstacles: {
+      'too-old': 'Has an older app. Send a link instead.',
+      unreachable: 'Can’t be reached this way. Send a link instead.',
+      'no-browsers': 'Uses a browser, which this group doesn’t allow.',
+      lost: 'This device may be lost.',
+    },
+    sent: {
+      title: 'Invited by you',
+      notJoined: 'Has not joined yet',
+      returnsAs: (name: string) => `Not yet back as ${name}`,
+      takeBack: (name: string) => `Take back the invitation to ${name}`,
+    },
+    received: {
+      title: (sender: string, group: string) => `${sender} invites you to “${group}”`,
+      body: (sender: string, shared: string) =>
+        `You are both in ${shared}. The group’s name is only ${sender}’s word. If you accept, its members see your name and picture.`,
+      unnamed: 'Group without a name',
+      back: {
+        title: (sender: string, name: string) => `${sender} says that you are ${name}`,
+        body: (groups: readonly string[], sender: string, shared: string) =>
+          `Get back name and seats in ${and(groups)}. ${sender} is an admin of ${shared}.`,
+        yes: 'Yes, that’s me',
+        no: 'No, it’s not',
+      },
+    },
+    standing: {
+      as: (group: string, name: string) => `${group}, as ${name}`,
+      otherAdmins: (name: string, admins: readonly string[]) =>
+        `You can’t remove ${name} here. Ask ${or(admins)}.`,
+      onlyAdmin: (name: string) => `Nobody can remove ${name}, the admin here.`,
+      further: (name: string) => `${name} may be in further groups that this app can’t see.`,
+      removeFrom: 'Remove from',
+      noneTicked: 'Tick at least one group.',
+    },
+    lost: {
+      isNamesake: (name: string) => `Yes, this is ${name}…`,
+      lockedOut: 'Devices locked out',
+      warning: (by: string, name: string, group: string) =>
+        `${by} says that ${name} has lost a device, which still reads in ${group}.`,
+      review: 'Lock out…',
+      onlyWord: (by: string, name: string) => `This is only ${by}’s word. Ask ${name} to be sure.`,
+      groups: 'Groups',
+      readsOn: 'The lost device goes on reading.',
+      told: 'The admins are told, and decide.',
+      voteNeeded: (name: string) =>
+        `The order of messages depends on ${name}’s device. You agree that the group goes on without it.`,
+      invited: (name: string, people: readonly string[]) =>
+        `Check whom ${name} has invited: ${and(people)}.`,
+      appointed: (name: string, people: readonly string[]) =>
+        `Check whom ${name} has made admin: ${and(people)}.`,
+      lockOut: {
+        open: 'Lock out lost devices…',
+        title: (name: string) => `Lock out ${name}’s devices?`,
+        points: (name: string) => [
+          `In the ticked groups, none of ${name}’s devices gets anything new. They keep what they have. You can’t undo this.`,
+          `${name} keeps the seats, and can come back with a new device and a new link.`,
+          'Chats of two stay open.',
+        ],
+        olderApps: (name: string, people: readonly string[]) =>
+          `${name} may be removed here and lose the seats, because of the older app of ${and(people)}.`,
+        confirm: 'Lock out',
+      },
+      comeBack: {
+        open: 'Is a member with a new device…',
+        who: (newcomer: string) => `Who is ${newcomer}?`,
+        pick: 'Pick the member who has lost a device. Ask in person to be sure.',
+        tooOld: (newcomer: string) =>
+          `${newcomer}’s Lockstep is too old for this. Ask for an update first.`,
+        title: (name: string) => `Confirm ${name}’s new device?`,
+        becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
+        points: (name: string) => [
+          `In the ticked groups, ${name}’s earlier devices get nothing new from now on. They keep what they have. You can’t undo this.`,
+          `${name} gets one invitation. Once it is accepted and your device has been on again, ${name} has name, seats, place in line and answers back.`,
+          `Then chats of two with the old devices close, and the link that ${name} first came with stops working. The new device gets no old chat of two.`,
+        ],
+        olderApps: (name: string, people: readonly string[]) =>
+          `Here ${name}’s seats become free instead, because of the older app of ${and(people)}.`,
+        passRights: (groups: readonly string[]) => `Also give back admin rights in ${and(groups)}`,
+        confirm: 'Confirm',
+      },
+      onlyAdmin: {
+        open: 'Lost their device?',
+        title: (name: string) => `Has ${name} lost a device?`,
+        body: (name: string) =>
+          `${name} is the only admin, so no member can remove ${name}. The lost device goes on reading.`,
+        helps: 'What helps',
+        recovery: (name: string) =>
+          `${name} comes back with a recovery file or another linked device, and retires the lost one.`,
+        operator: (name: string) =>
+          `If the group’s server is an admin, whoever runs it appoints another one with “lockstep admin”, or removes ${name} with “lockstep remove”.`,
+        newGroup: (name: string) =>
+          `You start a new group with everybody but ${name}. The old messages stay here.`,
+        start: 'New group with the same people',
+      },
+    },
   },
 };

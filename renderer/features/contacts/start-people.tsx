@@ -1,0 +1,37 @@
+/** The contacts on the start card: ticked, they are invited to the new group. Each also leads to the chat of two. */
+import { MessageCircle } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PersonInGroup } from '../../../shared/ipc/people.ts';
+import { useCommand } from '../../hooks/use-command.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { ContactPicker } from './contact-picker.tsx';
+import { placeOf, useContacts } from './use-contacts.ts';
+
+export function StartPeople(props: {
+  readonly ticked: readonly PersonInGroup[];
+  readonly onChange: (ticked: readonly PersonInGroup[]) => void;
+}) {
+  const { openDirectChat } = useActions();
+  const { problem, run } = useCommand();
+  const contacts = useContacts(null);
+  if (contacts === null || contacts.length === 0) return null;
+  return (
+    <div className="field">
+      <span className="field-label">{t.contacts.tickOrWrite}</span>
+      <ContactPicker
+        {...props}
+        contacts={contacts}
+        actionOf={(contact) => (
+          <IconButton
+            Icon={MessageCircle}
+            label={t.direct.write(contact.name)}
+            onClick={() => void run(() => openDirectChat(placeOf(contact)))}
+          />
+        )}
+      />
+      <FieldError message={problem} />
+    </div>
+  );
+}

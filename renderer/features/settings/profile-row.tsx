@@ -1,0 +1,45 @@
+/** The user's name and picture at the top of the settings. It leads to the profile. */
+import { type ComponentProps, useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ProfileView } from '../../../shared/ipc/people.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { ListButton } from '../../ui/menu/list-button.tsx';
+
+export function ProfileRow() {
+  return useChat(({ app }) => app.groups.length > 0) && <ProfileButton />;
+}
+
+function ProfileButton() {
+  const { getProfile, openDialog } = useActions();
+  const profile = useAsyncValue(getProfile);
+  return (
+    <ListButton
+      label={sanitizeLine(profile?.name ?? '') || t.profile.title}
+      hint={t.profile.about}
+      onClick={() => openDialog({ kind: 'profile' })}
+    >
+      <ProfileAvatar profile={profile} size="large" />
+    </ListButton>
+  );
+}
+
+export function ProfileAvatar(props: {
+  readonly profile: ProfileView | null;
+  readonly size: ComponentProps<typeof Avatar>['size'];
+}) {
+  const { colour = 0, name = '', picture = null } = props.profile ?? {};
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    if (picture === null) return undefined;
+    const created = URL.createObjectURL(new Blob([Uint8Array.from(picture)]));
+    setUrl(created);
+    return () => {
+      setUrl(undefined);
+      URL.revokeObjectURL(created);
+    };
+  }, [picture]);
+  return <Avatar name={sanitizeLine(name)} colour={colour} size={props.size} picture={url} />;
+}
