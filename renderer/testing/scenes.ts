@@ -11,6 +11,7 @@ import { ok } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
+import { appWithPeople, contact, contacts, standings, statusWithAdmin } from './people-samples.ts';
 import {
   appView,
   club,
@@ -256,6 +257,25 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
   'person-details': () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.common.details] } }),
   'person-self': () => over({ kind: 'person', who: keyOf(1) }, sceneOf('belonging')),
+  profile: () => {
+    const otherNames = [{ group: 'choir', name: 'Annie', isKept: true }];
+    const profile = { name: 'Ann', colour: 0, picture: null, otherNames };
+    return over(
+      { kind: 'profile' },
+      { app: appWithPeople(), profile, clicks: { names: ['Annie'] } },
+    );
+  },
+  'invite-people': () => {
+    const sent = [{ id: 's1', group: 'here', to: contact(9, { name: 'Ida' }) }];
+    const clicks = { names: ['Edda'] };
+    return over({ kind: 'invite' }, { app: appWithPeople({ sent }), contacts: contacts(), clicks });
+  },
+  'coming-back': () => ({
+    ...talk(14, { status: statusWithAdmin(1) }),
+    dialog: { kind: 'coming-back', who: keyOf(4), earlier: keyOf(2) },
+    app: appWithPeople(),
+    standings: standings(),
+  }),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
   'always-on': () => over({ kind: 'always-on' }),
   settings: () => over({ kind: 'settings' }),
@@ -701,6 +721,20 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       (name, at) => ({ invite: keyOf(50), why: 'used', who: keyOf(60 + at), name }) as const,
     );
     return { ...talk(14), app: appView({ groups: [groupCard({ turnedAway })] }) };
+  },
+  'start-people': () => ({
+    app: { ...appWithPeople(), selected: null },
+    contacts: contacts(),
+    clicks: { names: ['Ben Okafor'] },
+  }),
+  'group-invitations': () => {
+    const from = contact(2);
+    const invitations = [
+      { id: 'i1', from, groupNames: ['Regatta'] },
+      { id: 'i2', from, groupNames: ['Choir', 'Tenors'], earlierName: 'Annie' },
+    ];
+    const clicks = { names: [t.contacts.received.title(from.name, 'Regatta')] };
+    return { ...talk(14), app: appWithPeople({ invitations }), clicks };
   },
   damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
   'wrong-clock': () => {

@@ -1,0 +1,100 @@
+/** The profile, finding people by name, and invitations without a link. */
+import { cleanup, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts';
+import { appWithPeople, contact, contacts } from '../../testing/people-samples.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { inviteView, keyOf } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+function open(answers: Partial<FakeAnswers> = {}, width?: number) {
+  const fake = createFakeBridge({ app: appWithPeople(), contacts: contacts(), ...answers });
+  renderApp(fake, width);
+  return (name: string) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
+}
+
+async function press(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names)
+    await userEvent.click((await screen.findAllByRole('button', { name })).at(-1));
+}
+
+const checkbox = (name: string) => screen.findByRole('checkbox', { name: new RegExp(`^${name}`) });
+const inChoir = (id: number) => ({ group: 'choir', who: keyOf(id) });
+
+test('the profile renames the user, and ends another name in a group', async () => {
+  const otherNames = [{ group: 'choir', name: 'Annie', isKept: true }];
+  const asked = open({ profile: { name: 'Ann', colour: 0, picture: null, otherNames } });
+  await press(t.settings.title, /^Ann Your name/, t.profile.useIn('Ann', 'Choir'));
+  expect(asked('setNameInGroup')).toEqual([{ group: 'choir', name: null }]);
+  await press(t.pictures.changeName);
+  await userEvent.keyboard('Anna{Enter}');
+  expect(asked('setProfileName')).toEqual([{ name: 'Anna' }]);
+});
+
+test('a new name in a group is for the profile, unless the user keeps it there', async () => {
+  const asked = open();
+  await press('Ann', t.pictures.changeName);
+  await userEvent.keyboard('Anna{Enter}');
+  await press('Ann', t.pictures.changeName);
+  await userEvent.keyboard('Annie');
+  await userEvent.click(await checkbox(t.profile.onlyInGroup));
+  await press(t.common.save);
+  expect(asked('setProfileName')).toEqual([{ name: 'Anna' }]);
+  expect(asked('setNameInGroup')).toEqual([{ group: 'here', name: 'Annie' }]);
+});
+
+test('the search and the start card open a chat of two', async () => {
+  const asked = open();
+  await userEvent.type(await screen.findByRole('searchbox', { name: t.allGroups.search }), 'oka');
+  await press('Ben Okafor Choir, Committee', t.common.newGroup, t.direct.write('Edda'));
+  expect(asked('openDirectChat')).toEqual([inChoir(2), inChoir(5)]);
+});
+
+test('a group starts with the ticked people, and some can’t be ticked', async () => {
+  const asked = open();
+  await press(t.common.newGroup);
+  for (const name of ['Ben', 'Chiara', 'Dmitri', 'Farid', 'Grete'])
+    await userEvent.click(await checkbox(name));
+  await userEvent.type(screen.getByLabelText(t.start.groupName), 'Regatta');
+  await press(t.contacts.startWith(2));
+  expect(asked('startGroupWith')).toMatchObject([
+    { groupName: 'Regatta', people: [inChoir(2), inChoir(4)] },
+  ]);
+  expect(asked('startGroup')).toEqual([]);
+});
+
+test('of 500 people few are rendered, and the filter finds the others', async () => {
+  open({ contacts: Array.from({ length: 500 }, (_, i) => contact(i + 2, { name: `P${i}` })) });
+  await press(t.common.newGroup);
+  const list = await screen.findByRole('group', { name: t.contacts.title });
+  expect(list.querySelectorAll('li')).toHaveLength(40);
+  await userEvent.type(within(list).getByLabelText(t.people.search), 'p499{Enter}');
+  expect(list.querySelectorAll('li')).toHaveLength(1);
+});
+
+test('Invite adds people, takes an invitation back, and never offers its link', async () => {
+  const personal = inviteView({ key: keyOf(77), link: 'lockstep:personal' });
+  const sent = [
+    { id: 's1', group: 'here', to: contact(9, { name: 'Ida' }), inviteKey: personal.key },
+  ];
+  const asked = open({ app: appWithPeople({ sent }), invites: [personal] });
+  await press(t.header.invite);
+  await userEvent.click(await checkbox('Edda'));
+  await press(t.contacts.add(1), t.contacts.sent.takeBack('Ida'));
+  expect(asked('addPeople')).toEqual([{ group: 'here', people: [inChoir(5)] }]);
+  expect(asked('withdrawInvitation')).toEqual([{ id: 's1' }]);
+  await press(new RegExp(t.invite.places.here.name));
+  await waitFor(() => expect(asked('makeInvite')).toHaveLength(1));
+  expect(screen.queryByDisplayValue(personal.link)).toBeNull();
+});
+
+test.each([1200, 400])('at %i px an invitation is accepted with one tap', async (width) => {
+  const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'] }];
+  const asked = open({ app: appWithPeople({ invitations }) }, width);
+  await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir'));
+  await press(t.direct.accept);
+  expect(asked('answerGroupInvitation')).toEqual([{ id: 'i1', answer: 'accept' }]);
+});

@@ -1,0 +1,120 @@
+/** Coming back with a new device, locking out, removing from several groups, and the lost only admin. */
+import { cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { MemberDevice } from '../../../shared/model.ts';
+import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts';
+import {
+  appWithPeople,
+  contact,
+  standings,
+  statusWithAdmin,
+} from '../../testing/people-samples.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { keyOf, snapshot } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const { lost, standing } = t.contacts;
+const BEN = 'Ben Okafor';
+
+/** `newcomer` changes Dmitri. */
+function open(answers: Partial<FakeAnswers> = {}, newcomer: Partial<MemberDevice> = {}) {
+  const status = statusWithAdmin(1);
+  const members = status.members.map((one) => (one.id === 4 ? { ...one, ...newcomer } : one));
+  const fake = createFakeBridge({
+    app: appWithPeople(),
+    snapshot: snapshot({ status: { ...status, members } }),
+    standings: standings(),
+    ...answers,
+  });
+  renderApp(fake);
+  return (name: string) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
+}
+
+async function press(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names)
+    await userEvent.click((await screen.findAllByRole('button', { name })).at(-1));
+}
+
+const checkbox = (name: string) => screen.findByRole('checkbox', { name });
+const benIn = (...groups: string[]) => groups.map((group) => ({ group, who: keyOf(2) }));
+
+test('an admin picks the earlier person, and reads what happens in each group', async () => {
+  const asked = open();
+  await press('Dmitri', lost.comeBack.open);
+  await screen.findByText(lost.comeBack.pick);
+  await press(/^Ben Okafor/);
+  await userEvent.click(await checkbox(lost.comeBack.passRights(['Committee'])));
+  for (const sentence of [
+    lost.comeBack.olderApps(BEN, ['Farid']),
+    lost.invited(BEN, ['Chiara']),
+    lost.voteNeeded(BEN),
+    lost.appointed(BEN, ['Edda']),
+    `${standing.otherAdmins('Benny', ['Grete'])} ${lost.readsOn} ${lost.told}`,
+    standing.further(BEN),
+  ])
+    expect(screen.getByRole('dialog').textContent).toContain(sentence);
+  await press(lost.comeBack.confirm);
+  const heir = { group: 'here', who: keyOf(4) };
+  expect(asked('lockOut')).toEqual([{ people: benIn('here', 'board'), heir, passesRights: true }]);
+});
+
+test('a namesake is proposed, and an unticked group is left out', async () => {
+  const asked = open({}, { name: BEN });
+  await press(`${BEN} (2)`, lost.isNamesake(BEN));
+  await userEvent.click(await checkbox(standing.as('Committee', BEN)));
+  await press(lost.comeBack.confirm);
+  expect(asked('lockOut')).toMatchObject([{ people: benIn('here'), passesRights: false }]);
+});
+
+test('a newcomer with an older app has to update first', async () => {
+  open({}, { features: 0 });
+  await press('Dmitri', lost.comeBack.open);
+  expect(await screen.findByText(lost.comeBack.tooOld('Dmitri'))).toBeDefined();
+});
+
+test('an invitation to come back is taken back in all its groups', async () => {
+  const to = contact(4, { group: 'here' });
+  const sent = ['here', 'board'].map((group) => ({ id: group, group, to, earlier: keyOf(2) }));
+  const asked = open({ app: appWithPeople({ sent }) });
+  await press(t.contacts.sent.takeBack('Dmitri'));
+  expect(asked('withdrawInvitation')).toEqual([{ id: 'here' }, { id: 'board' }]);
+});
+
+test('a warning leads to the lock-out, without an heir', async () => {
+  const warnings = [{ id: 'w1', group: 'here', who: keyOf(2), name: BEN, by: 'Grete' }];
+  const asked = open({ app: appWithPeople({ warnings }) });
+  await press(lost.review);
+  await checkbox(standing.as('Committee', BEN));
+  expect(screen.getByText(lost.onlyWord('Grete', BEN))).toBeDefined();
+  await press(lost.lockOut.confirm);
+  expect(asked('lockOut')).toEqual([
+    { people: benIn('here', 'board'), heir: null, passesRights: false },
+  ]);
+});
+
+test('a removal offers the other groups, unticked', async () => {
+  const asked = open();
+  await press(BEN, t.person.remove);
+  await userEvent.click(await checkbox(standing.as('Committee', BEN)));
+  await press(t.person.removing.remove);
+  expect(asked('removePeople')).toMatchObject([{ people: benIn('here', 'board') }]);
+});
+
+test('three taps replace the group of a lost only admin, without her and without lost devices', async () => {
+  const here = (id: number, adding = 'possible') => {
+    const place = { group: 'here', who: keyOf(id) };
+    return contact(id, { ...place, memberships: [place], adding });
+  };
+  const asked = open({
+    snapshot: snapshot({ status: statusWithAdmin(2) }),
+    contacts: [here(2), here(3), here(4, 'lost'), contact(5)],
+  });
+  await press(BEN);
+  await press(lost.onlyAdmin.open, lost.onlyAdmin.start, t.contacts.startWith(1));
+  expect(asked('startGroupWith')).toMatchObject([
+    { groupName: 'Rowing club', people: [{ group: 'here', who: keyOf(3) }] },
+  ]);
+});

@@ -1,0 +1,69 @@
+/** A user with three groups, and the people of those, for tests and the gallery. */
+import { OWN_FEATURES } from '../../shared/features.ts';
+import type { AppView } from '../../shared/ipc/contract.ts';
+import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
+import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import { appView, groupCard, keyOf, member, status } from './samples.ts';
+
+export function appWithPeople(people: Partial<PeopleView> = {}): AppView {
+  const names = { here: 'Rowing club', board: 'Committee', choir: 'Choir' };
+  return appView({
+    groups: Object.entries(names).map(([ref, name]) =>
+      groupCard({ ref, name, crossDeviceId: ref }),
+    ),
+    people: { invitations: [], sent: [], warnings: [], ...people },
+  });
+}
+
+/** A group of four that an app has founded, seen by Ann. Its only admin has the id `admin`. */
+export function statusWithAdmin(admin: number): PeerStatus {
+  const members = [1, 2, 3, 4].map((id) => ({
+    ...member(id),
+    voter: id < 4,
+    nameSeq: id,
+    features: OWN_FEATURES,
+    ...(id === admin && { admin: true as const, foundedAs: APP_FOUNDER_ID }),
+  }));
+  return status({ members });
+}
+
+export function contact(id: number, part: Partial<ContactView> = {}): ContactView {
+  const place = { group: 'choir', who: keyOf(id) };
+  const { name } = member(id);
+  return { ...place, name, colour: id % 12, memberships: [place], adding: 'possible', ...part };
+}
+
+/** Seven people, some of whom can't be added. */
+export function contacts(): readonly ContactView[] {
+  const memberships = ['choir', 'board'].map((group) => ({ group, who: keyOf(2) }));
+  return [
+    contact(2, { memberships }),
+    contact(3, { adding: 'too-old' }),
+    contact(4, { adding: 'lost' }),
+    contact(5),
+    contact(6, { adding: 'unreachable' }),
+    contact(7, { adding: 'no-browsers' }),
+    contact(8, { name: 'Hana' }),
+  ];
+}
+
+/** Ben in the user's three groups. The user is an admin of the first two. */
+export function standings(): readonly StandingView[] {
+  const plain = {
+    who: keyOf(2),
+    name: 'Ben Okafor',
+    reach: 'covered',
+    admins: [],
+    isAdmin: false,
+    isVoteNeeded: false,
+    olderApps: [],
+    invited: [],
+    appointed: [],
+  } as const;
+  return [
+    { ...plain, group: 'here', invited: ['Chiara'], olderApps: ['Farid'] },
+    { ...plain, group: 'board', isAdmin: true, isVoteNeeded: true, appointed: ['Edda'] },
+    { ...plain, group: 'choir', name: 'Benny', reach: 'other-admins', admins: ['Grete'] },
+  ];
+}
