@@ -11,7 +11,7 @@ import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { Action, Crash } from './events.ts';
 import type { App } from './host/app.ts';
-import { advance } from './host/clock.ts';
+import { advance, drive } from './host/clock.ts';
 import { leave, showsRemoval } from './people.ts';
 import { isVoter, textsOf } from './screen.ts';
 import {
@@ -279,7 +279,14 @@ async function sendFile(visit: Visit): Promise<void> {
 
 async function setPicture({ app, club, device }: Visit, of: 'self' | 'group'): Promise<void> {
   const bytes = must(stripPicture(photoOf(club.pictures.length + 1, 1)), 'it is a JPEG');
-  const message = accepted(await app.ask('setPicture', { group: groupOf(device), of, bytes }));
+  const group = groupOf(device);
+  // The profile would not say which record has the picture.
+  const { info } = must(app.peerOf(group), 'the club is open');
+  const message = accepted(
+    await (of === 'self'
+      ? drive(info.setPicture({ of, bytes }))
+      : app.ask('setPicture', { group, of, bytes })),
+  );
   club.pictures.push({ message, bytes, by: device.owner, of: of === 'self' ? device.owner : null });
 }
 

@@ -143,6 +143,10 @@ export class App {
     this.#handlers.controller.setVisible(true);
   }
 
+  peerOf(group: GroupRef): Peer | undefined {
+    return [...this.#peers].find(([folder]) => folder.includes(group))?.[1];
+  }
+
   /** The first group's status as its peer has it now, whatever the window shows. */
   get peerStatus(): PeerStatus | undefined {
     return [...this.#peers.values()][0]?.status();
