@@ -122,10 +122,15 @@ export async function openWeek(launcher: AppLauncher) {
     return phone;
   }
 
-  /** For a group without a laptop. The site then names the relays, so that a page can start a group. */
-  async function openFounderPhone() {
+  /** Makes the site name the relays, so that a page can start a group. */
+  async function letPagesStartGroups() {
     const relays = world.relays.map(({ url }) => url);
     await buildSite(site.folder, { site: null, releases: null, forwarder: forwarder.url, relays });
+  }
+
+  /** For a group without a laptop. */
+  async function openFounderPhone() {
+    await letPagesStartGroups();
     return openChromium('Ada', home, false);
   }
 
@@ -159,5 +164,14 @@ export async function openWeek(launcher: AppLauncher) {
     };
   }
 
-  return { joinInChromium, joinInWebKit, openFounderPhone, openLaptop, setClock, site, wordings };
+  return {
+    joinInChromium,
+    joinInWebKit,
+    letPagesStartGroups,
+    openFounderPhone,
+    openLaptop,
+    setClock,
+    site,
+    wordings,
+  };
 }

@@ -43,14 +43,14 @@ export function SentInvitations(props: { readonly invitations: readonly SentInvi
                   ? t.contacts.sent.notJoined
                   : t.contacts.sent.returnsAs(authorName(status, sent.earlier))}
               </span>
+              <Button
+                look="link"
+                aria-label={t.contacts.sent.takeBack(sanitizeLine(sent.to.name))}
+                onClick={() => void run(() => withdraw(sent))}
+              >
+                {t.invite.takeBack}
+              </Button>
             </ContactSummary>
-            <Button
-              look="quiet"
-              aria-label={t.contacts.sent.takeBack(sanitizeLine(sent.to.name))}
-              onClick={() => void run(() => withdraw(sent))}
-            >
-              {t.invite.takeBack}
-            </Button>
           </li>
         ))}
       </ul>

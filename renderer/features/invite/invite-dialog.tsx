@@ -65,8 +65,8 @@ export function InviteDialog(props: {
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
       <FullGroupHint />
-      <SentInvitationsSlot />
       {(!isLocal || isMailboxOn) && <AddPeopleSlot />}
+      <SentInvitationsSlot />
       {isAsked && <LocationQuestion answer={reach} hasMailbox={hasMailbox} onAnswer={answer} />}
       {offersClubServers && <ClubServerChoices />}
       {problem !== null && <p role="alert">{problem}</p>}

@@ -33,8 +33,8 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
     <Dialog title={t.invite.title} onClose={onClose}>
       <Newcomers />
       <FullGroupHint />
-      <SentInvitationsSlot />
       {!needsMailbox && <AddPeopleSlot />}
+      <SentInvitationsSlot />
       {needsMailbox ? <MailboxFirst /> : <Invitations />}
     </Dialog>
   );
