@@ -1,28 +1,28 @@
 /** The people with whom the user shares a group, and the names of those groups. */
-import { useCallback } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ContactView, PersonInGroup } from '../../../shared/ipc/people.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
-import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+
+/** A window hears nothing of the members of groups that are not selected, so it asks again this often. */
+const RELOAD_MS = 3_000;
 
 /** `adding` is about the group `to`, or for null about a new one. Null while loading. */
 export function useContacts(to: GroupRef | null): readonly ContactView[] | null {
   const { getContacts } = useActions();
-  const revision = useChat(contactsRevision);
-  // oxlint-disable-next-line react/exhaustive-deps -- The answer depends on `revision`.
-  return useAsyncValue(useCallback(() => getContacts({ to }), [getContacts, revision, to]));
-}
-
-/** Changes with what the contacts depend on, as far as a window knows it, and not with every message. */
-function contactsRevision({ app, status }: ChatState): string {
-  return [
-    app.groups.filter(({ phase }) => phase === 'open').length,
-    app.people?.sent.map(({ id }) => id),
-    status?.members.length,
-    status?.mailbox?.state,
-  ].join(' ');
+  const sentCount = useChat(({ app }) => app.people?.sent.length);
+  const [round, setRound] = useState(0);
+  const contacts = useAsyncValue(
+    // oxlint-disable-next-line react/exhaustive-deps -- The answer depends on `round` and `sentCount`.
+    useCallback(() => getContacts({ to }), [getContacts, round, sentCount, to]),
+  );
+  useEffect(() => {
+    const timer = setTimeout(() => setRound((last) => last + 1), RELOAD_MS);
+    return () => clearTimeout(timer);
+  }, [contacts]);
+  return contacts;
 }
 
 export function useGroupNames(): (group: GroupRef) => string {
