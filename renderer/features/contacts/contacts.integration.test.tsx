@@ -94,7 +94,7 @@ test('Invite adds people, takes an invitation back, and never offers its link', 
 test.each([1200, 400])('at %i px an invitation is accepted with one tap', async (width) => {
   const invitations = [{ id: 'i1', from: contact(2), groupNames: ['Regatta'] }];
   const asked = open({ app: appWithPeople({ invitations }) }, width);
-  await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir'));
+  await screen.findByText(t.contacts.received.body('Ben Okafor', 'Choir', 'Regatta'));
   await press(t.direct.accept);
   expect(asked('answerGroupInvitation')).toEqual([{ id: 'i1', answer: 'accept' }]);
 });

@@ -19,6 +19,7 @@ export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitat
   const title = useId();
   const sender = sanitizeLine(from.name);
   const groups = groupNames.map((name) => sanitizeLine(name) || t.contacts.received.unnamed);
+  const [group = ''] = groups;
   const earlier = earlierName === undefined ? null : sanitizeLine(earlierName);
   const { back, ...texts } = t.contacts.received;
   const answering = (answer: Args<'answerGroupInvitation'>['answer']) => ({
@@ -29,10 +30,10 @@ export function ReceivedInvitation(props: { readonly invitation: ReceivedInvitat
     <div className="received-invitation" role="group" aria-labelledby={title}>
       <ContactAvatar person={from} />
       <strong id={title} role="status">
-        {earlier === null ? texts.title(sender, groups[0] ?? '') : back.title(sender, earlier)}
+        {earlier === null ? texts.title(sender, group) : back.title(sender, earlier)}
       </strong>
       <p className="field-hint">
-        {earlier === null ? texts.body(sender, shared) : back.body(groups, sender, shared)}
+        {earlier === null ? texts.body(sender, shared, group) : back.body(groups, sender, shared)}
       </p>
       <FieldError message={problem} />
       <div className="received-answers">

@@ -33,7 +33,7 @@ export function GroupHits({ query }: { readonly query: string }) {
 function describe({ hasMore, isComplete, messages: { length } }: Listing): string {
   const found = hasMore ? t.search.newestHits(length) : t.search.hits(length);
   return [
-    length === 0 ? t.search.nothing : found,
+    length === 0 ? t.allGroups.nothing : found,
     ...(hasMore && length === GROUP_HITS_MAX ? [t.allGroups.narrow] : []),
     ...(isComplete ? [] : [t.search.stillReading]),
   ].join(' ');

@@ -17,7 +17,7 @@ import '../group-info/dialogs.css';
 import './profile-dialog.css';
 
 export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
-  const { getProfile, openDialog, setNameInGroup, setProfileName } = useActions();
+  const { getProfile, setNameInGroup, setProfileName } = useActions();
   const { problem, run } = useCommand();
   const [isRenaming, setRenaming] = useState(false);
   const [edits, setEdits] = useState(0);
@@ -61,9 +61,6 @@ export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
         </Section>
       )}
       <FieldError message={problem} />
-      <div className="dialog-actions">
-        <Button onClick={() => openDialog({ kind: 'settings' })}>{t.touch.back}</Button>
-      </div>
       {isRenaming && (
         <NameDialog
           {...t.renaming.self}

@@ -1,5 +1,6 @@
 /** The user's name and picture at the top of the settings. It leads to the profile. */
-import { type ComponentProps, useEffect, useState } from 'react';
+import { type ComponentProps, useMemo } from 'react';
+import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -31,15 +32,12 @@ export function ProfileAvatar(props: {
   readonly size: ComponentProps<typeof Avatar>['size'];
 }) {
   const { colour = 0, name = '', picture = null } = props.profile ?? {};
-  const [url, setUrl] = useState<string>();
-  useEffect(() => {
-    if (picture === null) return undefined;
-    const created = URL.createObjectURL(new Blob([Uint8Array.from(picture)]));
-    setUrl(created);
-    return () => {
-      setUrl(undefined);
-      URL.revokeObjectURL(created);
-    };
-  }, [picture]);
+  const url = useMemo(() => (picture === null ? undefined : dataUrlOf(picture)), [picture]);
   return <Avatar name={sanitizeLine(name)} colour={colour} size={props.size} picture={url} />;
+}
+
+/** The app's content security policy allows no blob URL for a picture. */
+function dataUrlOf(picture: Uint8Array): string {
+  const binary = Array.from(picture, (byte) => String.fromCharCode(byte)).join('');
+  return `data:${pictureTypeOf(picture) ?? ''};base64,${btoa(binary)}`;
 }

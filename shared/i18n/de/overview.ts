@@ -43,6 +43,7 @@ export const overview = {
     messages: 'Nachrichten',
     searchFor: (query: string) => `In allen Gruppen nach „${query}“ suchen`,
     more: 'Mehr zeigen',
+    nothing: 'Keine Nachrichten gefunden.',
     narrow: 'Ergänze ein Wort, um ältere zu finden.',
     unreadable: (groups: readonly string[]) => `Ausgelassen, weil nicht geöffnet: ${and(groups)}.`,
   },

@@ -45,8 +45,8 @@ export const people = {
     },
     received: {
       title: (sender: string, group: string) => `${sender} lädt dich in „${group}“ ein`,
-      body: (sender: string, shared: string) =>
-        `Ihr seid beide in ${shared}. Für den Namen der Gruppe bürgt nur ${sender}. Nimmst du an, sehen ihre Mitglieder deinen Namen und dein Bild.`,
+      body: (sender: string, shared: string, group: string) =>
+        `Ihr seid beide in ${shared}. Für den Namen „${group}“ bürgt nur ${sender}. Nimmst du an, sehen die Mitglieder deinen Namen und dein Bild.`,
       unnamed: 'Gruppe ohne Namen',
       back: {
         title: (sender: string, name: string) => `${sender} sagt, dass du ${name} bist`,

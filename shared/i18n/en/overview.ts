@@ -43,6 +43,7 @@ export const overview = {
     messages: 'Messages',
     searchFor: (query: string) => `Search all groups for “${query}”`,
     more: 'Show more',
+    nothing: 'No messages found.',
     narrow: 'Add a word to find older ones.',
     unreadable: (groups: readonly string[]) => `Left out, because not open: ${and(groups)}.`,
   },

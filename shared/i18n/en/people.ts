@@ -43,8 +43,8 @@ export const people = {
     },
     received: {
       title: (sender: string, group: string) => `${sender} invites you to “${group}”`,
-      body: (sender: string, shared: string) =>
-        `You are both in ${shared}. The group’s name is only ${sender}’s word. If you accept, its members see your name and picture.`,
+      body: (sender: string, shared: string, group: string) =>
+        `You are both in ${shared}. The name “${group}” is only ${sender}’s word. If you accept, the members see your name and picture.`,
       unnamed: 'Group without a name',
       back: {
         title: (sender: string, name: string) => `${sender} says that you are ${name}`,
