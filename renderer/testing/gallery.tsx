@@ -65,7 +65,8 @@ function show(name: string): void {
   setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(name);
   const app = answers.app ?? appView();
-  const capabilities = isBrowser ? BROWSER_CAPABILITIES : app.capabilities;
+  const inBrowser = { ...BROWSER_CAPABILITIES, startsGroups: answers.contacts !== undefined };
+  const capabilities = isBrowser ? inBrowser : app.capabilities;
   const fake = createFakeBridge({
     ...answers,
     app: { ...app, capabilities, settings: { ...app.settings, language, theme } },
