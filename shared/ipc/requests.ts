@@ -229,8 +229,11 @@ export const PEOPLE_REQUESTS = {
   getContacts: appRequest({ to: v.nullable(group) }, orEmpty<ContactView>),
   /** Invites contacts to this group. */
   addPeople: groupRequest({ people }, orError<null>),
-  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. */
-  startGroupWith: appRequest({ groupName: shortString, people }, orError<null>),
+  /** Starts a group, invites contacts to it, and selects it. It gets the servers of the group that most of them are in. `name` is the user's, by default the profile's. */
+  startGroupWith: appRequest(
+    { groupName: shortString, name: v.optional(shortString), people },
+    orError<null>,
+  ),
   /** Takes back one of `PeopleView.sent`. */
   withdrawInvitation: appRequest({ id: shortString }, orError<null>),
   /** Answers one of `PeopleView.invitations`. Its sender gets no reply, and only sees whether the user joins. */
@@ -401,14 +404,12 @@ export const TOPIC_REQUESTS = {
 export const GROUP_INFO_REQUESTS = {
   /** Renames the group for all members. */
   renameGroup: groupRequest({ name: shortString }, orError<MessageId>),
-  /** Changes the user's name in the group. */
-  renameSelf: groupRequest({ name: shortString }, orError<MessageId>),
   pinMessage: groupRequest({ message, isOn: v.boolean() }, orError<MessageId>),
   /** An empty text removes the description. */
   setGroupDescription: groupRequest({ text }, orError<MessageId>),
-  /** Replaces the user's or the group's picture; null removes it. */
+  /** Replaces the group's picture; null removes it. */
   setPicture: groupRequest(
-    { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
+    { of: v.literal('group'), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
     orError<MessageId>,
   ),
   /** Restricts pins, the description and the group's picture to admins, or lifts that restriction. Admins only. */
@@ -423,10 +424,10 @@ export const MEMBERSHIP_REQUESTS = {
   makeJoinCode: groupRequest({}, orError<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites for new people, since the member
-   * may hold any of them; otherwise only the one that they joined with. `replacedBy` is the namesake as whom they have joined again.
+   * may hold any of them; otherwise only the one that they joined with.
    */
   removeMember: groupRequest(
-    { who: key, revokesInvites: v.optional(v.boolean()), replacedBy: v.optional(key) },
+    { who: key, revokesInvites: v.optional(v.boolean()) },
     orError<MessageId>,
   ),
   /** Grants or revokes the admin role. Admins only. */
