@@ -61,6 +61,8 @@ export interface StandingView extends PersonInGroup {
   readonly reach: 'covered' | 'only-admin' | 'other-admins';
   /** The names of the admins, apart from the user and this person. */
   readonly admins: readonly string[];
+  /** Only a retired device links them to the person who was asked about. They may be that person, or its thief. */
+  readonly isUncertain?: true;
   readonly isAdmin: boolean;
   /** Without their devices the group has no quorum, and has to go on as a fork. */
   readonly isVoteNeeded: boolean;
@@ -75,7 +77,7 @@ export interface StandingView extends PersonInGroup {
 export interface ReceivedInvitationView {
   readonly id: string;
   readonly from: PersonView;
-  /** By the sender's word. Only an invitation to come back has several. */
+  /** By the sender's word. Only an invitation to come back has several; there another name than `earlierName` stands beside its group's. */
   readonly groupNames: readonly string[];
   /** The sender, an admin, offers the user the name and the seats of the earlier member with this name. */
   readonly earlierName?: string;

@@ -77,10 +77,16 @@ export class AddressBook {
     return devices.length > 0 && devices.every(({ deviceId = '' }) => this.#lostIds.has(deviceId));
   }
 
-  /** The contact, and then each other member who has one of the same devices, lost or not. These are the places to lock out. */
+  /** The contact, and then each other member who has one of the same devices now, lost or not. */
   everywhere(contact: Contact): LinkedContacts {
     this.#byId ??= indexed(this.#contacts, lastIdsOf);
     return [contact, ...linkedTo(contact, this.#byId, lastIdsOf)];
+  }
+
+  /** Like {@link everywhere}, by the devices that they have ever had: a thief may have swapped the stolen one for his own. */
+  everHad(contact: Contact): LinkedContacts {
+    const allIds: IdsOf = ({ carrier, person }) => idsOf(devicesOf(person, carrier.status.members));
+    return [contact, ...linkedTo(contact, indexed(this.#contacts, allIds), allIds)];
   }
 }
 

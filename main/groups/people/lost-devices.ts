@@ -1,5 +1,4 @@
 /** Locks out a person's lost devices wherever the user is an admin, and warns the admins of the person's other groups. */
-import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { LostDeviceWarning, StandingView } from '../../../shared/ipc/people.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
@@ -20,13 +19,14 @@ import {
 } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
+import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
-import { isLostDevice, placeOf } from './address-book.ts';
-import { type PeopleContext, sendNote } from './people-context.ts';
+import { type AddressBook, isLostDevice, placeOf } from './address-book.ts';
+import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
-import { addInvitation } from './sent-invitations.ts';
+import { addInvitation, LIFETIME_MS } from './sent-invitations.ts';
 
 /** How many devices one device can report in one group. Further reports are dropped. */
 const REPORTS_PER_AUTHOR_MAX = 16;
@@ -37,7 +37,17 @@ function nameIn({ status }: ActiveMembership, person: PersonKey): string {
   return windowNamesOf(status.members).get(person) ?? t.common.somebody;
 }
 
-export function standingViewOf(contact: Contact): StandingView {
+export function standingViewsOf(book: AddressBook, contact: Contact): readonly StandingView[] {
+  const certain = book.everywhere(contact);
+  return book
+    .everHad(contact)
+    .map((one) => ({
+      ...standingViewOf(one),
+      ...(!certain.includes(one) && { isUncertain: true }),
+    }));
+}
+
+function standingViewOf(contact: Contact): StandingView {
   const { carrier, person } = contact;
   const { appointed, invited, isAdmin, isVoteNeeded, mayRemove, olderApps } =
     carrier.peer.persons.standingOf(person);
@@ -97,27 +107,67 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const { book, store } = context;
   const heir = args.heir && book.find(args.heir);
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
-  const everywhere = new Set(lost.flatMap((contact) => book.everywhere(contact)));
-  if (args.heir !== null && (heir === null || everywhere.has(heir)))
+  if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
-  await Promise.all([...everywhere].map(tellAdmins));
+  const elsewhere = [...new Set(lost.flatMap((contact) => book.everHad(contact)))].filter(
+    (one) => one !== heir,
+  );
+  // The lost device could still accept these.
+  for (const sent of store.data.sent)
+    if (
+      elsewhere.some(
+        ({ carrier, person }) => carrier.origin === sent.carrier && person === sent.person,
+      )
+    )
+      sent.isWithdrawn = true;
+  await Promise.all(elsewhere.map(tellAdmins));
   return inEachGroup(context, args.people, async (contact) => {
     const { carrier, person } = contact;
     const { membership, persons } = carrier.peer;
     const { isAdmin, mayRemove } = persons.standingOf(person);
     if (!mayRemove) return false;
-    // If a thief has joined a group again, the first of its persons is the one who comes back.
-    const isFirst = lost.find((other) => other.carrier === carrier) === contact;
     const name = devicesOf(person, carrier.status.members)[0]?.name ?? '';
     const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
     // Stored first, so that the reconciliation finishes what a crash interrupts.
-    if (heir !== null && isFirst) addInvitation(context, carrier, heir, earlier);
+    const job = { group: carrier.origin, person, until: wallNow() + LIFETIME_MS };
+    store.data.lockOuts.push(job);
+    const sent =
+      heir !== null && originalIn(carrier, lost) === contact
+        ? addInvitation(context, carrier, heir, earlier)
+        : null;
     store.save();
     const retired = await persons.lockOut(person);
-    if (retired.ok || retired.error.code !== 'VERSION') return retired.ok;
-    earlier.isRemoved = true;
-    return (await membership.removeMember({ who: person })).ok;
+    if (retired.ok) return true;
+    if (retired.error.code === 'VERSION')
+      earlier.isRemoved = (await membership.removeMember({ who: person })).ok;
+    store.data.lockOuts = store.data.lockOuts.filter((other) => other !== job);
+    if (sent !== null && !earlier.isRemoved) sent.isWithdrawn = true;
+    return earlier.isRemoved;
   });
+}
+
+/** A thief may have joined a group again. The person who comes back is the one whom the admin has picked, or else the oldest. */
+function originalIn(carrier: ActiveMembership, lost: readonly Contact[]): Contact | undefined {
+  const rank = (contact: Contact): number => {
+    const first = personsOf(carrier.status.members).find(({ key }) => key === contact.person);
+    const isFounder = first?.invitedBy === undefined;
+    return contact === lost[0] || isFounder ? 0 : (first.admissionSeq ?? Number.MAX_SAFE_INTEGER);
+  };
+  return lost
+    .filter((contact) => contact.carrier === carrier)
+    .toSorted((a, b) => rank(a) - rank(b))[0];
+}
+
+/** Repeats the lock-outs until they expire: the log may still bring a device that a thief has linked just before. */
+export async function enforceLockOuts(context: PeopleContext): Promise<void> {
+  const { book, store } = context;
+  store.data.lockOuts = store.data.lockOuts.filter(
+    ({ group, until }) => until > wallNow() && isStillMember(context, group),
+  );
+  for (const { group, person } of store.data.lockOuts) {
+    const persons = book.groupWith(group)?.peer.persons;
+    if (persons?.standingOf(person).mayRemove === true) await persons.lockOut(person);
+  }
 }
 
 /** In a group where the user can't act, its admins get the user's word, and decide for themselves. */
@@ -142,70 +192,83 @@ export function applyLostReport(
   }
 }
 
-/**
- * The members of the user's groups with a device that somebody else calls lost: in a note, or by retiring it as an admin of another group.
- * That is only their word, so a warning offers no heir.
- */
+/** Somebody's word that a member's device is lost. `id` names the two, so that a dismissal silences nobody else. */
+interface Report {
+  readonly id: string;
+  readonly contact: Contact;
+  readonly by: string;
+}
+
+/** One for each member of the user's groups whose device somebody calls lost. That is only their word, so a warning offers no heir. */
 export function lostWarningsOf(context: PeopleContext): readonly LostDeviceWarning[] {
+  const warnings = reportsOf(context).map(({ by, contact, id }) => {
+    const warning = { ...placeOf(contact), id, name: nameIn(contact.carrier, contact.person), by };
+    return [`${warning.group} ${warning.who}`, warning] as const;
+  });
+  return [...new Map(warnings).values()];
+}
+
+/** A report is a note, or an admin's retirement of the same device. The user's own counts only if that device has joined the group again. */
+function reportsOf(context: PeopleContext): readonly Report[] {
   const { book, store } = context;
-  const retiredBy = new Map<string, string>();
-  for (const group of book.groups) {
-    for (const device of group.status.members.filter(isLostDevice)) {
-      const { deviceId, excludedBy } = device;
-      const isByOther =
-        excludedBy !== personKeyOf(device) && excludedBy !== personKeyOf(group.status);
-      if (deviceId !== undefined && excludedBy !== undefined && isByOther)
-        retiredBy.set(deviceId, nameIn(group, excludedBy));
-    }
-  }
+  const retirements = book.groups.flatMap((carrier) =>
+    carrier.status.members.filter(isLostDevice).flatMap((device) => {
+      const { deviceId, excludedBy: person } = device;
+      return deviceId === undefined || person === undefined || person === personKeyOf(device)
+        ? []
+        : [{ deviceId, carrier, person }];
+    }),
+  );
   return book.groups.flatMap((carrier) => {
     const { status } = carrier;
     if (selfMemberOf(status)?.admin !== true) return [];
-    const warnings = new Map<PersonKey, LostDeviceWarning>();
-    for (const device of status.members.filter(isCurrentMember)) {
-      const person = personKeyOf(device);
-      const by = retiredBy.get(device.deviceId ?? '') ?? reporterOf(context, carrier, device);
-      if (
-        by === undefined ||
-        person === personKeyOf(status) ||
-        store.data.dismissed.includes(device.key)
-      )
-        continue;
-      warnings.set(person, {
-        ...placeOf({ carrier, person }),
-        id: device.key,
-        name: nameIn(carrier, person),
-        by,
-      });
-    }
-    return [...warnings.values()];
+    const others = status.members.filter(
+      (device) => isCurrentMember(device) && personKeyOf(device) !== personKeyOf(status),
+    );
+    return others.flatMap((device) => {
+      const admins = retirements.filter(
+        (one) =>
+          one.deviceId === device.deviceId &&
+          (one.carrier === carrier || one.person !== personKeyOf(one.carrier.status)),
+      );
+      return [...admins, ...reportersOf(context, carrier, device)]
+        .map((by) => ({
+          id: `${device.key} ${by.person}`,
+          contact: { carrier, person: personKeyOf(device) },
+          by: nameIn(by.carrier, by.person),
+        }))
+        .filter(({ id }) => !store.data.dismissed.includes(id));
+    });
   });
 }
 
-function reporterOf(
+function reportersOf(
   { book, direct, store }: PeopleContext,
   carrier: ActiveMembership,
-  { key }: MemberDevice,
-): string | undefined {
-  const reporter = store
+  lost: MemberDevice,
+): readonly Contact[] {
+  return store
     .inboxOf(carrier.origin)
-    .lost.filter(({ device }) => device === key)
+    .lost.filter(({ device }) => device === lost.key)
     .map(({ author }) => ({ author, carrier, person: personOf(author, carrier.status.members) }))
-    .find(
+    .filter(
       (contact) =>
-        deviceKeysOf(contact).includes(contact.author) &&
-        direct.loaded?.isAnyBlocked(book.everywhere(contact)) === false,
-    );
-  return reporter && nameIn(carrier, reporter.person);
+        contact.person !== personKeyOf(lost) && deviceKeysOf(contact).includes(contact.author),
+    )
+    .filter((contact) => direct.loaded?.isAnyBlocked(book.everywhere(contact)) === false);
 }
 
-/** Dismisses the warnings about all devices of the warning's person, in each group. */
+/** Dismisses what has been reported so far about the warning's person, in each group. */
 export function dismissWarning(context: PeopleContext, id: string): void {
-  const warning = lostWarningsOf(context).find((one) => one.id === id);
-  const contact = warning && context.book.find(warning);
-  if (!contact) return;
-  for (const { carrier, person } of context.book.everywhere(contact))
-    context.store.data.dismissed.push(
-      ...currentDevicesOf(person, carrier.status).map(({ key }) => key),
-    );
+  const reports = reportsOf(context);
+  const warned = reports.find((report) => report.id === id)?.contact;
+  const places = warned === undefined ? [] : context.book.everywhere(warned);
+  for (const report of reports)
+    if (
+      places.some(
+        ({ carrier, person }) =>
+          carrier === report.contact.carrier && person === report.contact.person,
+      )
+    )
+      context.store.data.dismissed.push(report.id);
 }

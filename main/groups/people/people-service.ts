@@ -16,16 +16,17 @@ import {
 import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type Contact, foundThrough } from '../user/through-carrier.ts';
-import { AddressBook, type LinkedContacts } from './address-book.ts';
+import { AddressBook, type LinkedContacts, personViewOf } from './address-book.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
   applyLostReport,
   dismissWarning,
+  enforceLockOuts,
   lockOut,
   lostWarningsOf,
   removePeople,
-  standingViewOf,
+  standingViewsOf,
 } from './lost-devices.ts';
 import { isStillMember, type PeopleContext, type PeopleServiceDeps } from './people-context.ts';
 import { type PeopleNote, peopleNote } from './people-note.ts';
@@ -36,6 +37,7 @@ import {
   applyInvitation,
   closeSettled,
   markAnswered,
+  offerIdOf,
   offersOf,
   offerViewOf,
   tellAnswers,
@@ -171,9 +173,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   answerGroupInvitation({ answer, id }: Args<'answerGroupInvitation'>): Promise<Outcome> {
     return this.#command(async (context) => {
-      const offer = offersOf(context).find(({ invitations }) =>
-        invitations.some((one) => one.id === id),
-      );
+      const offer = offersOf(context).find((one) => offerIdOf(one) === id);
       if (offer === undefined) return notReady(t.direct.isGone);
       if (answer !== 'accept') {
         markAnswered(context, offer);
@@ -191,7 +191,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   getStandings(place: Args<'getStandings'>): ResponseTo<'getStandings'> {
     const { book } = this.#context();
     const contact = book.find(place);
-    return contact === null ? [] : book.everywhere(contact).map(standingViewOf);
+    return contact === null ? [] : standingViewsOf(book, contact);
   }
 
   removePeople(args: Args<'removePeople'>): Promise<Outcome> {
@@ -264,7 +264,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     await Promise.all([
       publishDeviceProofs(context).then(() => writeClaims(context)),
       this.profile.reconcile(context),
-      advanceInvitations(context, this.#pushes),
+      enforceLockOuts(context).then(() => advanceInvitations(context, this.#pushes)),
       ...context.book.groups.map((carrier) => tellAnswers(context, carrier)),
     ]);
     this.#forgetLeftGroups(context);
@@ -283,12 +283,17 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   #updateView(): void {
     const context = this.#context();
     const before = this.#view;
-    const invitations = offersOf(context).map((offer) => offerViewOf(context, offer));
+    const offers = offersOf(context);
+    const invitations = offers.map((offer) => offerViewOf(context, offer));
     this.#view = { invitations, sent: sentViewsOf(context), warnings: lostWarningsOf(context) };
-    for (const { from, id } of invitations.filter((one) => !this.#notified.has(one.id))) {
+    for (const {
+      invitations: [{ id }],
+      sender,
+    } of offers) {
+      const { group, name, who } = personViewOf(sender);
+      if (!this.#notified.has(id) && this.#notifications.tryTake(`${group} ${who}`))
+        context.notifier.onGroupInvitation(group, name);
       this.#notified.add(id);
-      if (this.#notifications.tryTake(`${from.group} ${from.who}`))
-        context.notifier.onGroupInvitation(from.group, from.name);
     }
     if (!isDeepEqual(this.#view, before)) context.manager.notifyChanged();
   }

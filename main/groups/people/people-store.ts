@@ -56,9 +56,11 @@ const schema = v.object({
   inboxes: v.record(hexId, inbox),
   sent: v.array(sent),
   /** The user has agreed to be `person` again in these groups, and has yet to say so there. */
-  claims: v.array(v.object({ group, person: key, name: v.string() })),
-  /** The keys of the devices whose warning the user has dismissed. */
-  dismissed: v.array(key),
+  claims: v.array(v.object({ group, person: key, name: v.string(), until: v.number() })),
+  /** The people whom the user has locked out of the group with this origin. */
+  lockOuts: v.array(v.object({ group: hexId, person: key, until: v.number() })),
+  /** The ids of the warnings that the user has dismissed. */
+  dismissed: v.array(v.string()),
 });
 
 type PeopleState = v.InferOutput<typeof schema>;
@@ -68,7 +70,13 @@ export type SentInvitation = v.InferOutput<typeof sent>;
 
 export class PeopleStore extends JsonDocument<PeopleState> {
   constructor({ damage, folder }: Pick<SettingsStore, 'damage' | 'folder'>, logger: Logger) {
-    const empty = (): PeopleState => ({ inboxes: {}, sent: [], claims: [], dismissed: [] });
+    const empty = (): PeopleState => ({
+      inboxes: {},
+      sent: [],
+      claims: [],
+      lockOuts: [],
+      dismissed: [],
+    });
     super({ folder, name: PEOPLE_FILE, schema, empty: empty(), failSafe: empty, damage, logger });
   }
 

@@ -9,6 +9,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ProfileView } from '../../../shared/ipc/people.ts';
 import type { MemberDevice, PeerError } from '../../../shared/model.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { nameError } from '../../peer/peer-options.ts';
@@ -24,6 +25,9 @@ import { type PeopleContext, type PeopleServiceDeps, sendNote } from './people-c
 import { PROFILE_FILE } from './people-files.ts';
 import { LISTED_MAX, type NoteOfKind, type Profile, profileSchema } from './people-note.ts';
 import * as v from 'valibot';
+
+/** A change that is dated further ahead is ignored: a thief could otherwise make one that no later change outdates. */
+const AHEAD_MAX_MS = 366 * DAY_MS;
 
 const schema = v.object({
   profile: profileSchema,
@@ -151,6 +155,13 @@ export class ProfileKeeper {
 
   /** Takes a note that a current device of the user has written in `carrier`. */
   applyNote(context: PeopleContext, author: MemberDevice, note: NoteOfKind<'profile'>): void {
+    const { name, ownNames, picture } = note.profile;
+    if (
+      [name, picture, ...Object.values(ownNames)].some(
+        (one) => (one?.at ?? 0) > wallNow() + AHEAD_MAX_MS,
+      )
+    )
+      return;
     const { data } = this.#document;
     const before = data.profile;
     const merged = mergeProfiles(before, note.profile);

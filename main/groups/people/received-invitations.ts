@@ -4,8 +4,10 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
-import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
+import { sha256 } from '../../peer/keys/identity.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -19,6 +21,7 @@ import { personViewOf } from './address-book.ts';
 import { type PeopleContext, sendNote } from './people-context.ts';
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
+import { LIFETIME_MS } from './sent-invitations.ts';
 
 /** How many of one person's invitations through one group are shown, the newest ones. The next shows once one is answered. */
 const SHOWN_PER_SENDER_MAX = 3;
@@ -64,34 +67,69 @@ export function offersOf(context: PeopleContext): readonly Offer[] {
 }
 
 function offersFrom(
-  { book, direct }: PeopleContext,
+  context: PeopleContext,
   sender: Contact,
   all: readonly StoredInvitation[],
 ): readonly Offer[] {
+  const { book, direct } = context;
   if (direct.loaded?.isAnyBlocked(book.everywhere(sender)) !== false) return [];
   const devices = currentDevicesOf(sender.person, sender.carrier.status);
   const current = all.filter(({ author }) => devices.some(({ key }) => key === author));
   const plain = current.filter(({ earlier }) => earlier === undefined).slice(-SHOWN_PER_SENDER_MAX);
-  const [first, ...others] = current.filter(({ earlier }) => earlier !== undefined);
+  const [first, ...others] = current.filter((one) => isValidReturn(context, sender, one));
   const offers = plain.map((invitation): Offer => ({ sender, invitations: [invitation] }));
   const mayConfirm = first !== undefined && devices.some(({ admin }) => admin === true);
   return mayConfirm ? [{ sender, invitations: [first, ...others] }, ...offers] : offers;
 }
 
-export function offerViewOf(
+/** In a group that the user is in, the sender must be an admin, and the earlier member must be locked out and have the name that is shown. */
+function isValidReturn(
   context: PeopleContext,
-  { invitations, sender }: Offer,
-): ReceivedInvitationView {
-  const { earlier, id } =
+  sender: Contact,
+  invitation: StoredInvitation,
+): boolean {
+  const { earlier } = invitation;
+  const session = sessionOf(context, invitation);
+  if (earlier === undefined) return false;
+  if (session === null || session.phase.kind === 'joining') return true;
+  const there = context.book.everywhere(sender).find(({ carrier }) => carrier.session === session);
+  if (there === undefined) return false;
+  const { status } = there.carrier;
+  return (
+    currentDevicesOf(there.person, status).some(({ admin }) => admin === true) &&
+    currentDevicesOf(earlier.person, status).length === 0 &&
+    hasName(there.carrier, earlier)
+  );
+}
+
+function hasName(
+  { status }: ActiveMembership,
+  { name, person }: NonNullable<StoredInvitation['earlier']>,
+): boolean {
+  return devicesOf(person, status.members)[0]?.name === name;
+}
+
+/** It covers all of the offer's invitations, so that an answer applies only to those that were shown. */
+export function offerIdOf({ invitations }: Offer): string {
+  return hexOf(sha256(encodeUtf8(invitations.map(({ id }) => id).join())));
+}
+
+export function offerViewOf(context: PeopleContext, offer: Offer): ReceivedInvitationView {
+  const { invitations, sender } = offer;
+  const { earlier } =
     invitations.find(({ group }) => group === sender.carrier.origin) ?? invitations[0];
-  const groupNames = invitations.map(
-    (invitation) =>
+  const groupNames = invitations.map((invitation) => {
+    const groupName =
       sessionOf(context, invitation)?.card().name ??
       joinTargetOf({ inviteLink: invitation.link ?? null }).parsedLink?.groupName ??
-      '',
-  );
+      '';
+    const name = invitation.earlier?.name;
+    return name === undefined || name === earlier?.name
+      ? groupName
+      : t.contacts.received.back.as(groupName, name);
+  });
   return {
-    id,
+    id: offerIdOf(offer),
     from: personViewOf(sender),
     groupNames,
     ...(earlier && { earlierName: earlier.name }),
@@ -162,23 +200,28 @@ export async function accept(
           : notReady(t.direct.isGone);
     outcomes.push(joined);
     if (!joined.ok) continue;
-    if (earlier !== undefined) context.store.data.claims.push({ ...earlier, group: joined.value });
+    if (earlier !== undefined)
+      context.store.data.claims.push({ ...earlier, group: joined.value, until: invitation.until });
     markAnswered(context, { sender, invitations: [invitation] });
     context.store.save();
   }
   return outcomes.find((outcome) => !outcome.ok) ?? outcomes[0] ?? notReady(t.direct.isGone);
 }
 
-/** Takes the earlier name, and claims the earlier seats, in each group as soon as it is open. */
+/** Takes the earlier name, and claims the earlier seats, in each group as soon as its log shows that the earlier person has that name. */
 export async function writeClaims({ book, manager, store }: PeopleContext): Promise<void> {
   for (const claim of store.data.claims) {
     const { name, person } = claim;
     const group = book.groups.find(({ session }) => session.ref === claim.group);
     const self = selfMemberOf(group?.status ?? null);
-    if (group !== undefined && self !== null) {
+    if (group !== undefined && self !== null && hasName(group, claim)) {
       if (self.name !== name && !(await group.peer.info.renameSelf({ name })).ok) continue;
       if (!(await group.peer.persons.claimToBe(person))) continue;
-    } else if (manager.get(claim.group)?.hasMembershipEnded === false) continue;
+    } else if (
+      manager.get(claim.group)?.hasMembershipEnded === false &&
+      wallNow() < claim.until + LIFETIME_MS
+    )
+      continue;
     store.data.claims = store.data.claims.filter((other) => other !== claim);
   }
 }

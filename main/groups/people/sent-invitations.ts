@@ -3,6 +3,7 @@
  * interrupted invitation goes on at the next start. One to come back ends with the removal of the earlier person.
  */
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
 import { isCurrentMember, isFormerMember, type MemberPerson } from '../../../shared/model.ts';
 import { devicesOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
@@ -17,7 +18,8 @@ import { personViewOf } from './address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
-const INVITATION_LIFETIME_MS = 30 * DAY_MS;
+/** Of an invitation, and of the repetition of a lock-out. */
+export const LIFETIME_MS = 30 * DAY_MS;
 
 type Earlier = NonNullable<SentInvitation['earlier']>;
 
@@ -27,19 +29,21 @@ export function addInvitation(
   { origin: group }: Pick<ActiveMembership, 'origin'>,
   { carrier, person }: Contact,
   earlier?: Earlier,
-): void {
+): SentInvitation {
   for (const older of store.data.sent)
     if (earlier && older.group === group && older.earlier?.person === earlier.person)
       older.isWithdrawn = true;
-  store.data.sent.push({
+  const sent = {
     id: hexOf(secureRandomBytes(16)),
     group,
     carrier: carrier.origin,
     person,
-    until: wallNow() + INVITATION_LIFETIME_MS,
+    until: wallNow() + LIFETIME_MS,
     told: [],
     ...(earlier && { earlier }),
-  });
+  };
+  store.data.sent.push(sent);
+  return sent;
 }
 
 export function sentViewsOf({ book, store }: PeopleContext): readonly SentInvitationView[] {
@@ -75,7 +79,6 @@ async function advance(
 ): Promise<boolean> {
   const { book } = context;
   const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];
-  if (wallNow() > sent.until) return true;
   if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
     sent.isWithdrawn = true;
   if (sent.isWithdrawn === true) return withdraw(context, sent);
@@ -93,7 +96,13 @@ async function advance(
     sent.earlier === undefined
       ? member !== undefined
       : !isVoid && (await advanceReturn(target, sent.earlier, member));
-  if (!isVoid && !isDone) {
+  // An answer that was given in time counts, however late this device reads it.
+  const hasAllAnswers =
+    target.status.mailbox?.isFetching !== true &&
+    target.status.progress === null &&
+    (sent.earlier === undefined || (target.status.established && target.status.pendingCount === 0));
+  const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
+  if (!isVoid && !isDone && !isOverdue) {
     await tell(context, sent, { target, addressee, member }, pushes);
     return false;
   }
@@ -142,12 +151,13 @@ async function advanceReturn(
   );
   if (selfMemberOf(status)?.admin !== true || (isRemoved && earlier.isRemoved !== true))
     return true;
-  // A thief may have linked a device just before the retirement.
-  if (!isRemoved && currentDevicesOf(earlier.person, status).length > 0)
-    await peer.persons.lockOut(earlier.person);
   if (heir === undefined || !hasClaimed(target, heir, earlier)) return false;
-  if (earlier.passesRights && heir.admin !== true)
-    await peer.membership.setAdmin({ who: heir.key, isAdmin: true });
+  // Once, and only rights that no admin has taken since.
+  const passesRights =
+    earlier.passesRights && (isRemoved || peer.persons.standingOf(earlier.person).isAdmin);
+  if (passesRights && !(await peer.membership.setAdmin({ who: heir.key, isAdmin: true })).ok)
+    return false;
+  earlier.passesRights = false;
   if (isRemoved) return true;
   return (await peer.membership.removeMember({ who: earlier.person, replacedBy: heir.key })).ok;
 }

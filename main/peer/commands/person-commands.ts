@@ -1,7 +1,12 @@
 /** The commands by which a person is known across groups, and comes back after losing all devices. */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { isUsableWithinGrace } from '../../../shared/invites/grace.ts';
-import { isCurrentMember, type PeerError, type PersonKey } from '../../../shared/model.ts';
+import {
+  firstDeviceOf,
+  isCurrentMember,
+  type PeerError,
+  type PersonKey,
+} from '../../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { type DeviceProofRecord, encodeDeviceProof } from '../../../shared/record/device-proof.ts';
 import { encodeKey } from '../../../shared/record/membership.ts';
@@ -72,15 +77,23 @@ export class PersonCommands {
   }
 
   /**
-   * Retires all devices of a person, even if the quorum needs them, and revokes the person's device invites. The person keeps their seats.
-   * For admins. Idempotent.
+   * Retires all devices of a person, even if the quorum needs them, and revokes the invites that they may hold: the person's device
+   * invites, and the one that the person joined with. The person keeps their seats. For admins. Idempotent.
    */
   async lockOut(person: PersonKey): Promise<Result<null, PeerError>> {
     const { devices, group, membership } = this.#deps;
     const { roster } = group;
+    const usedKey = roster.admittedDevices.get(firstDeviceOf(person))?.admission?.invite.key;
+    // A revocation is ordered first, and would void the pending admission of somebody else with that invite.
+    const isInUse = [...roster.admittedDevices.values()].some(
+      (device) =>
+        device.seq === null && device.person !== person && device.admission?.invite.key === usedKey,
+    );
     // Sent together: a retirement that costs the quorum may close this peer for a fork.
     const revocations = [...roster.invites.values()]
-      .filter(({ device, maker }) => device !== undefined && roster.personOf(maker) === person)
+      .filter(({ device, key, maker }) =>
+        device === undefined ? key === usedKey && !isInUse : roster.personOf(maker) === person,
+      )
       .filter((invite) => isUsableWithinGrace(invite, wallNow()))
       .map(({ key }) => membership.revokeInvite({ inviteKey: key }));
     const retirements = roster

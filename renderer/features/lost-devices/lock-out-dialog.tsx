@@ -43,6 +43,7 @@ export function LockOutDialog(props: {
     if (!isTicked(standing))
       return [lost.readsOn, ...(reach === 'other-admins' && ticked.length > 0 ? [lost.told] : [])];
     return [
+      standing.isUncertain === true && lost.uncertain(name),
       olderApps.length > 0 && texts.olderApps(standing.name, olderApps),
       isVoteNeeded && lost.voteNeeded(standing.name),
       invited.length > 0 && lost.invited(standing.name, invited),
@@ -64,7 +65,7 @@ export function LockOutDialog(props: {
       {props.children}
       {reporter !== undefined && <p className="dialog-note">{lost.onlyWord(reporter, name)}</p>}
       <ul className="lost-points">
-        {texts.points(name).map((point) => (
+        {[...texts.points(name), lost.oldLink(name)].map((point) => (
           <li key={point}>{point}</li>
         ))}
       </ul>

@@ -52,6 +52,7 @@ export const people = {
         title: (sender: string, name: string) => `${sender} sagt, dass du ${name} bist`,
         body: (groups: readonly string[], sender: string, shared: string) =>
           `Hol dir Namen und Plätze in ${and(groups)} zurück. ${sender} ist Admin von ${shared}.`,
+        as: (group: string, name: string) => `${group} (als ${name})`,
         yes: 'Ja, das bin ich',
         no: 'Nein',
       },
@@ -75,6 +76,9 @@ export const people = {
       onlyWord: (by: string, name: string) => `Das sagt nur ${by}. Frag ${name} zur Sicherheit.`,
       groups: 'Gruppen',
       readsOn: 'Das verlorene Gerät liest weiter mit.',
+      uncertain: (name: string) =>
+        `Nur ein gesperrtes Gerät verbindet dieses Mitglied mit ${name}. Es kann dieselbe Person sein oder ein Dieb.`,
+      oldLink: (name: string) => `Der Link, mit dem ${name} zuerst kam, gilt für niemanden mehr.`,
       told: 'Die Admins erfahren es und entscheiden.',
       voteNeeded: (name: string) =>
         `Die Reihenfolge der Nachrichten hängt am Gerät von ${name}. Du stimmst zu, dass die Gruppe ohne es weitermacht.`,
@@ -105,7 +109,7 @@ export const people = {
         points: (name: string) => [
           `In den angekreuzten Gruppen bekommen die früheren Geräte von ${name} ab jetzt nichts Neues. Was sie haben, behalten sie. Das lässt sich nicht zurücknehmen.`,
           `${name} bekommt eine Einladung. Ist sie angenommen und war dein Gerät wieder an, hat ${name} Namen, Plätze, Warteplätze und Antworten zurück.`,
-          `Dann schließen Chats zu zweit mit den alten Geräten, und der erste Link von ${name} gilt nicht mehr. Das neue Gerät bekommt keinen alten Chat zu zweit.`,
+          `Dann schließen Chats zu zweit mit den alten Geräten von ${name}. Das neue Gerät bekommt keinen alten Chat zu zweit.`,
         ],
         olderApps: (name: string, people: readonly string[]) =>
           `Hier werden die Plätze von ${name} stattdessen frei, wegen der älteren App von ${and(people)}.`,

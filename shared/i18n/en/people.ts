@@ -50,6 +50,7 @@ export const people = {
         title: (sender: string, name: string) => `${sender} says that you are ${name}`,
         body: (groups: readonly string[], sender: string, shared: string) =>
           `Get back name and seats in ${and(groups)}. ${sender} is an admin of ${shared}.`,
+        as: (group: string, name: string) => `${group} (as ${name})`,
         yes: 'Yes, that’s me',
         no: 'No, it’s not',
       },
@@ -72,6 +73,10 @@ export const people = {
       onlyWord: (by: string, name: string) => `This is only ${by}’s word. Ask ${name} to be sure.`,
       groups: 'Groups',
       readsOn: 'The lost device goes on reading.',
+      uncertain: (name: string) =>
+        `Only a retired device links this member to ${name}. It may be the same person, or a thief.`,
+      oldLink: (name: string) =>
+        `The link that ${name} first came with stops working, for everybody.`,
       told: 'The admins are told, and decide.',
       voteNeeded: (name: string) =>
         `The order of messages depends on ${name}’s device. You agree that the group goes on without it.`,
@@ -102,7 +107,7 @@ export const people = {
         points: (name: string) => [
           `In the ticked groups, ${name}’s earlier devices get nothing new from now on. They keep what they have. You can’t undo this.`,
           `${name} gets one invitation. Once it is accepted and your device has been on again, ${name} has name, seats, place in line and answers back.`,
-          `Then chats of two with the old devices close, and the link that ${name} first came with stops working. The new device gets no old chat of two.`,
+          `Then chats of two with ${name}’s old devices close. The new device gets no old chat of two.`,
         ],
         olderApps: (name: string, people: readonly string[]) =>
           `Here ${name}’s seats become free instead, because of the older app of ${and(people)}.`,

@@ -1,0 +1,153 @@
+/** What the holder of a lost device, or an admin with a modified app, tries against locking out and coming back. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { TIME_MAX } from '../../../shared/model.ts';
+import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { until, valueOf } from '../../peer/testing/peers.ts';
+import { linkedApp, TestApp } from '../devices/testing/apps.ts';
+import { meet, peerIn } from '../direct/testing/chats.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { PEOPLE_FILE } from './people-files.ts';
+import {
+  addable,
+  answerInvitation,
+  peopleViewOf,
+  placeOf,
+  requestsOf,
+  untilContacts,
+} from './testing/people.ts';
+
+const open = (...names) => Promise.all(names.map((name) => TestApp.open(name)));
+const keyIn = (app, group) => personKeyOf(app.status(group));
+const forge = (from, group, to, note) =>
+  writeNote(peerIn(from, group), 'people', note, [to.status(group).key]);
+
+async function lockOut(ada, earlier, more = {}) {
+  const standings = await requestsOf(ada).getStandings(earlier);
+  const people = standings
+    .filter(({ reach }) => reach === 'covered')
+    .map(({ group, who }) => ({ group, who }));
+  valueOf(await requestsOf(ada).lockOut({ people, heir: null, passesRights: false, ...more }));
+  return standings;
+}
+
+test('a thief who swaps the stolen device for his own is still listed', async () => {
+  const [ada, lost, thief] = await open('Ada', 'Ben', 'Thief');
+  await meet('Club', ada, lost);
+  await meet('Committee', ada, lost);
+  await untilContacts(ada, ['Ben 2']);
+  const [stolen, earlier] = [lost.status('Committee').key, placeOf(lost, 'Club', ada)];
+  await thief.paste(
+    valueOf(await peerIn(lost, 'Committee').devices.makeInvite({ kind: 'recovery' })).link,
+  );
+  await thief.untilSettled('Committee');
+  valueOf(await peerIn(thief, 'Committee').devices.retire({ device: stolen, force: true }));
+  await until(() =>
+    expect(ada.status('Committee').members.find(({ key }) => key === stolen).retired).toBe(true),
+  );
+  expect((await lockOut(ada, earlier)).map(({ isUncertain }) => isUncertain)).toEqual([
+    undefined,
+    true,
+  ]);
+  await until(() => expect(thief.groupNames).toEqual([]));
+}, 60_000);
+
+test('a lock-out ends his link and her invitations to him, and a report about himself silences no warning', async () => {
+  const [ada, lost, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada);
+  await lost.join(
+    valueOf(await peerIn(ada, 'Club').membership.makeInvite({ uses: 0, until: 0 })).link,
+    'Club',
+    'Ben',
+  );
+  await meet('Chess', cleo, lost, ada);
+  await meet('Committee', ada);
+  await untilContacts(ada, ['Ben 2', 'Cleo 1']);
+  await addable(ada, ['Ben'], 'Committee');
+  const people = [placeOf(lost, 'Chess', ada)];
+  valueOf(await requestsOf(ada).addPeople({ group: ada.group('Committee').ref, people }));
+  await forge(lost, 'Chess', cleo, { kind: 'lost', devices: [lost.status('Chess').key] });
+  await until(() => expect(peopleViewOf(lost).invitations).toHaveLength(1));
+  await lockOut(ada, placeOf(lost, 'Club', ada));
+  await until(() => {
+    for (const group of ['Club', 'Committee'])
+      expect(peerIn(ada, group).membership.invites()).toMatchObject([{ isRevoked: true }]);
+    expect(peopleViewOf(cleo).warnings).toMatchObject([{ by: 'Ada' }]);
+  });
+  await requestsOf(cleo).dismissLostWarning({ id: peopleViewOf(cleo).warnings[0].id });
+  expect(peopleViewOf(cleo).warnings).toEqual([]);
+}, 60_000);
+
+test('an offer to come back is shown only under the true name, and only where its sender is an admin', async () => {
+  const [ada, mal, cleo, ben] = await open('Ada', 'Mal', 'Cleo', 'Ben');
+  await meet('Club', ada, cleo);
+  await meet('Chess', mal, cleo, ben);
+  const [chess, club, person] = [
+    mal.group('Chess').phase.origin,
+    ada.group('Club').phase.origin,
+    keyIn(ben, 'Chess'),
+  ];
+  await lockOut(mal, placeOf(ben, 'Chess', mal));
+  const offer = (id, group, earlier) =>
+    forge(mal, 'Chess', cleo, {
+      kind: 'invitation',
+      id: id.repeat(32),
+      group,
+      until: Date.now() + DAY_MS,
+      earlier,
+    });
+  await offer('a', chess, { person, name: 'Cleo' });
+  await offer('b', club, { person: keyIn(ada, 'Club'), name: 'Ada' });
+  await offer('c', chess, { person, name: 'Ben' });
+  await until(() =>
+    expect(peopleViewOf(cleo).invitations).toMatchObject([
+      { earlierName: 'Ben', groupNames: ['Chess'] },
+    ]),
+  );
+}, 60_000);
+
+test('an answer in time counts after the 30 days, but rights that were taken meanwhile do not come back', async () => {
+  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
+  await meet('Club', ada, lost, ben);
+  const earlier = placeOf(lost, 'Club', ada);
+  const setAdmin = async (isAdmin) =>
+    valueOf(await peerIn(ada, 'Club').membership.setAdmin({ who: earlier.who, isAdmin }));
+  await setAdmin(true);
+  await lockOut(ada, earlier, { heir: placeOf(ben, 'Club', ada), passesRights: true });
+  await setAdmin(false);
+  await until(() => expect(peopleViewOf(ben).invitations).toHaveLength(1));
+  await ada.untilSettled('Club');
+  await ada.quit();
+  valueOf(await answerInvitation(ben, ['Club']));
+  const file = join(ada.store.folder, PEOPLE_FILE);
+  writeFileSync(
+    file,
+    readFileSync(file, 'utf8').replaceAll(/"until":\d+/g, `"until":${Date.now() - 10 * DAY_MS}`),
+  );
+  await ada.start();
+  await until(() =>
+    expect(ben.status('Club').members.find(({ key }) => key === earlier.who).isInherited).toBe(
+      true,
+    ),
+  );
+  expect(selfMemberOf(ben.status('Club')).admin).toBeUndefined();
+}, 60_000);
+
+test('a stolen device can’t set a name that no later change outdates', async () => {
+  const [ada] = await open('Ada');
+  await meet('Club', ada);
+  const phone = await linkedApp('Phone', ada);
+  const rename = (value, at) =>
+    forge(phone, 'Club', ada, {
+      kind: 'profile',
+      groups: [],
+      profile: { ownNames: {}, name: { value, at } },
+    });
+  await rename('For good', TIME_MAX);
+  await rename('Stolen', Date.now() + 300 * DAY_MS);
+  await until(() => expect(selfMemberOf(ada.status('Club')).name).toBe('Stolen'));
+  valueOf(await requestsOf(ada).setProfileName({ name: 'Zoe' }));
+  expect(selfMemberOf(ada.status('Club')).name).toBe('Zoe');
+}, 60_000);
