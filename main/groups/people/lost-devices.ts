@@ -39,12 +39,10 @@ function nameIn({ status }: ActiveMembership, person: PersonKey): string {
 
 export function standingViewsOf(book: AddressBook, contact: Contact): readonly StandingView[] {
   const certain = book.everywhere(contact);
-  return book
-    .everHad(contact)
-    .map((one) => ({
-      ...standingViewOf(one),
-      ...(!certain.includes(one) && { isUncertain: true }),
-    }));
+  return book.everHad(contact).map((one) => ({
+    ...standingViewOf(one),
+    ...(!certain.includes(one) && { isUncertain: true }),
+  }));
 }
 
 function standingViewOf(contact: Contact): StandingView {
