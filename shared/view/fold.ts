@@ -5,6 +5,7 @@
 import {
   firstDeviceOf,
   type MessageId,
+  type PeerInfo,
   type PeerKey,
   type PersonKey,
   personKeyFrom,
@@ -222,12 +223,13 @@ function foldMessage(
     case 'seat-notice':
       return state.people[signed.author]?.wasVoter === true ? addRow(state, entry, payload) : null;
     case 'learner':
-      return foldLearner(state, payload);
+      return foldFirstName(state, payload.member);
+    case 'mailbox-key':
+      return payload.keys && foldFirstName(state, payload.keys.member);
     case 'member-picture':
     case 'invite':
     case 'revocation':
     case 'features':
-    case 'mailbox-key':
     case 'checkpoint':
     case 'file-servers':
     case 'blob-pointer':
@@ -313,8 +315,8 @@ function foldInfo(
   return addRow(state, entry, payload);
 }
 
-/** A learner is in no voter set, so its first name comes from the record that follows its admission. */
-function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): FoldUpdate | null {
+/** A learner, or a computer that has joined by mail, is in no voter set. So its first name comes from a record that follows its admission. */
+function foldFirstName(state: BatchState, member: PeerInfo): null {
   const known = state.people[member.key];
   if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
   return null;
