@@ -1,3 +1,4 @@
+/** Tells whether a lazily loaded service has state on the disk. */
 import { files } from '#platform/files';
 import type { SettingsStore } from '../settings/settings-store.ts';
 

@@ -11,7 +11,7 @@ import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { HandoverDirectory } from '../../../shared/record/handover.ts';
 import { ProfileDirectory } from '../../../shared/record/profile-directory.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
-import { ReplacementDirectory } from '../../../shared/record/replacement-directory.ts';
+import { ReplacementDirectory } from '../../../shared/record/roster/replacement-directory.ts';
 import type { Roster } from '../../../shared/record/roster/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { VoterDirectory } from '../../../shared/record/voter-directory.ts';

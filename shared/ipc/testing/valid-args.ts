@@ -26,11 +26,12 @@ function validFields(
 ): AnyArgs {
   const fields = Object.entries(schemas).map(([field, schema]) => {
     const choices = 'options' in schema ? (schema.options as readonly unknown[]) : [];
+    const literal = 'literal' in schema ? [schema.literal] : [];
     const bare = 'wrapped' in schema ? (schema.wrapped as v.GenericSchema) : schema;
     const inner = 'entries' in bare ? [validFields(bare.entries as never, preferred)] : [];
     const bytes = new Uint8Array(9);
     const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, bytes, [], null];
-    const values = [preferred[field], ...choices, ...inner, ...simple];
+    const values = [preferred[field], ...choices, ...literal, ...inner, ...simple];
     const fitting = values.filter((value) => value !== undefined && v.is(schema, value));
     assert(fitting.length > 0, `no value fits ${field}`);
     return [field, fitting[0]] as const;

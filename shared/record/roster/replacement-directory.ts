@@ -1,10 +1,10 @@
 /** The replacement records of a log, final or pending. Each belongs to the removal that its author has written next. */
-import { type PersonKey, personKeyFrom } from '../model.ts';
-import type { Message } from '../protocol/types.ts';
-import { decodeKey } from './membership.ts';
-import { INHERITANCE, REPLACEMENT } from './record-types.ts';
-import { decodeRecord, recordTypeOf } from './record.ts';
-import type { Roster } from './roster/roster.ts';
+import { type PersonKey, personKeyFrom } from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
+import { decodeKey } from '../membership.ts';
+import { INHERITANCE, REPLACEMENT } from '../record-types.ts';
+import { decodeRecord, recordTypeOf } from '../record.ts';
+import type { Roster } from './roster.ts';
 
 export class ReplacementDirectory {
   readonly #hasValidSignature: (message: Message) => boolean;

@@ -1,25 +1,25 @@
 /**
- * `npx node bench/people.ts`: an app with 40 groups and 500 people, without its window. Times a change of the profile's name until every
+ * `npx node bench/people/run.ts`: an app with 40 groups and 500 people, without its window. Times a change of the profile's name until every
  * group has stored it, and the list of people. Options: --groups N, --people N, --runs N.
  */
 import { loadavg } from 'node:os';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { assembleGroups } from '../main/groups/assemble.ts';
-import { Notifier } from '../main/groups/notifier.ts';
-import { SuspendablePeers } from '../main/groups/peer-handle/suspendable-peer.ts';
-import { openSettingsStore } from '../main/groups/settings/settings-store.ts';
-import { localViews } from '../main/groups/testing/local-views.ts';
-import { allActiveMemberships } from '../main/groups/user/active-membership.ts';
-import { openPeer } from '../main/peer/assembly/peer.ts';
-import { createLogger } from '../main/platform/logger.ts';
-import { DESKTOP_CAPABILITIES } from '../shared/ipc/capabilities.ts';
-import type { MemberDevice } from '../shared/model.ts';
-import { selfMemberOf } from '../shared/persons.ts';
-import { ok } from '../shared/util/result.ts';
+import { assembleGroups } from '../../main/groups/assemble.ts';
+import { Notifier } from '../../main/groups/notifier.ts';
+import { SuspendablePeers } from '../../main/groups/peer-handle/suspendable-peer.ts';
+import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
+import { localViews } from '../../main/groups/testing/local-views.ts';
+import { allActiveMemberships } from '../../main/groups/user/active-membership.ts';
+import { openPeer } from '../../main/peer/assembly/peer.ts';
+import { createLogger } from '../../main/platform/logger.ts';
+import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
+import type { MemberDevice } from '../../shared/model.ts';
+import { selfMemberOf } from '../../shared/persons.ts';
+import { ok } from '../../shared/util/result.ts';
 import { makeManyGroups } from './many-groups.ts';
-import { percentilesOf } from './measure.ts';
-import { readBenchOptions } from './options.ts';
-import { scratchFolder } from './scratch.ts';
+import { percentilesOf } from '../measure.ts';
+import { readBenchOptions } from '../options.ts';
+import { scratchFolder } from '../scratch.ts';
 
 /** The other members of the first group, and of each further one. */
 const [CLUB_SIZE, GROUP_SIZE] = [149, 30];

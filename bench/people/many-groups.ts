@@ -1,30 +1,30 @@
 /** Generates an app's data root with many groups. The user is each group's only voter; the others have phones, and have proven their devices. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../e2e/free-port.ts';
-import { groupOf } from '../main/peer/keys/group-id.ts';
+import { freePort } from '../../e2e/free-port.ts';
+import { groupOf } from '../../main/peer/keys/group-id.ts';
 import {
   createIdentity,
   type Identity,
   secureRandomBytes,
   sha256,
-} from '../main/peer/keys/identity.ts';
-import { admissionFromBearerInvite } from '../main/peer/keys/invite.ts';
-import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
-import { RecordWriter } from '../main/peer/record/record-writer.ts';
-import { chainHash } from '../main/peer/record/verification.ts';
-import { openSqliteLogStore } from '../main/peer/storage/sqlite-log-store.ts';
-import { hexOf } from '../main/util/bytes.ts';
-import { OWN_FEATURES, recordFeaturesIn } from '../shared/features.ts';
-import { APP_FOUNDER_ID } from '../shared/model.ts';
-import type { Entry, UnhashedEntry } from '../shared/protocol/types.ts';
-import { encodeVoters, groupHash } from '../shared/protocol/wire/codec.ts';
-import { encodeFeatures } from '../shared/record/contents.ts';
-import { deviceProofSignedBytes, encodeDeviceProof } from '../shared/record/device-proof.ts';
-import { encodeLearner } from '../shared/record/learner.ts';
-import { encodeAdmission } from '../shared/record/membership.ts';
-import { ADMISSION, DEVICE_PROOF, FEATURES, LEARNER } from '../shared/record/record-types.ts';
-import { recordId } from '../shared/record/record.ts';
+} from '../../main/peer/keys/identity.ts';
+import { admissionFromBearerInvite } from '../../main/peer/keys/invite.ts';
+import { stored, ticketBy } from '../../main/peer/keys/testing/groups.ts';
+import { RecordWriter } from '../../main/peer/record/record-writer.ts';
+import { chainHash } from '../../main/peer/record/verification.ts';
+import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
+import { hexOf } from '../../main/util/bytes.ts';
+import { OWN_FEATURES, recordFeaturesIn } from '../../shared/features.ts';
+import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import type { Entry, UnhashedEntry } from '../../shared/protocol/types.ts';
+import { encodeVoters, groupHash } from '../../shared/protocol/wire/codec.ts';
+import { encodeFeatures } from '../../shared/record/contents.ts';
+import { deviceProofSignedBytes, encodeDeviceProof } from '../../shared/record/device-proof.ts';
+import { encodeLearner } from '../../shared/record/learner.ts';
+import { encodeAdmission } from '../../shared/record/membership.ts';
+import { ADMISSION, DEVICE_PROOF, FEATURES, LEARNER } from '../../shared/record/record-types.ts';
+import { recordId } from '../../shared/record/record.ts';
 
 const SELF = { id: APP_FOUNDER_ID, name: 'Ada', host: '127.0.0.1', port: 0 };
 const EPOCH = { number: 0, leader: SELF.id };
