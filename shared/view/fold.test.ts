@@ -21,6 +21,7 @@ import {
   lets,
   namesGroup,
   namesSelf,
+  publishesKeys,
   reacts,
   removes,
   says,
@@ -52,6 +53,16 @@ test('messages and first joins get consecutively numbered rows', () => {
     { rowIndex: 4, seq: 5, kind: 'text', author: ben, text: 'Hi', writtenAt: 2 },
     { rowIndex: 5, seq: 7, kind: 'joined', people: [clara] },
   ]);
+});
+
+test('a computer that has joined by mail is renamed from the name in its mail keys', () => {
+  const log = story([1], lets(1, 1, 2), publishesKeys(2, 1, 2, 'Ben'), namesSelf(3, 2, 'Benny'));
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
+  expect(rowsOf(log, EMPTY_FOLD_STATE, roster.verdictsFrom(1)).at(-1)).toMatchObject({
+    name: 'Benny',
+    previousName: 'Ben',
+  });
 });
 
 test('a new member who writes before becoming a voter gets one join row, above their message', () => {

@@ -11,7 +11,7 @@ import type { Entry, Message } from '../../protocol/types.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { encodeEdit, encodeHiding, encodeReaction, encodeText } from '../../record/contents.ts';
 import { encodeSeatNotice } from '../../record/list.ts';
-import { encodeRelayChoice } from '../../record/mailbox.ts';
+import { encodeMailKeys, encodeRelayChoice } from '../../record/mailbox.ts';
 import { encodeAdmission, encodeAppointment, encodeKey } from '../../record/membership.ts';
 import {
   ADMISSION,
@@ -21,6 +21,7 @@ import {
   GROUP_NAME,
   HIDING,
   MAILBOX,
+  MAILBOX_KEY,
   MEMBER_NAME,
   REACTION,
   REMOVAL,
@@ -70,6 +71,18 @@ export function deletes(n: number, author: number, of: number): Message {
 
 export function choosesRelays(n: number, author: number, ...relays: string[]): Message {
   return record(n, author, MAILBOX, encodeRelayChoice({ relays }));
+}
+
+/** The author publishes the mail keys of `who`, which carry that device's name. */
+export function publishesKeys(n: number, author: number, who: number, name: string): Message {
+  const key = keyOf(who);
+  const keys = {
+    member: { id: who, key, name, address: '' },
+    nostr: key,
+    box: key,
+    signature: new Uint8Array(64),
+  };
+  return record(n, author, MAILBOX_KEY, encodeMailKeys(keys));
 }
 
 export function namesGroup(n: number, author: number, name: string): Message {
