@@ -53,7 +53,8 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   expect(ada.status().mailbox.phonesNeedComputer).toBeUndefined();
   const url = await invite();
   // Ben can admit only with the invite's record, which the rate limit may still hold back.
-  await expect.poll(() => ada.status().mailbox).toMatchObject({ unposted: 0 });
+  const reached = ({ deliveredTo, leftFor }) => deliveredTo.length + leftFor.length;
+  await expect.poll(() => reached(ada.mailbox.deliveries().at(-1))).toBe(2);
   const home = ben.phone.app.page.url();
   await Promise.all([ada.stop(), ben.close(), cleo.close()]);
 
