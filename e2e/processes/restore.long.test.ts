@@ -108,8 +108,15 @@ test.each([
   for (const peer of losers) {
     await peer.event('gone-on');
     peer.send({ cmd: 'come-along' });
-    if (taps === 2) await repair(peer, 'after');
-    await peer.until('it has the kept order', () => peer.texts().includes('after'));
+    // A peer that meets no quorum follows unasked, and stops at the difference. Its one tap is then the repair.
+    const needsRepair = () =>
+      taps === 2 || peer.events.some(({ reason }) => reason === 'fork-refused');
+    const hasKeptOrder = () => peer.texts().includes('after');
+    await peer.until(
+      'it has the kept order, or has stopped',
+      () => hasKeptOrder() || needsRepair(),
+    );
+    if (!hasKeptOrder()) await repair(peer, 'after');
   }
   expect(await agreedTexts(group)).toEqual(['after', 'before']);
   await group.peer(ADA).statusWhere('the conflict is over', ({ conflict }) => !conflict);
