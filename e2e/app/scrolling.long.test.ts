@@ -1,4 +1,5 @@
-/** The message list's scroll position on a phone, in Chromium and in WebKit. */
+/** The message list on a phone: its scroll position in Chromium and in WebKit, and the work that a new row causes. */
+import type { Page } from '@playwright/test';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { needs } from '../../main/platform/testing/needs.ts';
@@ -11,6 +12,8 @@ import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
 
 const MESSAGES = 1_000;
 const MOUNTED_MAX = 150;
+/** A list at rest has mounted more rows than this. */
+const ROWS_MIN = 30;
 const NAME = '//form//input';
 
 /** Runs a function in the page. */
@@ -116,6 +119,26 @@ async function returnAfter(ms: number): Promise<void> {
   }
 }
 
+/** The most elements that Chromium restyles at once, when an empty element is inserted after the first match. */
+async function restyledAfter(page: Page, selector: string): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  const events: { name: string; args: { elementCount?: number } }[] = [];
+  session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
+  await session.send('Tracing.start', { categories: 'devtools.timeline' });
+  await page.locator(selector).evaluate((element) => {
+    const added = document.createElement('div');
+    element.after(added);
+    added.getBoundingClientRect();
+    added.remove();
+  });
+  const ended = new Promise((resolve) => session.once('Tracing.tracingComplete', resolve));
+  await session.send('Tracing.end');
+  await ended;
+  const counts = events.filter(({ name }) => name === 'UpdateLayoutTree');
+  expect(counts).not.toEqual([]);
+  return Math.max(...counts.map(({ args }) => args.elementCount ?? 0));
+}
+
 /** The history's other voters don't exist, so new messages stay pending. */
 async function groupWithHistory() {
   const data = join(launcher.folder, 'ada');
@@ -186,4 +209,15 @@ describe.each([
     await run(reopenChat);
     await expect.poll(async () => (await texts()).slice(0, 2)).toContain('unread 1');
   });
+});
+
+// A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
+test('neither a new row nor the button to the end restyles the whole list', async () => {
+  const { page } = (await Phone.open(launcher, (await groupWithHistory()).url)).app;
+  await page.locator(NAME).fill('Mia');
+  await page.keyboard.press('Enter');
+  await page.locator('.list[data-still="true"] article').nth(ROWS_MIN).waitFor();
+  const elements = await page.locator('.list *').count();
+  for (const before of ['.list-slot:first-child', '.list'])
+    expect.soft(await restyledAfter(page, before), before).toBeLessThan(elements / 3);
 });
