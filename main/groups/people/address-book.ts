@@ -94,6 +94,10 @@ export function isLostDevice({ replacedBy, retired }: MemberDevice): boolean {
   return retired === true || replacedBy !== undefined;
 }
 
+export function isSameContact(a: Contact, b: Contact): boolean {
+  return a.person === b.person && a.carrier.origin === b.carrier.origin;
+}
+
 export function placeOf({ carrier, person }: Contact): PersonInGroup {
   return { group: carrier.session.ref, who: person };
 }
@@ -135,8 +139,7 @@ function linkedTo(
   const reached = new Set(ids(start));
   for (const id of reached) {
     for (const contact of byId.get(id) ?? []) {
-      if (contact.person === start.person && contact.carrier.origin === start.carrier.origin)
-        continue;
+      if (isSameContact(contact, start)) continue;
       found.add(contact);
       for (const next of ids(contact)) reached.add(next);
     }

@@ -2,12 +2,14 @@
 import { expect, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
-import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
 import {
   answerInvitation,
+  keyIn,
+  open,
   peopleViewOf,
   placeOf,
   requestsOf,
@@ -15,8 +17,6 @@ import {
 } from './testing/people.ts';
 
 const OLDER = { features: OWN_FEATURES & ~(1 << FEATURE.people) };
-const open = (...names) => Promise.all(names.map((name) => TestApp.open(name)));
-const keyIn = (app, group) => personKeyOf(app.status(group));
 const linkTo = async (app, group) =>
   valueOf(await peerIn(app, group).membership.makeInvite({ uses: 1, until: 0 })).link;
 

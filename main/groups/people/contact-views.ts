@@ -8,6 +8,7 @@ import type { ActiveMembership } from '../user/active-membership.ts';
 import type { Contact } from '../user/through-carrier.ts';
 import { type LinkedContacts, personViewOf, placeOf } from './address-book.ts';
 import type { PeopleContext } from './people-context.ts';
+import { isSentToAny } from './sent-invitations.ts';
 
 /** `target` is null for a group that is yet to be founded. */
 export function contactViewsOf(
@@ -36,11 +37,7 @@ export function addingStateOf(
   if (contacts.some(({ carrier }) => carrier.origin === target?.origin)) return 'member';
   const isInvited = context.store.data.sent.some(
     (sent) =>
-      sent.group === target?.origin &&
-      sent.isWithdrawn !== true &&
-      contacts.some(
-        ({ carrier, person }) => carrier.origin === sent.carrier && person === sent.person,
-      ),
+      sent.group === target?.origin && sent.isWithdrawn !== true && isSentToAny(sent, contacts),
   );
   if (isInvited) return 'invited';
   const [addressee] = contacts;

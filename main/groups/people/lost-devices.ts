@@ -23,10 +23,10 @@ import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
-import { type AddressBook, isLostDevice, placeOf } from './address-book.ts';
+import { type AddressBook, isLostDevice, isSameContact, placeOf } from './address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
-import { addInvitation, LIFETIME_MS } from './sent-invitations.ts';
+import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
 
 /** How many devices one device can report in one group. Further reports are dropped. */
 const REPORTS_PER_AUTHOR_MAX = 16;
@@ -35,6 +35,10 @@ type Outcome = Result<null, PeerError>;
 
 function nameIn({ status }: ActiveMembership, person: PersonKey): string {
   return windowNamesOf(status.members).get(person) ?? t.common.somebody;
+}
+
+function mayRemove({ carrier, person }: Contact): boolean {
+  return carrier.peer.persons.standingOf(person).mayRemove;
 }
 
 export function standingViewsOf(book: AddressBook, contact: Contact): readonly StandingView[] {
@@ -47,7 +51,7 @@ export function standingViewsOf(book: AddressBook, contact: Contact): readonly S
 
 function standingViewOf(contact: Contact): StandingView {
   const { carrier, person } = contact;
-  const { appointed, invited, isAdmin, isVoteNeeded, mayRemove, olderApps } =
+  const { appointed, invited, isAdmin, isVoteNeeded, olderApps } =
     carrier.peer.persons.standingOf(person);
   const namesOf = (people: readonly PersonKey[]): string[] =>
     people.map((who) => nameIn(carrier, who));
@@ -55,7 +59,7 @@ function standingViewOf(contact: Contact): StandingView {
   return {
     ...placeOf(contact),
     name: nameIn(carrier, person),
-    reach: mayRemove ? 'covered' : admins.length === 0 ? 'only-admin' : 'other-admins',
+    reach: mayRemove(contact) ? 'covered' : admins.length === 0 ? 'only-admin' : 'other-admins',
     admins: namesOf(admins),
     isAdmin,
     isVoteNeeded,
@@ -107,23 +111,18 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   const lost = args.people.flatMap((place) => book.find(place) ?? []);
   if (args.heir !== null && (heir === null || lost.includes(heir)))
     return notReady(t.contacts.noHeir);
-  const elsewhere = [...new Set(lost.flatMap((contact) => book.everHad(contact)))].filter(
-    (one) => one !== heir,
-  );
-  // The lost device could still accept these.
-  for (const sent of store.data.sent)
-    if (
-      elsewhere.some(
-        ({ carrier, person }) => carrier.origin === sent.carrier && person === sent.person,
-      )
-    )
-      sent.isWithdrawn = true;
-  await Promise.all(elsewhere.map(tellAdmins));
+  if (lost.some(mayRemove)) {
+    const everywhere = new Set(lost.flatMap((contact) => book.everHad(contact)));
+    const contacts = [...everywhere].filter((one) => one !== heir);
+    // The lost device could still accept these.
+    for (const sent of store.data.sent) if (isSentToAny(sent, contacts)) sent.isWithdrawn = true;
+    await Promise.all(contacts.map(tellAdmins));
+  }
   return inEachGroup(context, args.people, async (contact) => {
     const { carrier, person } = contact;
     const { membership, persons } = carrier.peer;
-    const { isAdmin, mayRemove } = persons.standingOf(person);
-    if (!mayRemove) return false;
+    if (!mayRemove(contact)) return false;
+    const { isAdmin } = persons.standingOf(person);
     const name = devicesOf(person, carrier.status.members)[0]?.name ?? '';
     const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
     // Stored first, so that the reconciliation finishes what a crash interrupts.
@@ -170,11 +169,10 @@ export async function enforceLockOuts(context: PeopleContext): Promise<void> {
 
 /** In a group where the user can't act, its admins get the user's word, and decide for themselves. */
 async function tellAdmins(contact: Contact): Promise<void> {
-  const { carrier, person } = contact;
+  const { carrier } = contact;
   const devices = deviceKeysOf(contact).slice(0, NOTE_RECIPIENTS_MAX);
   const to = otherAdminsOf(contact).flatMap((admin) => deviceKeysOf({ carrier, person: admin }));
-  if (carrier.peer.persons.standingOf(person).mayRemove || devices.length === 0 || to.length === 0)
-    return;
+  if (mayRemove(contact) || devices.length === 0 || to.length === 0) return;
   await sendNote(carrier, { kind: 'lost', devices }, to);
 }
 
@@ -262,11 +260,6 @@ export function dismissWarning(context: PeopleContext, id: string): void {
   const warned = reports.find((report) => report.id === id)?.contact;
   const places = warned === undefined ? [] : context.book.everywhere(warned);
   for (const report of reports)
-    if (
-      places.some(
-        ({ carrier, person }) =>
-          carrier === report.contact.carrier && person === report.contact.person,
-      )
-    )
+    if (places.some((place) => isSameContact(place, report.contact)))
       context.store.data.dismissed.push(report.id);
 }

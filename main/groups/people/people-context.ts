@@ -28,6 +28,14 @@ export interface PeopleContext extends PeopleServiceDeps {
   readonly memberships: readonly ActiveMembership[];
 }
 
+/** Whether the user's devices exchange the profile through this group. */
+export function carriesProfile(
+  { devices }: PeopleServiceDeps,
+  { session }: ActiveMembership,
+): boolean {
+  return !devices.isWithheld(session.ref) && !devices.isUntrusted(session.ref);
+}
+
 export function sendNote(
   { peer }: ActiveMembership,
   note: PeopleNote,

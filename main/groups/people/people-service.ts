@@ -28,7 +28,12 @@ import {
   removePeople,
   standingViewsOf,
 } from './lost-devices.ts';
-import { isStillMember, type PeopleContext, type PeopleServiceDeps } from './people-context.ts';
+import {
+  carriesProfile,
+  isStillMember,
+  type PeopleContext,
+  type PeopleServiceDeps,
+} from './people-context.ts';
 import { type PeopleNote, peopleNote } from './people-note.ts';
 import { PeopleStore } from './people-store.ts';
 import { ProfileKeeper } from './profile-keeper.ts';
@@ -227,12 +232,11 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     carrier: ActiveMembership,
     { author: key, content: note }: ParsedNote<PeopleNote>,
   ): 'done' | 'later' {
-    const { origin, session, status } = carrier;
+    const { origin, status } = carrier;
     const author = status.members.find((member) => member.key === key);
     if (author === undefined) return 'later';
     if (!isCurrentMember(author)) return 'done';
     const inbox = this.#store.inboxOf(origin);
-    const { devices } = this.#deps;
     const isOwn = personKeyOf(author) === personKeyOf(status);
     const close = (ids: readonly string[], by?: string): void => {
       for (const one of inbox.invitations)
@@ -242,12 +246,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     else if (note.kind === 'withdrawal') close([note.id], key);
     else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
     else if (note.kind === 'answers' && isOwn) close(note.ids);
-    else if (
-      note.kind === 'profile' &&
-      isOwn &&
-      !devices.isWithheld(session.ref) &&
-      !devices.isUntrusted(session.ref)
-    )
+    else if (note.kind === 'profile' && isOwn && carriesProfile(this.#deps, carrier))
       this.profile.applyNote(this.#context(), author, note);
     return 'done';
   }

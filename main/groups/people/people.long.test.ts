@@ -22,6 +22,7 @@ import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import {
   addable,
   answerInvitation,
+  open,
   peopleViewOf,
   placeOf,
   requestsOf,
@@ -32,7 +33,6 @@ const PICTURE = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
   'base64',
 );
-const open = (...names) => Promise.all(names.map((name) => TestApp.open(name)));
 const selfIn = (app, group) => selfMemberOf(app.status(group));
 const invitedTo = (app) => peopleViewOf(app).invitations.flatMap(({ groupNames }) => groupNames);
 const awaited = (app) => peopleViewOf(app).sent.map(({ to }) => to.name);

@@ -21,7 +21,12 @@ import { localised, notReady, reasonText } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { lastWriteOf, timestampAfter } from '../user/last-writer-wins.ts';
 import { oldestFirst, ownColourOf } from './device-proofs.ts';
-import { type PeopleContext, type PeopleServiceDeps, sendNote } from './people-context.ts';
+import {
+  carriesProfile,
+  type PeopleContext,
+  type PeopleServiceDeps,
+  sendNote,
+} from './people-context.ts';
 import { PROFILE_FILE } from './people-files.ts';
 import { LISTED_MAX, type NoteOfKind, type Profile, profileSchema } from './people-note.ts';
 import * as v from 'valibot';
@@ -246,7 +251,8 @@ export class ProfileKeeper {
     return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
   }
 
-  async #tellOwnDevices({ book, devices, settingsStore }: PeopleContext): Promise<void> {
+  async #tellOwnDevices(context: PeopleContext): Promise<void> {
+    const { book, settingsStore } = context;
     const { data } = this.#document;
     const groups = settingsStore.groups().map(({ origin }) => origin);
     const ownNames = Object.entries(data.profile.ownNames)
@@ -257,16 +263,11 @@ export class ProfileKeeper {
     // A change meanwhile replaces the list, and so is sent by the next reconciliation.
     const { told } = data;
     for (const carrier of book.groups) {
-      const { session, status } = carrier;
+      const { status } = carrier;
       const untold = currentDevicesOf(personKeyOf(status), status).filter(
         (device) => device.key !== status.key && !told.includes(labelOf(device)),
       );
-      if (
-        untold.length === 0 ||
-        devices.isWithheld(session.ref) ||
-        devices.isUntrusted(session.ref)
-      )
-        continue;
+      if (untold.length === 0 || !carriesProfile(context, carrier)) continue;
       const keys = untold.map(({ key }) => key);
       if ((await sendNote(carrier, note, keys)) === null) continue;
       told.push(...untold.map(labelOf));

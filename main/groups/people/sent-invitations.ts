@@ -46,6 +46,12 @@ export function addInvitation(
   return sent;
 }
 
+export function isSentToAny(sent: SentInvitation, contacts: readonly Contact[]): boolean {
+  return contacts.some(
+    ({ carrier, person }) => carrier.origin === sent.carrier && person === sent.person,
+  );
+}
+
 export function sentViewsOf({ book, store }: PeopleContext): readonly SentInvitationView[] {
   return store.data.sent.flatMap(({ earlier, id, inviteKey, isWithdrawn, person, ...sent }) => {
     const [target, carrier] = [book.groupWith(sent.group), book.groupWith(sent.carrier)];

@@ -3,24 +3,24 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TIME_MAX } from '../../../shared/model.ts';
-import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
+import { selfMemberOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
-import { linkedApp, TestApp } from '../devices/testing/apps.ts';
+import { linkedApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { PEOPLE_FILE } from './people-files.ts';
 import {
   addable,
   answerInvitation,
+  keyIn,
+  open,
   peopleViewOf,
   placeOf,
   requestsOf,
   untilContacts,
 } from './testing/people.ts';
 
-const open = (...names) => Promise.all(names.map((name) => TestApp.open(name)));
-const keyIn = (app, group) => personKeyOf(app.status(group));
 const forge = (from, group, to, note) =>
   writeNote(peerIn(from, group), 'people', note, [to.status(group).key]);
 
@@ -77,6 +77,22 @@ test('a lock-out ends his link and her invitations to him, and a report about hi
     expect(peopleViewOf(cleo).warnings).toMatchObject([{ by: 'Ada' }]);
   });
   await requestsOf(cleo).dismissLostWarning({ id: peopleViewOf(cleo).warnings[0].id });
+  expect(peopleViewOf(cleo).warnings).toEqual([]);
+}, 60_000);
+
+test('a lock-out that every group refuses takes back no invitation, and warns nobody', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Chess', cleo, ben, ada);
+  await meet('Committee', ada);
+  const people = await addable(ada, ['Ben'], 'Committee');
+  valueOf(await requestsOf(ada).addPeople({ group: ada.group('Committee').ref, people }));
+  const outcome = await requestsOf(ada).lockOut({ people, heir: null, passesRights: false });
+  expect(outcome).toMatchObject({ error: { message: expect.stringContaining('Chess') } });
+  expect(peopleViewOf(ada).sent).toHaveLength(1);
+  // Cleo would read a report before this note.
+  const invited = await addable(ada, ['Cleo'], 'Committee');
+  valueOf(await requestsOf(ada).addPeople({ group: ada.group('Committee').ref, people: invited }));
+  await until(() => expect(peopleViewOf(cleo).invitations).toHaveLength(1));
   expect(peopleViewOf(cleo).warnings).toEqual([]);
 }, 60_000);
 

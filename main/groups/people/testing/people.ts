@@ -2,10 +2,19 @@
 import { expect } from 'vitest';
 import type { ContactView, PeopleView, PersonInGroup } from '../../../../shared/ipc/people.ts';
 import type { Args, ResponseTo } from '../../../../shared/ipc/requests.ts';
+import type { PersonKey } from '../../../../shared/model.ts';
 import { personKeyOf } from '../../../../shared/persons.ts';
 import { must } from '../../../../shared/util/assert.ts';
 import { until } from '../../../peer/testing/peers.ts';
-import type { TestApp } from '../../devices/testing/apps.ts';
+import { TestApp } from '../../devices/testing/apps.ts';
+
+export function open(...names: readonly string[]): Promise<TestApp[]> {
+  return Promise.all(names.map((name) => TestApp.open(name)));
+}
+
+export function keyIn(app: TestApp, group: string): PersonKey {
+  return personKeyOf(app.status(group));
+}
 
 export function requestsOf(app: TestApp): TestApp['user']['people']['requests'] {
   return app.user.people.requests;
@@ -17,7 +26,7 @@ export function peopleViewOf(app: TestApp): PeopleView {
 
 /** The user of `other` in a group of `app`. */
 export function placeOf(other: TestApp, group: string, app: TestApp): PersonInGroup {
-  return { group: app.group(group).ref, who: personKeyOf(other.status(group)) };
+  return { group: app.group(group).ref, who: keyIn(other, group) };
 }
 
 /** Resolves with the contacts of these names, once `app` can add each of them to the group `to`, or to a new one. */
