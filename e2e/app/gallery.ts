@@ -62,12 +62,17 @@ export async function resize(page: Page, { width, height }: ViewportSize): Promi
   await session.send('Emulation.setDeviceMetricsOverride', { width, height, ...screen });
 }
 
+/** Replaces the scene if the page is at this URL already, which is much faster than a new page. */
+export async function loadScene(page: Page, url: string, scene: string): Promise<void> {
+  if (page.url().startsWith(`${url}&scene=`))
+    await page.evaluate(`showScene(${JSON.stringify(scene)})`);
+  else await page.goto(`${url}&scene=${scene}`);
+}
+
 /** Shows a scene in a narrow window, with the menus and dialogs that it names. */
 export async function showScene(page: Page, address: string, scene: string, language: string) {
   await resize(page, { width: 480, height: 720 });
-  const url = `${address}?language=${language}&scene=`;
-  if (page.url().startsWith(url)) await page.evaluate(`showScene(${JSON.stringify(scene)})`);
-  else await page.goto(url + scene);
+  await loadScene(page, `${address}?language=${language}`, scene);
   await page.locator('main').first().waitFor({ state: 'attached' });
   type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
   const { menuOf, names = [] } = await page.evaluate(

@@ -108,7 +108,7 @@ test.each(DESKTOP_SCENES)('the scene %s is whole in a window', async (scene) => 
 
 test.each(PHONE_SCENES)('the scene %s is whole on a phone, with 44 px targets', async (scene) => {
   phone ??= await PhoneScenes.open(launcher, gallery.address);
-  await phone.show(scene, 'de');
+  await phone.replace(scene, 'de');
   const violations = AUDITED.test(scene) ? await axeViolations(phone) : [];
   const faults = [...(await phone.poorTargets()), ...(await faultsAt(PHONES, phone.page, scene))];
   expect([...faults, ...violations]).toEqual([]);

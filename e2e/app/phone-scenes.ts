@@ -2,7 +2,7 @@
 import type { CDPSession, Page } from '@playwright/test';
 import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
 import type { AppLauncher } from './electron-app.ts';
-import { browseGallery } from './gallery.ts';
+import { browseGallery, loadScene } from './gallery.ts';
 
 export const SMALL_PHONE = { width: 360, height: 740 };
 
@@ -32,10 +32,24 @@ export class PhoneScenes {
     return new PhoneScenes(page, session, address);
   }
 
-  /** Shows a scene, with the menus and dialogs that it names. */
+  /** Shows a scene in a new page, with the menus and dialogs that it names. */
   async show(scene: string, language = 'en'): Promise<void> {
+    await this.page.goto(`${this.#urlIn(language)}&scene=${scene}`);
+    await this.#complete(scene);
+  }
+
+  /** Like {@link show}, but keeps the page and its session history. */
+  async replace(scene: string, language: string): Promise<void> {
+    await loadScene(this.page, this.#urlIn(language), scene);
+    await this.#complete(scene);
+  }
+
+  #urlIn(language: string): string {
+    return `${this.#address}?language=${language}&host=browser`;
+  }
+
+  async #complete(scene: string): Promise<void> {
     const { page } = this;
-    await page.goto(`${this.#address}?scene=${scene}&language=${language}&host=browser`);
     await page.locator(':root[data-touch] main').first().waitFor({ state: 'attached' });
     type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
     const { menuOf, names = [] } = await page.evaluate(
