@@ -12,7 +12,6 @@ import { dictionaries } from './build/dictionaries.ts';
 import { splitByPrograms, requireExternals } from './build/fast-start.ts';
 import { webPeerConfig } from './build/web-peer.ts';
 import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
-import { YearFirstSequencer } from './e2e/setup/sequencer.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
 import { BUILD_TARGETS } from './shared/browsers.ts';
@@ -321,7 +320,7 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
   {
     ...onPrograms,
     name: 'processes',
-    ...testsIn('e2e/{processes,year}/**/*.test.ts'),
+    ...testsIn('e2e/processes/**/*.test.ts'),
     maxWorkers: 3,
     sequence: { groupOrder: 2 },
   },
@@ -336,12 +335,20 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     fileParallelism: !hasDisplay(),
     sequence: { groupOrder: 3 },
   },
+  {
+    ...onPrograms,
+    name: 'year',
+    ...testsIn('e2e/year/**/*.test.ts'),
+    // Its processes get only the time that others leave, so no deadline fits. They find hangs by their own clock.
+    testTimeout: 0,
+    maxConcurrency: availableParallelism(),
+    sequence: { groupOrder: 4 },
+  },
 ];
 
 export default defineConfig({
   ...rendererConfig,
   test: {
-    sequence: { sequencer: YearFirstSequencer },
     projects: projects.map((test) => ({
       extends: false,
       ...(test.environment === inDom.environment && { plugins: [react()] }),

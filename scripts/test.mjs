@@ -9,7 +9,7 @@ import { oneOf, readOptions } from './lib/options.mjs';
 import { describeFailure } from './lib/report.mjs';
 import { describeSkipped } from './lib/skipped-tests.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
-import { stagesOf, tiers, tiersOf } from './lib/tiers.mjs';
+import { backgroundOf, stagesOf, tiers, tiersOf } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
@@ -59,10 +59,12 @@ runScript(async () => {
     );
     console.log(`━━ ${name}: ${result} ━━`);
   };
+  const background = values.tier === undefined ? backgroundOf[suite].map(run) : [];
   for (const stage of stages) {
     console.log(`\n━━ ${stage.join(', ')} ━━`);
     await Promise.all(stage.map(run));
   }
+  await Promise.all(background);
   console.log(`\n${describeSlowest(times)}`);
   if (skipped.length > 0) console.log(`\n${describeSkipped(skipped)}`);
   if (skipped.length > 0 && values['forbid-skips']) failures.push('No test may be skipped here.');

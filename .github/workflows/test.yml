@@ -46,7 +46,7 @@ jobs:
       fail-fast: false
       matrix:
         # `tiersOf.long` in scripts/lib/tiers.mjs.
-        tier: [integration, sim, fuzz, processes, app]
+        tier: [integration, sim, fuzz, processes, app, year]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -11,7 +11,7 @@ import { readReport } from './report.mjs';
 import { retryFailed } from './retry.mjs';
 
 /** @typedef {import('./report.mjs').Outcome} Outcome */
-/** @typedef {'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app'} TierName */
+/** @typedef {'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app' | 'year'} TierName */
 /** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*`, `short` all others. */
 
 const minuteMs = 60_000;
@@ -39,6 +39,7 @@ export const tiers = {
     if (!process.env['CI']) return first;
     return retryFailed(first, (file) => runVitest(suite, ['--project=app', file]));
   },
+  year: (suite, args) => runVitest(suite, ['--project=year', ...args], 180 * minuteMs),
 };
 
 /**
@@ -50,7 +51,16 @@ export const stagesOf = {
   long: [['integration'], ['sim', 'fuzz'], ['processes'], ['app']],
 };
 
-export const tiersOf = { short: stagesOf.short.flat(), long: stagesOf.long.flat() };
+/**
+ * These tiers run beside all stages at the lowest priority, and so use the cores while real peers and windows wait.
+ * @type {Readonly<Record<'short' | 'long', readonly TierName[]>>}
+ */
+export const backgroundOf = { short: [], long: ['year'] };
+
+export const tiersOf = {
+  short: [...stagesOf.short.flat(), ...backgroundOf.short],
+  long: [...stagesOf.long.flat(), ...backgroundOf.long],
+};
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
 function sumOf(a, b) {
@@ -87,9 +97,10 @@ async function runTool(name, args) {
 /**
  * @param {Suite} suite
  * @param {readonly string[]} args
+ * @param {number} limitMs
  * @returns {Promise<Outcome>}
  */
-async function runVitest(suite, args) {
+async function runVitest(suite, args, limitMs = 70 * minuteMs) {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-tests-'));
   try {
     const report = join(folder, 'report.json');
@@ -112,7 +123,7 @@ async function runVitest(suite, args) {
         LOCKSTEP_FILE_TIMES: times,
         LOCKSTEP_SKIPPED_TESTS: skipped,
       },
-      limitMs: 70 * minuteMs,
+      limitMs,
     });
     return await readOutcome({ report, times, skipped }, code);
   } finally {
