@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { released } from './releases.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 
+/** Beside older apps only the timeout finds a hung leader, which after a burst can take a minute (docs/limits.md). */
+const FAILOVER_MS = 75_000;
+
 const ids = [1, 2, 3, 4, 5, 6, 7, 8];
 const upTo = (last: number): readonly number[] => ids.slice(0, last);
 const start = (id: number) => (id % 2 === 1 ? released('36bebdaa5') : {});
@@ -16,7 +19,11 @@ test('four peers of 36bebdaa5 and four newer ones keep one order through bursts 
         upTo(leader).map((id) =>
           trial
             .peer(id)
-            .statusWhere(`${leader} leads`, (s) => s.established && s.leader === leader),
+            .statusWhere(
+              `${leader} leads`,
+              (s) => s.established && s.leader === leader,
+              FAILOVER_MS,
+            ),
         ),
       );
 
