@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, preview } from 'vite';
+import { splitByPrograms } from '../../build/fast-start.ts';
 import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
 import { buildConfigs } from '../../vite.config.ts';
 import type { AppLauncher } from './electron-app.ts';
@@ -21,7 +22,9 @@ export async function openGallery(): Promise<Gallery> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-gallery-'));
   const { root = '', ...config } = buildConfigs.renderer;
   const input = join(root, 'testing', 'gallery.html');
-  const made = { ...config.build, outDir: folder, rolldownOptions: { input } };
+  // Split like the app: otherwise shared components' styles would come before the base styles, and lose against them.
+  const output = { codeSplitting: splitByPrograms({ gallery: input }) };
+  const made = { ...config.build, outDir: folder, rolldownOptions: { input, output } };
   await build({ ...config, root, build: made, logLevel: 'error' });
   const server = await preview({
     ...{ root, configFile: false, logLevel: 'error' },
