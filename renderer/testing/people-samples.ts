@@ -3,6 +3,7 @@ import { OWN_FEATURES } from '../../shared/features.ts';
 import type { AppView } from '../../shared/ipc/contract.ts';
 import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
 import { APP_FOUNDER_ID } from '../../shared/model.ts';
+import type { MemberDevice } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { appView, groupCard, keyOf, member, status } from './samples.ts';
 
@@ -16,14 +17,15 @@ export function appWithPeople(people: Partial<PeopleView> = {}): AppView {
   });
 }
 
-/** A group of four that an app has founded, seen by Ann. Its only admin has the id `admin`. */
-export function statusWithAdmin(admin: number): PeerStatus {
+/** A group of four that an app has founded, seen by Ann. Its only admin has the id `admin`; `newest` changes its last member. */
+export function statusWithAdmin(admin: number, newest: Partial<MemberDevice> = {}): PeerStatus {
   const members = [1, 2, 3, 4].map((id) => ({
     ...member(id),
     voter: id < 4,
     nameSeq: id,
     features: OWN_FEATURES,
     ...(id === admin && { admin: true as const, foundedAs: APP_FOUNDER_ID }),
+    ...(id === 4 && newest),
   }));
   return status({ members });
 }

@@ -276,6 +276,29 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     app: appWithPeople(),
     standings: standings(),
   }),
+  'coming-back-who': () => ({
+    ...sceneOf('dialog-coming-back'),
+    dialog: { kind: 'coming-back', who: keyOf(4) },
+  }),
+  'coming-back-too-old': () => ({
+    ...sceneOf('dialog-coming-back-who'),
+    ...talk(14, { status: statusWithAdmin(1, { features: 0 }) }),
+  }),
+  'person-namesake': () =>
+    over(
+      { kind: 'person', who: keyOf(4) },
+      talk(14, { status: statusWithAdmin(1, { name: 'Ben Okafor' }) }),
+    ),
+  'lock-out': () => {
+    const person = { group: 'here', who: keyOf(2) };
+    return {
+      ...sceneOf('dialog-coming-back'),
+      dialog: { kind: 'lock-out', person, name: 'Ben Okafor', reporter: 'Chiara' },
+      standings: standings().map((one) => (one.isAdmin ? { ...one, isUncertain: true } : one)),
+    };
+  },
+  'only-admin': () =>
+    over({ kind: 'only-admin', who: keyOf(2) }, talk(14, { status: statusWithAdmin(2) })),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
   'always-on': () => over({ kind: 'always-on' }),
   settings: () => over({ kind: 'settings' }),
@@ -332,7 +355,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     return over({ kind: 'update' }, { app: appView({ update }) });
   },
   'name-group': () => over({ kind: 'name-group', group: 'here' }),
-  'name-self': () => over({ kind: 'name-self', group: 'here' }),
+  'name-self': () => over({ kind: 'name-self', group: 'here' }, { app: appWithPeople() }),
   export: () => over({ kind: 'export', group: 'here' }),
   'leave-group': () => over({ kind: 'leave-group', group: 'here' }),
 };
@@ -735,6 +758,10 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     ];
     const clicks = { names: [t.contacts.received.title(from.name, 'Regatta')] };
     return { ...talk(14), app: appWithPeople({ invitations }), clicks };
+  },
+  'reported-device': () => {
+    const warning = { id: 'w1', group: 'board', who: keyOf(2), name: 'Ben Okafor', by: 'Chiara' };
+    return { ...talk(14), app: appWithPeople({ warnings: [warning] }) };
   },
   damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
   'wrong-clock': () => {
