@@ -2,8 +2,7 @@
 import { OWN_FEATURES } from '../../shared/features.ts';
 import type { AppView } from '../../shared/ipc/contract.ts';
 import type { ContactView, PeopleView, StandingView } from '../../shared/ipc/people.ts';
-import { APP_FOUNDER_ID } from '../../shared/model.ts';
-import type { MemberDevice } from '../../shared/model.ts';
+import { APP_FOUNDER_ID, type MemberDevice } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import { appView, groupCard, keyOf, member, status } from './samples.ts';
 

@@ -38,7 +38,7 @@ function nameIn({ status }: ActiveMembership, person: PersonKey): string {
 }
 
 function mayRemove({ carrier, person }: Contact): boolean {
-  return carrier.peer.persons.standingOf(person).mayRemove;
+  return carrier.peer.persons.mayRemove(person);
 }
 
 export function standingViewsOf(book: AddressBook, contact: Contact): readonly StandingView[] {
@@ -163,7 +163,7 @@ export async function enforceLockOuts(context: PeopleContext): Promise<void> {
   );
   for (const { group, person } of store.data.lockOuts) {
     const persons = book.groupWith(group)?.peer.persons;
-    if (persons?.standingOf(person).mayRemove === true) await persons.lockOut(person);
+    if (persons?.mayRemove(person) === true) await persons.lockOut(person);
   }
 }
 

@@ -28,7 +28,6 @@ export interface PersonCommandsDeps extends Pick<
 
 /** A person's place in the group, as it matters to an admin who removes them. */
 export interface Standing {
-  readonly mayRemove: boolean;
   readonly isAdmin: boolean;
   readonly isVoteNeeded: boolean;
   /** The other members with an app that knows no inheritance. */
@@ -57,6 +56,11 @@ export class PersonCommands {
     return this.#deps.outbox.sendWithoutEvent(HEIR_CLAIM, encodeKey(earlier));
   }
 
+  mayRemove(person: PersonKey): boolean {
+    const { group } = this.#deps;
+    return !group.isSelfPerson(person) && group.roster.mayRemoveOrDemote(group.self, person);
+  }
+
   standingOf(person: PersonKey): Standing {
     const { group, runner, status } = this.#deps;
     const { roster } = group;
@@ -65,7 +69,6 @@ export class PersonCommands {
     const older = membersWithout(FEATURE.people, members).map(personKeyOf);
     const devices = roster.unretiredDevicesOf(person);
     return {
-      mayRemove: !group.isSelfPerson(person) && roster.mayRemoveOrDemote(group.self, person),
       isAdmin: roster.isAdminPerson(person),
       isVoteNeeded: devices.length > 0 && runner.replica?.canDecideWithout(...devices) !== true,
       olderApps: [...new Set(older)].filter((who) => who !== person),
