@@ -339,7 +339,7 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     ...onPrograms,
     name: 'year',
     ...testsIn('e2e/year/**/*.test.ts'),
-    // Its processes get only the time that others leave, so no deadline fits. They find hangs by their own clock.
+    // Its processes get only the time that others leave, so the test limits their processor time instead.
     testTimeout: 0,
     maxConcurrency: availableParallelism(),
     sequence: { groupOrder: 4 },

@@ -5,10 +5,13 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { POLL } from '../setup/poll.ts';
 import { STORIES } from './stories.ts';
 
 const PROGRAM = fileURLToPath(new URL('run.ts', import.meta.url));
+/** A case is killed after this much processor time. A year takes about a minute. */
+const CPU_SECONDS_MAX = 400;
 const SEEDS = [1, 3, 4];
 /** Loading and warming up the code takes about as long as a story. */
 const STORIES_PER_PROCESS = 5;
@@ -16,21 +19,28 @@ const STORIES_PER_PROCESS = 5;
 const batches = Map.groupBy(Object.keys(STORIES), (_, at) => Math.floor(at / STORIES_PER_PROCESS));
 
 /** Linux shares the cores among sessions first, so the process must lead a session of its own. */
-function yieldToAllOthers(pid: number): void {
+async function yieldToAllOthers(pid: number): Promise<void> {
   const lowest = constants.priority.PRIORITY_LOW;
   setPriority(pid, lowest);
   const session = `/proc/${pid}/autogroup`;
-  if (existsSync(session)) writeFileSync(session, String(lowest));
+  // Without root, the kernel takes only one such write in 100 ms.
+  await vi.waitFor(() => {
+    if (existsSync(session)) writeFileSync(session, String(lowest));
+  }, POLL);
 }
 
 async function run(signal: AbortSignal, ...options) {
-  const child = spawn(process.execPath, [PROGRAM, ...options], {
+  const limited = `ulimit -t ${CPU_SECONDS_MAX} && exec "$0" "$@"`;
+  const child = spawn('sh', ['-c', limited, process.execPath, PROGRAM, ...options], {
     stdio: ['ignore', 'pipe', 'inherit'],
     detached: true,
     signal,
   });
-  yieldToAllOthers(child.pid);
-  const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);
+  const [output] = await Promise.all([
+    text(child.stdout),
+    once(child, 'close'),
+    yieldToAllOthers(child.pid),
+  ]);
   return { exitCode: child.exitCode, output };
 }
 
