@@ -33,17 +33,22 @@ class FakePeer {
   onFinal = (entries: readonly Entry[]): void => this.emit({ kind: 'final', entries });
   notYetDurableCount = 0;
   stored: readonly Entry[] = [];
+  isOpen = false;
   stopped = 0;
   /** Resolves when the peer has left. */
   stopping: Promise<void> = Promise.resolve();
   abandoned = 0;
+  /** The fork of each opening. */
+  readonly forks: (string | undefined)[] = [];
 
   async open(
-    _: PeerOptions,
+    options: PeerOptions,
     onEvent: (event: PeerEvent) => void,
   ): Promise<Result<Peer, PeerError>> {
     this.emit = onEvent;
+    this.forks.push(options.fork?.kind);
     await this.opening;
+    this.isOpen = true;
     return this.refusal === null ? ok(this as unknown as Peer) : err(this.refusal);
   }
 
@@ -51,6 +56,8 @@ class FakePeer {
 
   async stop(): Promise<void> {
     this.stopped += 1;
+    if (!this.isOpen) return;
+    this.isOpen = false;
     await this.stopping;
     this.emit({ kind: 'closed' });
   }
@@ -198,6 +205,20 @@ test('quitting during start-up leaves once the peer is open, and reads no input'
   opened();
   expect(await exit).toBe(0);
   expect([peer.stopped, input]).toEqual([1, null]);
+});
+
+test.each<[string, () => void]>([
+  ['the user', () => headless.fork('repair')],
+  ['the peer', () => peer.emit({ kind: 'repair-due' })],
+])('a repair that %s asks for while the peer reopens is made afterwards', async (_who, ask) => {
+  await open();
+  const { promise, resolve: opened } = Promise.withResolvers<void>();
+  peer.opening = promise;
+  headless.fork('create');
+  await vi.waitFor(() => expect(peer.forks).toEqual([undefined, 'create']));
+  ask();
+  opened();
+  await vi.waitFor(() => expect(peer.forks).toEqual([undefined, 'create', 'repair']));
 });
 
 test('a killed headless peer does not leave the group', async () => {

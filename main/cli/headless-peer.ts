@@ -125,8 +125,7 @@ export class HeadlessPeer {
     this.#interface = ui;
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
-    if (this.#isQuitting) void this.#peer?.stop();
-    else if (this.#deps.input !== null) this.#readInput(this.#deps.input);
+    if (!this.#isQuitting && this.#deps.input !== null) this.#readInput(this.#deps.input);
     return this.#flushOutput(await this.#finished);
   }
 
@@ -156,6 +155,8 @@ export class HeadlessPeer {
     onOpened?.(this.#peer);
     if (emitsTraceEvents)
       this.#peer.setTraceListener((events) => this.#interface?.showTraceEvents?.(events));
+    // What was asked for meanwhile has found no peer to stop.
+    if (this.#isQuitting || this.#pendingFork !== null) void this.#peer.stop(this.#stopMode);
     return null;
   }
 
@@ -164,10 +165,10 @@ export class HeadlessPeer {
    * no such fork.
    */
   fork(kind: ForkRequest['kind']): boolean {
-    if (this.#isQuitting || this.#pendingFork !== null || this.#peer === null) return true;
+    if (this.#isQuitting || this.#pendingFork !== null) return true;
     this.#pendingFork = forkRequestOf(kind, this.#announcedFork);
     // Use `stop` rather than `close`, so that submitted messages are persisted first.
-    if (this.#pendingFork !== null) void this.#peer.stop();
+    if (this.#pendingFork !== null) void this.#peer?.stop();
     return this.#pendingFork !== null;
   }
 
@@ -184,7 +185,6 @@ export class HeadlessPeer {
     this.#mustReopen = false;
     const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
-    else if (this.#isQuitting) void this.#peer?.stop(this.#stopMode);
   }
 
   async #askAndReopen(): Promise<void> {
