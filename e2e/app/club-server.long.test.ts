@@ -210,6 +210,8 @@ async function startFurtherGroup({ ada, cleo }) {
   await ada.app.openStartForm(t.start.start.door, t.start.groupName);
   await ada.page.getByLabel(t.start.groupName).fill('Surprise party');
   await ada.press(t.start.start.button);
+  await ada.page.getByRole('heading', { name: 'Surprise party', exact: true }).waitFor();
+  await ada.app.untilOpen();
   await ada.tap(ada.page.getByRole('button', { name: t.header.invite }).first());
   await ada.page.getByText(t.mailbox.club.explained(HOST)).waitFor();
   await ada.app.saveScreenshots('club-start-group');

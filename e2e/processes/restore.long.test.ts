@@ -26,6 +26,10 @@ async function repair(peer: PeerProcess, awaitedText: string): Promise<void> {
   await peer.until('it has the group’s order', () => peer.texts().includes(awaitedText));
 }
 
+function reopeningsOf({ events }: PeerProcess): number {
+  return events.filter(({ event }) => event === 'ready').length - 1;
+}
+
 test('one command repairs a long difference, also for a voter that was admitted within it', async () => {
   const [early, late, kept] = [numbered('early', 3), numbered('late', 40), numbered('kept', 1)];
   const group = await groupWith([BEN, CLEO]);
@@ -45,8 +49,7 @@ test('one command repairs a long difference, also for a voter that was admitted 
     await repair(group.peer(id), 'kept 0');
     await group.settled();
   }
-  const cuts = group.peer(CLEO).events.filter(({ event }) => event === 'ready').length - 1;
-  expect(cuts).toBeGreaterThan(1);
+  expect(reopeningsOf(group.peer(CLEO))).toBeGreaterThan(1);
   expect(await agreedTexts(group)).toEqual([...kept, ...early, ...late]);
 });
 
@@ -95,32 +98,34 @@ async function restoredAfterNewVoter(others: StartOptions = {}) {
 }
 
 test.each([
-  ['this version', {}, 1],
-  ['36bebdaa5', released('36bebdaa5'), 2],
-])('of two orders with a quorum each, an admin keeps one, beside %s', async (_, others, taps) => {
-  const group = await restoredAfterNewVoter(others);
-  const start = (id: number) => group.startPeer(id, [], { ...others, joinBy: [] });
-  await start(BEN);
-  await commit(group, BEN, ['after']);
-  const losers = await Promise.all([start(CLEO), start(DAN)]);
-  await group.peer(ADA).statusWhere('it offers to keep', ({ conflict }) => conflict === true);
-  group.peer(ADA).send({ cmd: 'go-on' });
-  for (const peer of losers) {
-    await peer.event('gone-on');
-    peer.send({ cmd: 'come-along' });
-    // A peer that meets no quorum follows unasked, and stops at the difference. Its one tap is then the repair.
-    const needsRepair = () =>
-      taps === 2 || peer.events.some(({ reason }) => reason === 'fork-refused');
-    const hasKeptOrder = () => peer.texts().includes('after');
-    await peer.until(
-      'it has the kept order, or has stopped',
-      () => hasKeptOrder() || needsRepair(),
-    );
-    if (!hasKeptOrder()) await repair(peer, 'after');
-  }
-  expect(await agreedTexts(group)).toEqual(['after', 'before']);
-  await group.peer(ADA).statusWhere('the conflict is over', ({ conflict }) => !conflict);
-});
+  ['this version', {}, false],
+  ['36bebdaa5', released('36bebdaa5'), true],
+])(
+  'of two orders with a quorum each, an admin keeps one, beside %s',
+  async (_, others, isOlder) => {
+    const group = await restoredAfterNewVoter(others);
+    const start = (id: number) => group.startPeer(id, [], { ...others, joinBy: [] });
+    await start(BEN);
+    await commit(group, BEN, ['after']);
+    await Promise.all([start(CLEO), start(DAN)]);
+    await group.peer(ADA).statusWhere('it offers to keep', ({ conflict }) => conflict === true);
+    // An older app may fetch what it has cut from the other loser, and then stops again. So Dan is off during Cleo's repair.
+    if (isOlder) await group.peer(DAN).kill();
+    group.peer(ADA).send({ cmd: 'go-on' });
+    for (const id of [CLEO, DAN]) {
+      const peer = group.peer(id).exit === null ? group.peer(id) : await start(id);
+      await peer.event('gone-on');
+      peer.send({ cmd: 'come-along' });
+      await peer.until('it has followed', () => reopeningsOf(peer) > 0);
+      // A peer that meets no quorum follows unasked, and stops at the difference. Its one tap is then the repair, which is an older app's second.
+      const wasUnasked = peer.events.some(({ event, isHere }) => event === 'gone-on' && isHere);
+      if (isOlder || wasUnasked) await repair(peer, 'after');
+      await peer.until('it has the kept order', () => peer.texts().includes('after'));
+    }
+    expect(await agreedTexts(group)).toEqual(['after', 'before']);
+    await group.peer(ADA).statusWhere('the conflict is over', ({ conflict }) => !conflict);
+  },
+);
 
 test('a copy fetches from a connected voter that it does not know, and gives no number again', async () => {
   const group = await restoredAfterNewVoter();

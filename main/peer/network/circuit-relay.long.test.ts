@@ -27,14 +27,25 @@ afterEach(async () => {
 /** Peers 1 and 3 dial each other at `nowhere`, where nothing listens. */
 async function apart(
   nowhere = '127.0.0.1:9',
-  options: Partial<TestPeerOptions> = {},
+  ofOne: Partial<TestPeerOptions> = {},
+  ofThree = ofOne,
 ): Promise<readonly [TestPeer, TestPeer, TestPeer]> {
-  const one = await listening({ ...options, id: 1, dialOverrides: new Map([[3, nowhere]]) });
-  const three = await listening({ ...options, id: 3, dialOverrides: new Map([[1, nowhere]]) });
+  const one = await listening({ ...ofOne, id: 1, dialOverrides: new Map([[3, nowhere]]) });
+  const three = await listening({ ...ofThree, id: 3, dialOverrides: new Map([[1, nowhere]]) });
   const middle = await listening({ id: 2 });
   for (const peer of [one, three, middle]) {
     peer.links.setAddresses([one.member, middle.member, three.member]);
   }
+  return [one, middle, three];
+}
+
+/**
+ * Only peer 1 asks the relay. If both did, the second connection would replace the first whenever that is too busy to answer a ping,
+ * and what was queued would be lost.
+ */
+async function relayedOnce(): Promise<readonly [TestPeer, TestPeer, TestPeer]> {
+  const [one, middle, three] = await apart(undefined, {}, { mayReach: false });
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
   return [one, middle, three];
 }
 
@@ -49,8 +60,7 @@ test('two peers connect through a relay, and authenticate each other', async () 
 });
 
 test('more data than the flow-control window arrives in order', async () => {
-  const [one, middle, three] = await apart();
-  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  const [one, middle, three] = await relayedOnce();
   const messages = Array.from({ length: 20 }, (_, i) => fullMessage(i));
   for (const message of messages) one.links.send(3, message);
   for (const message of messages) three.links.send(1, message);
@@ -114,8 +124,7 @@ test('a direct connection from a copy of a peer does not replace the relayed one
 });
 
 test('a relayed connection’s queued bytes include those queued for the relay', async () => {
-  const [one, , three] = await apart();
-  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  const [one] = await relayedOnce();
   for (let i = 0; i < 8; i++) one.links.send(2, fullMessage(i));
   expect(one.links.queuedBytes(2)).toBeGreaterThan(8 * 192 * 1024);
   expect(one.links.queuedBytes(3)).toBeGreaterThanOrEqual(one.links.queuedBytes(2));
