@@ -74,6 +74,8 @@ runScript(async () => {
   console.log(`\n${lines.join('\n')}\n`);
   if (skipped.length > 0) console.log(`${skipped.length} tests were skipped.`);
   if (process.env['CI']) console.log(`Flaky tests: ${flaky.length}`);
+  // Often only the end of a log is shown.
+  for (const failure of failures) console.log(`Failed: ${failure.split('\n', 1)[0]}`);
   console.log(`${passed} passed, ${failures.length} failed`);
   return failures.length === 0 ? 0 : 1;
 });
