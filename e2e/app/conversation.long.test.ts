@@ -70,23 +70,33 @@ test('sending while scrolled up reveals the sent message', async () => {
   await expect.poll(bottom).toBeLessThan((await composer.boundingBox())?.y ?? 0);
 });
 
-test('larger text keeps the newest message visible, also if the list did not scroll before', async () => {
+test('larger text widens a narrow window, and keeps the newest message visible, also if the list did not scroll before', async () => {
   await beginAnew();
   await app.say('Shall we meet tomorrow at eight in front of the library?');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   await resize(480, 640);
-  const width = () => app.page.evaluate(() => window.innerWidth);
-  for (const next of [436, 384, 320, 274, 240]) {
-    await app.page.keyboard.press('Control+=');
-    await expect.poll(width).toBe(next);
-  }
+  const seen = () =>
+    app.page.evaluate(() => `${innerWidth} px at ${Math.round(devicePixelRatio * 100)}`);
   const list = app.conversation;
+  const scrolls = () => list.evaluate((e) => e.scrollHeight > e.clientHeight);
+  await expect.poll(scrolls).toBe(false);
+  for (const next of [
+    '436 px at 110',
+    '400 px at 125',
+    '400 px at 150',
+    '400 px at 175',
+    '400 px at 200',
+  ]) {
+    await app.page.keyboard.press('Control+=');
+    await expect.poll(seen).toBe(next);
+  }
+  await expect.poll(scrolls).toBe(true);
   const below = () =>
     list.evaluate((e) => Math.round(e.scrollHeight - e.clientHeight - e.scrollTop));
   await expect.poll(below).toBeLessThan(2);
   expect(await app.page.getByRole('button', { name: t.conversation.toLatest }).count()).toBe(0);
   await app.page.keyboard.press('Control+0');
-  await expect.poll(width).toBe(480);
+  await expect.poll(seen).toBe('800 px at 100');
 });
 
 test('undo reverts an insertion in the composer and preserves the text typed before it', async () => {

@@ -28,7 +28,7 @@ import { PHONE_SCENES, PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
 
 const PICTURES = fileURLToPath(new URL('../../test-results/layout', import.meta.url));
 
-/** The app's text size is the page's zoom, so 200 % halves a window's CSS pixels. */
+/** The app's text size is the page's zoom, so 200 % halves a window's CSS pixels. Its window is then at least 800 px wide. */
 const WINDOWS = [
   ...[1280, 800, 420, 360].map((width) => ({ name: `${width}`, width, height: 800 })),
   ...[1280, 800].map((width) => ({ name: `${width}-200%`, width: width / 2, height: 400 })),

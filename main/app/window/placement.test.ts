@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { restorableBounds } from './placement.ts';
+import { minWidthAt, restorableBounds, widened } from './placement.ts';
 
 const screens = [
   { x: 0, y: 25, width: 1600, height: 975 },
@@ -25,4 +25,16 @@ test.each([
 
 test('a window without a stored position gets none', () => {
   expect(restorableBounds(null, screens)).toBeNull();
+});
+
+test('larger text needs a wider window, but none that is wider than its screen', () => {
+  expect([0.75, 1, 1.1, 2].map((zoom) => minWidthAt(zoom, screens[0]))).toEqual([
+    400, 400, 440, 800,
+  ]);
+  expect(minWidthAt(2, { ...screens[1], width: 768 })).toBe(768);
+});
+
+test('a window that is widened stays on its screen', () => {
+  const leftEdgeFrom = (x) => widened({ x, y: 0, width: 400, height: 480 }, 600, screens[1]).x;
+  expect([1650, 2000].map(leftEdgeFrom)).toEqual([1650, 1800]);
 });

@@ -1,4 +1,4 @@
-/** Restores the window's last position, unless its display is gone. Pure. */
+/** Restores the window's last position, unless its display is gone, and keeps it wide enough for its text. Pure. */
 import type { WindowBounds } from '../../groups/settings/settings-schema.ts';
 
 /** A rectangle in screen coordinates. */
@@ -9,7 +9,7 @@ export interface ScreenRect {
   readonly height: number;
 }
 
-/** The minimum window size at which the whole UI fits. */
+/** The minimum window size at which the whole UI fits, with text of the usual size. */
 export const MIN_WINDOW_SIZE = { width: 400, height: 480 } as const;
 /** This much of the title bar must be on a screen, so that a person can move the window, pixels. */
 const GRIP_SIZE = { width: 160, height: 40 } as const;
@@ -33,4 +33,17 @@ export function restorableBounds(
     );
   });
   return visible ? { x, y, width, height } : null;
+}
+
+/** The narrowest window in which the whole UI fits at this zoom factor, as far as its display allows. */
+export function minWidthAt(zoom: number, area: ScreenRect): number {
+  return Math.max(
+    MIN_WINDOW_SIZE.width,
+    Math.min(Math.round(MIN_WINDOW_SIZE.width * zoom), area.width),
+  );
+}
+
+/** A window's bounds once it has grown to this width. It grows to the left where the display ends. */
+export function widened(bounds: ScreenRect, width: number, area: ScreenRect): ScreenRect {
+  return { ...bounds, x: Math.min(bounds.x, area.x + area.width - width), width };
 }

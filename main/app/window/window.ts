@@ -10,7 +10,7 @@ import { contextMenu } from './context-menu.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
 import { keepPlacement } from './keep-placement.ts';
-import { MIN_WINDOW_SIZE, restorableBounds } from './placement.ts';
+import { MIN_WINDOW_SIZE, minWidthAt, restorableBounds, widened } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';
 import { whenReadyToShow } from './ready-to-show.ts';
 import { confineRenderer, PAGE_URL, pagePreferences } from '../security/hardening.ts';
@@ -76,9 +76,16 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   return window;
 }
 
-/** Applies the text size setting as the zoom factor. */
+/** Applies the text size setting as the zoom factor, and widens a window that is too narrow for it. */
 export function applyTextSize(window: BrowserWindow, { textSize }: Settings): void {
-  if (!window.isDestroyed()) window.webContents.setZoomFactor(textSize / 100);
+  if (window.isDestroyed()) return;
+  const zoom = textSize / 100;
+  const bounds = window.getBounds();
+  const { workArea } = screen.getDisplayMatching(bounds);
+  const minWidth = minWidthAt(zoom, workArea);
+  window.setMinimumSize(minWidth, MIN_WINDOW_SIZE.height);
+  if (bounds.width < minWidth) window.setBounds(widened(bounds, minWidth, workArea));
+  window.webContents.setZoomFactor(zoom);
 }
 
 export function focusWindow(window: BrowserWindow): void {
