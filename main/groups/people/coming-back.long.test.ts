@@ -1,14 +1,19 @@
 /** Ben loses his phone, which stays switched on, and comes back on a new one. */
+import { cpSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
-import { until, valueOf } from '../../peer/testing/peers.ts';
+import { markAsBackup } from '../../backup/mark-as-backup.ts';
+import { temporaryFolder, until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
 import {
   answerInvitation,
+  appoint,
   keyIn,
+  linkTo,
   open,
   peopleViewOf,
   placeOf,
@@ -17,8 +22,6 @@ import {
 } from './testing/people.ts';
 
 const OLDER = { features: OWN_FEATURES & ~(1 << FEATURE.people) };
-const linkTo = async (app, group) =>
-  valueOf(await peerIn(app, group).membership.makeInvite({ uses: 1, until: 0 })).link;
 
 /** A list with one seat, which the first of `people` gets. The others wait in line. */
 async function signUp(host, group, ...people) {
@@ -73,12 +76,7 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
   await meet('Chess', cleo, lost, ada);
   await untilContacts(ada, ['Ben 3', 'Cleo 3']);
   const message = await signUp(ada, 'Committee', lost, cleo);
-  valueOf(
-    await peerIn(ada, 'Committee').membership.setAdmin({
-      who: keyIn(lost, 'Committee'),
-      isAdmin: true,
-    }),
-  );
+  await appoint(ada, lost, 'Committee');
   const recovery = valueOf(
     await peerIn(lost, 'Committee').devices.makeInvite({ kind: 'recovery' }),
   );
@@ -193,9 +191,7 @@ test('two admins who confirm at once bring him back once', async () => {
   const [ada, lost, cleo, ben] = await open('Ada', 'Ben', 'Cleo', 'Benjamin');
   for (const group of ['Club', 'Committee']) {
     await meet(group, ada, lost, cleo);
-    valueOf(
-      await peerIn(ada, group).membership.setAdmin({ who: keyIn(cleo, group), isAdmin: true }),
-    );
+    await appoint(ada, cleo, group);
   }
   const message = await signUp(ada, 'Committee', lost, cleo);
   await untilContacts(ada, ['Ben 2', 'Cleo 2']);
@@ -225,9 +221,7 @@ test('two admins who confirm at once bring him back once', async () => {
 test('a lost device that has the vote costs a fork, of which the admin is told first', async () => {
   const [lost, ada, ben] = await open('Ben', 'Ada', 'Benjamin');
   await meet('Club', lost, ada);
-  valueOf(
-    await peerIn(lost, 'Club').membership.setAdmin({ who: keyIn(ada, 'Club'), isAdmin: true }),
-  );
+  await appoint(lost, ada, 'Club');
   const message = await signUp(lost, 'Club', lost);
   await untilLine(ada, 'Club', message, [keyIn(lost, 'Club')]);
   const earlier = placeOf(lost, 'Club', ada);
@@ -242,4 +236,42 @@ test('a lost device that has the vote costs a fork, of which the admin is told f
   valueOf(await answerInvitation(ben, ['Club']));
   await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
   await untilLine(ada, 'Club', message, [keyIn(ben, 'Club')]);
+}, 60_000);
+
+async function backUp(app) {
+  const copy = temporaryFolder();
+  await app.quit();
+  cpSync(app.root, copy, { recursive: true });
+  for (const entry of readdirSync(join(copy, 'groups'), { withFileTypes: true }))
+    if (entry.isDirectory()) valueOf(markAsBackup(join(entry.parentPath, entry.name)));
+  await app.start();
+  await app.untilSettled('Club');
+  return copy;
+}
+
+test('an admin whose backup is older than her confirmation finishes with a second one', async () => {
+  const [cleo, ada, lost, ben] = await open('Cleo', 'Ada', 'Ben', 'Benjamin');
+  await meet('Club', cleo, ada, lost, ben);
+  await appoint(cleo, ada, 'Club');
+  const message = await signUp(cleo, 'Club', lost, cleo);
+  const earlier = placeOf(lost, 'Club', ada);
+  const backup = await backUp(ada);
+  await confirm(ada, earlier, ben);
+  await until(() =>
+    expect([lost.groupNames, peopleViewOf(ben).invitations.length]).toEqual([[], 1]),
+  );
+  await ada.kill();
+  valueOf(await answerInvitation(ben, ['Club']));
+
+  const restored = await TestApp.open('Ada', {}, backup);
+  await until(() =>
+    expect(restored.status('Club').members).toContainEqual(
+      expect.objectContaining({ claimsToBe: earlier.who }),
+    ),
+  );
+  await untilLine(restored, 'Club', message, [earlier.who, keyIn(cleo, 'Club')]);
+  await confirm(restored, earlier, ben);
+  for (const app of [restored, cleo, ben])
+    await untilLine(app, 'Club', message, [keyIn(ben, 'Club'), keyIn(cleo, 'Club')]);
+  await until(() => expect(peopleViewOf(ben).invitations).toEqual([]));
 }, 60_000);

@@ -1,5 +1,5 @@
 /** What the holder of a lost device, or an admin with a modified app, tries against locking out and coming back. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TIME_MAX } from '../../../shared/model.ts';
@@ -13,7 +13,9 @@ import { PEOPLE_FILE } from './people-files.ts';
 import {
   addable,
   answerInvitation,
+  appoint,
   keyIn,
+  linkTo,
   open,
   peopleViewOf,
   placeOf,
@@ -52,6 +54,52 @@ test('a thief who swaps the stolen device for his own is still listed', async ()
     true,
   ]);
   await until(() => expect(thief.groupNames).toEqual([]));
+}, 60_000);
+
+test('a device that the thief has linked while the admin was off is locked out when she hears of it', async () => {
+  const [cleo, ada, lost, thief] = await open('Cleo', 'Ada', 'Ben', 'Thief');
+  await meet('Club', cleo, lost, ada);
+  await appoint(cleo, ada, 'Club');
+  const earlier = keyIn(lost, 'Club');
+  await ada.quit();
+  await thief.paste(
+    valueOf(await peerIn(lost, 'Club').devices.makeInvite({ kind: 'recovery' })).link,
+  );
+  await thief.untilSettled('Club');
+  const linked = thief.status('Club').key;
+  const deviceAt = (app) => app.status('Club').members.find(({ key }) => key === linked);
+  await Promise.all([lost.kill(), thief.kill()]);
+  await cleo.kill();
+
+  await ada.start();
+  await untilContacts(ada, ['Ben 1', 'Cleo 1']);
+  await lockOut(ada, { group: ada.group('Club').ref, who: earlier });
+  expect(deviceAt(ada)).toBeUndefined();
+  await cleo.start();
+  await until(() => expect(deviceAt(cleo)?.retired).toBe(true));
+}, 60_000);
+
+test('of the persons that a thief has become in a group, the heir inherits the oldest', async () => {
+  const [ada, lost, ben, thief] = await open('Ada', 'Ben', 'Benjamin', 'Thief');
+  await meet('Club', ada, lost, ben);
+  await meet('Committee', ada, lost);
+  await untilContacts(ada, ['Ben 2', 'Benjamin 1']);
+  const original = keyIn(lost, 'Committee');
+  await thief.quit();
+  cpSync(join(lost.store.folder, PEOPLE_FILE), join(thief.store.folder, PEOPLE_FILE));
+  await thief.start();
+  await meet('Den', thief);
+  await thief.join(await linkTo(ada, 'Committee'), 'Committee', 'Ben');
+  const earlier = placeOf(lost, 'Club', ada);
+  await until(async () => expect(await requestsOf(ada).getStandings(earlier)).toHaveLength(3));
+  const people = [earlier, placeOf(thief, 'Committee', ada), placeOf(lost, 'Committee', ada)];
+  const heir = placeOf(ben, 'Club', ada);
+  valueOf(await requestsOf(ada).lockOut({ people, heir, passesRights: false }));
+  valueOf(await answerInvitation(ben, ['Club', 'Committee']));
+  await until(() => {
+    const inherited = ada.status('Committee').members.filter(({ isInherited }) => isInherited);
+    expect([inherited.map(({ key }) => key), thief.groupNames]).toEqual([[original], ['Den']]);
+  });
 }, 60_000);
 
 test('a lock-out ends his link and her invitations to him, and a report about himself silences no warning', async () => {

@@ -3,10 +3,11 @@ import { expect } from 'vitest';
 import type { ContactView, PeopleView, PersonInGroup } from '../../../../shared/ipc/people.ts';
 import type { Args, ResponseTo } from '../../../../shared/ipc/requests.ts';
 import type { PersonKey } from '../../../../shared/model.ts';
-import { personKeyOf } from '../../../../shared/persons.ts';
+import { personKeyOf, selfMemberOf } from '../../../../shared/persons.ts';
 import { must } from '../../../../shared/util/assert.ts';
-import { until } from '../../../peer/testing/peers.ts';
+import { until, valueOf } from '../../../peer/testing/peers.ts';
 import { TestApp } from '../../devices/testing/apps.ts';
+import { peerIn } from '../../direct/testing/chats.ts';
 
 export function open(...names: readonly string[]): Promise<TestApp[]> {
   return Promise.all(names.map((name) => TestApp.open(name)));
@@ -14,6 +15,17 @@ export function open(...names: readonly string[]): Promise<TestApp[]> {
 
 export function keyIn(app: TestApp, group: string): PersonKey {
   return personKeyOf(app.status(group));
+}
+
+export async function linkTo(app: TestApp, group: string): Promise<string> {
+  return valueOf(await peerIn(app, group).membership.makeInvite({ uses: 1, until: 0 })).link;
+}
+
+/** Resolves once `other` knows that it is an admin. */
+export async function appoint(admin: TestApp, other: TestApp, group: string): Promise<void> {
+  const who = keyIn(other, group);
+  valueOf(await peerIn(admin, group).membership.setAdmin({ who, isAdmin: true }));
+  await until(() => expect(selfMemberOf(other.status(group))?.admin).toBe(true));
 }
 
 export function requestsOf(app: TestApp): TestApp['user']['people']['requests'] {
