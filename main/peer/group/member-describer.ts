@@ -33,6 +33,18 @@ export class MemberDescriber {
     return this.#deps.onlinePeers.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
+  /**
+   * The replica also remembers a peer whose admission has turned out void. That is no member, and is left out unless it has a part in the
+   * group all the same: a vote, a connection or a name in the log.
+   */
+  isListed({ key, voter }: MemberDevice): boolean {
+    const { directories, group, onlinePeers } = this.#deps;
+    if (!group.roster.wasRefused(key) || key === group.self) return true;
+    return (
+      voter || onlinePeers.hasConnectionTo(key) || directories.profiles.nameSeqOf(key) !== null
+    );
+  }
+
   /** Extends the replica's view of a member with the newest name, the admission, the features and indirect reachability. */
   describe(
     member: MemberDevice,

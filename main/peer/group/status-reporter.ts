@@ -62,7 +62,9 @@ export class StatusReporter {
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       ...(former && { formerGroupIds: former.map(({ id }) => hexOf(id)) }),
-      members: status.members.map((member) => memberDescriber.describe(member, status)),
+      members: status.members
+        .filter((member) => memberDescriber.isListed(member))
+        .map((member) => memberDescriber.describe(member, status)),
       ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
       groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),

@@ -73,6 +73,7 @@ type State = Pick<
   | 'invites'
   | 'isDirect'
   | 'linkedDevices'
+  | 'refusedJoiners'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -81,6 +82,8 @@ export class RosterState {
   readonly admittedDevices: Map<PeerKey, AdmittedDevice>;
   /** The devices that each person has linked to the first one, in order. */
   readonly linkedDevices: Map<PersonKey, readonly PeerKey[]>;
+  /** The keys for which an admission was void. A later one may have been valid. */
+  readonly refusedJoiners: Set<PeerKey>;
   adminRights: Admins;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
@@ -97,6 +100,7 @@ export class RosterState {
   constructor(from: State) {
     this.admittedDevices = new Map(from.admittedDevices);
     this.linkedDevices = new Map(from.linkedDevices);
+    this.refusedJoiners = new Set(from.refusedJoiners);
     this.adminRights = from.adminRights.copy((device) => this.personOf(device));
     this.excluded = new Map(from.excluded);
     this.invites = new Map(from.invites);
@@ -200,7 +204,10 @@ export class RosterState {
   #admit(record: Message, admission: Admission, at: Seq, isSigned: AdmissionSignatureCheck): void {
     const { invite, joiner } = admission;
     if (this.admittedDevices.has(joiner)) return;
-    if (this.admissionProblem(admission, record.sentAt, isSigned) !== null) return;
+    if (this.admissionProblem(admission, record.sentAt, isSigned) !== null) {
+      this.refusedJoiners.add(joiner);
+      return;
+    }
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });

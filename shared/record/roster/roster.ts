@@ -105,6 +105,7 @@ export class Roster {
         ]),
       ),
       linkedDevices: new Map(),
+      refusedJoiners: new Set(),
       adminRights: Admins.of(founders.map(personKeyFrom), this.#forks),
       excluded: new Map(),
       invites: new Map(),
@@ -416,6 +417,11 @@ export class Roster {
   /** True if a final message has admitted this member, and none has removed it. */
   isAuthorisedByFinalLog(who: PeerKey): boolean {
     return this.#final.isAuthorised(who);
+  }
+
+  /** True if a final admission of this key was void, and no other has admitted it. */
+  wasRefused(who: PeerKey): boolean {
+    return this.#final.refusedJoiners.has(who) && !this.admittedDevices.has(who);
   }
 
   /** Every device ever admitted, including by a pending record. */
