@@ -98,7 +98,8 @@ export interface SentInvitationView {
 export interface LostDeviceWarning extends PersonInGroup {
   readonly id: string;
   readonly name: string;
-  readonly by: string;
+  /** Who says so; null if the user has locked that device out elsewhere. */
+  readonly by: string | null;
 }
 
 export interface PeopleView {

@@ -5,7 +5,7 @@
 import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { hasFeature, LIMITATION } from '../../../shared/features.ts';
 import type { PersonInGroup, PersonView } from '../../../shared/ipc/people.ts';
-import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
+import { isFormerMember, type MemberDevice, type PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
 import { type ActiveMembership, rankedForDelivery } from '../user/active-membership.ts';
 import { appearanceOf, type Contact } from '../user/through-carrier.ts';
@@ -96,6 +96,14 @@ export function isLostDevice({ replacedBy, retired }: MemberDevice): boolean {
 
 export function isSameContact(a: Contact, b: Contact): boolean {
   return a.person === b.person && a.carrier.origin === b.carrier.origin;
+}
+
+/** The name as the log has it, without the number that tells namesakes apart. */
+export function recordedNameOf(
+  { status }: ActiveMembership,
+  person: PersonKey,
+): string | undefined {
+  return devicesOf(person, status.members)[0]?.name;
 }
 
 export function placeOf({ carrier, person }: Contact): PersonInGroup {

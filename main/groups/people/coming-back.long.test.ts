@@ -275,3 +275,26 @@ test('an admin whose backup is older than her confirmation finishes with a secon
     await untilLine(app, 'Club', message, [keyIn(ben, 'Club'), keyIn(cleo, 'Club')]);
   await until(() => expect(peopleViewOf(ben).invitations).toEqual([]));
 }, 60_000);
+
+test('a new name that the admin had not seen is offered to the heir', async () => {
+  const [cleo, ada, lost, ben] = await open('Cleo', 'Ada', 'Ben', 'Benjamin');
+  await meet('Club', cleo, ada, lost, ben);
+  await appoint(cleo, ada, 'Club');
+  const message = await signUp(cleo, 'Club', lost);
+  const [earlier, heir] = [lost, ben].map((app) => placeOf(app, 'Club', ada));
+  await ada.quit();
+  valueOf(await requestsOf(lost).setProfileName({ name: 'Benny' }));
+  await lost.untilSettled('Club');
+  await until(() => expect(ben.people('Club')).toContain('Benny'));
+  await Promise.all([lost, cleo, ben].map((app) => app.kill()));
+
+  await ada.start();
+  await untilContacts(ada, ['Ben 1', 'Benjamin 1', 'Cleo 1']);
+  valueOf(await requestsOf(ada).lockOut({ people: [earlier], heir, passesRights: false }));
+  await Promise.all([cleo.start(), ben.start()]);
+  await until(() =>
+    expect(peopleViewOf(ben).invitations).toMatchObject([{ earlierName: 'Benny' }]),
+  );
+  valueOf(await answerInvitation(ben, ['Club']));
+  await untilLine(cleo, 'Club', message, [keyIn(ben, 'Club')]);
+}, 60_000);

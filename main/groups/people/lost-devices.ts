@@ -10,20 +10,20 @@ import {
   type PersonKey,
 } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
-import {
-  devicesOf,
-  personKeyOf,
-  personOf,
-  personsOf,
-  selfMemberOf,
-} from '../../../shared/persons.ts';
+import { personKeyOf, personOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
-import { type AddressBook, isLostDevice, isSameContact, placeOf } from './address-book.ts';
+import {
+  type AddressBook,
+  isLostDevice,
+  isSameContact,
+  placeOf,
+  recordedNameOf,
+} from './address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { PeopleInbox } from './people-store.ts';
 import { addInvitation, isSentToAny, LIFETIME_MS } from './sent-invitations.ts';
@@ -116,6 +116,9 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     const contacts = [...everywhere].filter((one) => one !== heir);
     // The lost device could still accept these.
     for (const sent of store.data.sent) if (isSentToAny(sent, contacts)) sent.isWithdrawn = true;
+    // She has seen these, and needs no warning of them.
+    const unticked = contacts.filter((one) => !lost.includes(one)).flatMap(deviceKeysOf);
+    store.data.dismissed = [...new Set([...store.data.dismissed, ...unticked.map(ownReportIdOf)])];
     await Promise.all(contacts.map(tellAdmins));
   }
   return inEachGroup(context, args.people, async (contact) => {
@@ -123,7 +126,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
     const { membership, persons } = carrier.peer;
     if (!mayRemove(contact)) return false;
     const { isAdmin } = persons.standingOf(person);
-    const name = devicesOf(person, carrier.status.members)[0]?.name ?? '';
+    const name = recordedNameOf(carrier, person) ?? '';
     const earlier = { person, name, passesRights: args.passesRights && isAdmin, isRemoved: false };
     // Stored first, so that the reconciliation finishes what a crash interrupts.
     const job = { group: carrier.origin, person, until: wallNow() + LIFETIME_MS };
@@ -192,7 +195,12 @@ export function applyLostReport(
 interface Report {
   readonly id: string;
   readonly contact: Contact;
-  readonly by: string;
+  /** Null for the user's own. */
+  readonly by: string | null;
+}
+
+function ownReportIdOf(device: PeerKey): string {
+  return `${device} own`;
 }
 
 /** One for each member of the user's groups whose device somebody calls lost. That is only their word, so a warning offers no heir. */
@@ -204,7 +212,7 @@ export function lostWarningsOf(context: PeopleContext): readonly LostDeviceWarni
   return [...new Map(warnings).values()];
 }
 
-/** A report is a note, or an admin's retirement of the same device. The user's own counts only if that device has joined the group again. */
+/** A report is a note, or an admin's retirement of the same device, also the user's own. */
 function reportsOf(context: PeopleContext): readonly Report[] {
   const { book, store } = context;
   const retirements = book.groups.flatMap((carrier) =>
@@ -222,17 +230,14 @@ function reportsOf(context: PeopleContext): readonly Report[] {
       (device) => isCurrentMember(device) && personKeyOf(device) !== personKeyOf(status),
     );
     return others.flatMap((device) => {
-      const admins = retirements.filter(
-        (one) =>
-          one.deviceId === device.deviceId &&
-          (one.carrier === carrier || one.person !== personKeyOf(one.carrier.status)),
-      );
+      const admins = retirements.filter(({ deviceId }) => deviceId === device.deviceId);
+      const contact = { carrier, person: personKeyOf(device) };
       return [...admins, ...reportersOf(context, carrier, device)]
-        .map((by) => ({
-          id: `${device.key} ${by.person}`,
-          contact: { carrier, person: personKeyOf(device) },
-          by: nameIn(by.carrier, by.person),
-        }))
+        .map((by): Report =>
+          by.person === personKeyOf(by.carrier.status)
+            ? { id: ownReportIdOf(device.key), contact, by: null }
+            : { id: `${device.key} ${by.person}`, contact, by: nameIn(by.carrier, by.person) },
+        )
         .filter(({ id }) => !store.data.dismissed.includes(id));
     });
   });

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
-import { devicesOf, personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
+import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
@@ -17,7 +17,7 @@ import { joinTargetOf } from '../opener/join-target.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf, joinThrough } from '../user/through-carrier.ts';
-import { personViewOf } from './address-book.ts';
+import { personViewOf, recordedNameOf } from './address-book.ts';
 import { type PeopleContext, sendNote } from './people-context.ts';
 import { LISTED_MAX, type NoteOfKind } from './people-note.ts';
 import type { PeopleInbox, StoredInvitation } from './people-store.ts';
@@ -103,10 +103,10 @@ function isValidReturn(
 }
 
 function hasName(
-  { status }: ActiveMembership,
+  group: ActiveMembership,
   { name, person }: NonNullable<StoredInvitation['earlier']>,
 ): boolean {
-  return devicesOf(person, status.members)[0]?.name === name;
+  return recordedNameOf(group, person) === name;
 }
 
 /** It covers all of the offer's invitations, so that an answer applies only to those that were shown. */
@@ -167,7 +167,8 @@ function isSettled(context: PeopleContext, invitation: StoredInvitation): boolea
   const session = sessionOf(context, invitation);
   if (session === null) return link === undefined;
   const isClaimDue = context.store.data.claims.some(
-    ({ group, person }) => group === session.ref && person === earlier?.person,
+    ({ group, name, person }) =>
+      group === session.ref && person === earlier?.person && name === earlier.name,
   );
   return (
     earlier === undefined ||

@@ -14,7 +14,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { InvitationThrottle } from '../direct/invitation-throttle.ts';
 import type { ActiveMembership } from '../user/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../user/through-carrier.ts';
-import { personViewOf } from './address-book.ts';
+import { personViewOf, recordedNameOf } from './address-book.ts';
 import { isStillMember, type PeopleContext, sendNote } from './people-context.ts';
 import type { SentInvitation } from './people-store.ts';
 
@@ -72,9 +72,23 @@ export async function advanceInvitations(
   pushes: InvitationThrottle,
 ): Promise<void> {
   const { data } = context.store;
+  for (const sent of data.sent.filter(({ isWithdrawn }) => isWithdrawn !== true))
+    renewIfRenamed(context, sent);
   const advanced = [...data.sent];
   const haveEnded = await Promise.all(advanced.map((sent) => advance(context, sent, pushes)));
   data.sent = data.sent.filter((sent) => haveEnded[advanced.indexOf(sent)] !== true);
+}
+
+/** An heir accepts only the name that the log has, and the lost device may have changed it before this one heard of that. */
+function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
+  const { earlier, person } = sent;
+  const [target, carrier] = [sent.group, sent.carrier].map((origin) =>
+    context.book.groupWith(origin),
+  );
+  if (earlier === undefined || target === undefined || carrier === undefined) return;
+  const name = recordedNameOf(target, earlier.person) ?? earlier.name;
+  if (name !== earlier.name)
+    addInvitation(context, target, { carrier, person }, { ...earlier, name });
 }
 
 /** Takes the steps that are possible now. Resolves with whether the invitation has ended. */

@@ -102,6 +102,47 @@ test('of the persons that a thief has become in a group, the heir inherits the o
   });
 }, 60_000);
 
+test('the admin is warned when the lost device turns up in another of her groups, but not of one that she has left unticked', async () => {
+  const [ada, lost] = await open('Ada', 'Ben');
+  for (const group of ['Club', 'Chess']) await meet(group, ada, lost);
+  await meet('Committee', ada);
+  await untilContacts(ada, ['Ben 2']);
+  const people = [placeOf(lost, 'Club', ada)];
+  valueOf(await requestsOf(ada).lockOut({ people, heir: null, passesRights: false }));
+  await lost.join(await linkTo(ada, 'Committee'), 'Committee', 'Ben');
+  await until(() =>
+    expect(peopleViewOf(ada).warnings).toMatchObject([
+      { ...placeOf(lost, 'Committee', ada), by: null },
+    ]),
+  );
+}, 60_000);
+
+test('a joiner whose admission has lost against the revocation of its invite is not listed', async () => {
+  const [ada, cleo, ben] = await open('Ada', 'Cleo', 'Ben');
+  await meet('Club', ada, cleo);
+  const { key, link } = valueOf(
+    await peerIn(cleo, 'Club').membership.makeInvite({ uses: 1, until: 0 }),
+  );
+  await until(() =>
+    expect(peerIn(ada, 'Club').membership.invites()).toContainEqual(
+      expect.objectContaining({ key }),
+    ),
+  );
+  await ada.kill();
+  const form = { id: null, name: 'Ben', host: '127.0.0.1', port: 0, seed: '', code: '' };
+  valueOf(await ben.session.startScreen.joinGroup({ ...form, inviteLink: link }));
+  await until(() => expect(cleo.people('Club')).toContain('Ben'));
+  await Promise.all([cleo.quit(), ben.kill()]);
+  await ada.start();
+  await ada.untilSettled('Club');
+  valueOf(await peerIn(ada, 'Club').membership.revokeInvite({ inviteKey: key }));
+  await ada.untilSettled('Club');
+  await cleo.start();
+  await cleo.untilSettled('Club');
+  for (const app of [cleo, ada])
+    await until(() => expect(app.people('Club')).toEqual(['Ada', 'Cleo']));
+}, 60_000);
+
 test('a lock-out ends his link and her invitations to him, and a report about himself silences no warning', async () => {
   const [ada, lost, cleo] = await open('Ada', 'Ben', 'Cleo');
   await meet('Club', ada);
@@ -170,6 +211,28 @@ test('an offer to come back is shown only under the true name, and only where it
       { earlierName: 'Ben', groupNames: ['Chess'] },
     ]),
   );
+}, 60_000);
+
+test('who has agreed to a name that the log does not have is still offered the true one', async () => {
+  const [mal, cleo, ben] = await open('Mal', 'Cleo', 'Ben');
+  await meet('Club', mal, cleo);
+  await meet('Chess', mal, ben);
+  const [group, person] = [mal.group('Chess').phase.origin, keyIn(ben, 'Chess')];
+  await lockOut(mal, placeOf(ben, 'Chess', mal));
+  const offer = {
+    kind: 'invitation',
+    group,
+    link: await linkTo(mal, 'Chess'),
+    until: Date.now() + DAY_MS,
+  };
+  await forge(mal, 'Club', cleo, { ...offer, id: 'a'.repeat(32), earlier: { person, name: 'Bo' } });
+  valueOf(await answerInvitation(cleo, ['Chess']));
+  await forge(mal, 'Club', cleo, {
+    ...offer,
+    id: 'b'.repeat(32),
+    earlier: { person, name: 'Ben' },
+  });
+  await until(() => expect(peopleViewOf(cleo).invitations).toMatchObject([{ earlierName: 'Ben' }]));
 }, 60_000);
 
 test('an answer in time counts after the 30 days, but rights that were taken meanwhile do not come back', async () => {

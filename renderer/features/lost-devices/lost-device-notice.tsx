@@ -1,4 +1,4 @@
-/** Tells an admin that, by another member's word, a lost device still reads in one of her groups. */
+/** Tells an admin that, by her own or another member's word, a lost device still reads in one of her groups. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
@@ -14,15 +14,25 @@ export function LostDeviceNotice() {
   const warning = warnings.find(({ group }) => group === selected) ?? warnings[0];
   if (warning === undefined) return null;
   const { by, group, id, name } = warning;
+  const texts = t.contacts.lost;
   return (
     <NoticeBanner kind="lost-device">
-      <p role="status">{t.contacts.lost.warning(by, name, nameOf(group))}</p>
+      <p role="status">
+        {by === null
+          ? texts.ownWarning(name, nameOf(group))
+          : texts.warning(by, name, nameOf(group))}
+      </p>
       <Button
         onClick={() =>
-          openDialog({ kind: 'lock-out', person: placeOf(warning), name, reporter: by })
+          openDialog({
+            kind: 'lock-out',
+            person: placeOf(warning),
+            name,
+            ...(by !== null && { reporter: by }),
+          })
         }
       >
-        {t.contacts.lost.review}
+        {texts.review}
       </Button>
       <DismissButton onClick={() => void dismissLostWarning({ id })} />
     </NoticeBanner>

@@ -72,6 +72,8 @@ export const people = {
       lockedOut: 'Geräte gesperrt',
       warning: (by: string, name: string, group: string) =>
         `Laut ${by} hat ${name} ein Gerät verloren, das in ${group} noch mitliest.`,
+      ownWarning: (name: string, group: string) =>
+        `Du hast ein Gerät von ${name} gesperrt, das in ${group} noch mitliest.`,
       review: 'Sperren …',
       onlyWord: (by: string, name: string) => `Das sagt nur ${by}. Frag ${name} zur Sicherheit.`,
       groups: 'Gruppen',

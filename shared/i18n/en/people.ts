@@ -69,6 +69,8 @@ export const people = {
       lockedOut: 'Devices locked out',
       warning: (by: string, name: string, group: string) =>
         `${by} says that ${name} has lost a device, which still reads in ${group}.`,
+      ownWarning: (name: string, group: string) =>
+        `You have locked out a device of ${name}, which still reads in ${group}.`,
       review: 'Lock out…',
       onlyWord: (by: string, name: string) => `This is only ${by}’s word. Ask ${name} to be sure.`,
       groups: 'Groups',
