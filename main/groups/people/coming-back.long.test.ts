@@ -298,3 +298,18 @@ test('a new name that the admin had not seen is offered to the heir', async () =
   valueOf(await answerInvitation(ben, ['Club']));
   await untilLine(cleo, 'Club', message, [keyIn(ben, 'Club')]);
 }, 60_000);
+
+test('a request that comes while a group restarts waits for it', async () => {
+  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
+  await meet('Club', ada, lost, ben);
+  const [earlier, heir] = [lost, ben].map((app) => placeOf(app, 'Club', ada));
+  const restart = (app) => void app.group('Club').opener.reopenGroup();
+  restart(ada);
+  expect(await requestsOf(ada).getStandings(earlier)).toMatchObject([{ reach: 'covered' }]);
+  restart(ada);
+  valueOf(await requestsOf(ada).lockOut({ people: [earlier], heir, passesRights: false }));
+  const { id } = await until(() => peopleViewOf(ben).invitations[0] ?? expect.fail('no offer'));
+  restart(ben);
+  valueOf(await requestsOf(ben).answerGroupInvitation({ id, answer: 'accept' }));
+  await until(() => expect(ada.people('Club')).toEqual(['Ada', 'Ben']));
+}, 60_000);
