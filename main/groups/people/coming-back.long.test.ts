@@ -1,11 +1,9 @@
 /** Ben loses his phone, which stays switched on, and comes back on a new one. */
-import { cpSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
-import { markAsBackup } from '../../backup/mark-as-backup.ts';
+import { copyApp } from '../../backup/snapshot.ts';
 import { temporaryFolder, until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
@@ -238,24 +236,17 @@ test('a lost device that has the vote costs a fork, of which the admin is told f
   await untilLine(ada, 'Club', message, [keyIn(ben, 'Club')]);
 }, 60_000);
 
-async function backUp(app) {
-  const copy = temporaryFolder();
-  await app.quit();
-  cpSync(app.root, copy, { recursive: true });
-  for (const entry of readdirSync(join(copy, 'groups'), { withFileTypes: true }))
-    if (entry.isDirectory()) valueOf(markAsBackup(join(entry.parentPath, entry.name)));
-  await app.start();
-  await app.untilSettled('Club');
-  return copy;
-}
-
 test('an admin whose backup is older than her confirmation finishes with a second one', async () => {
   const [cleo, ada, lost, ben] = await open('Cleo', 'Ada', 'Ben', 'Benjamin');
   await meet('Club', cleo, ada, lost, ben);
   await appoint(cleo, ada, 'Club');
   const message = await signUp(cleo, 'Club', lost, cleo);
   const earlier = placeOf(lost, 'Club', ada);
-  const backup = await backUp(ada);
+  const backup = temporaryFolder();
+  await ada.quit();
+  expect(await copyApp(ada.root, backup)).toEqual([]);
+  await ada.start();
+  await ada.untilSettled('Club');
   await confirm(ada, earlier, ben);
   await until(() =>
     expect([lost.groupNames, peopleViewOf(ben).invitations.length]).toEqual([[], 1]),

@@ -22,6 +22,7 @@ import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import {
   addable,
   answerInvitation,
+  linkTo,
   open,
   peopleViewOf,
   placeOf,
@@ -136,7 +137,7 @@ test('a committee starts by mail, with nobody online together', async () => {
   const ben = await TestApp.open('Ben', { mailbox: mailbox(), createTransport: mailOnlyTransport });
   await ada.startGroup('Club');
   valueOf(await peerIn(ada, 'Club').mailbox.servers.chooseRelays({ relays: [relay.url] }));
-  const { link } = valueOf(await peerIn(ada, 'Club').membership.makeInvite({ uses: 1, until: 0 }));
+  const link = await linkTo(ada, 'Club');
   const form = { id: null, name: 'Ben', host: '127.0.0.1', port: 0, seed: '', code: '' };
   valueOf(await ben.session.startScreen.joinGroup({ ...form, inviteLink: link }));
   const people = await addable(ada, ['Ben']);
