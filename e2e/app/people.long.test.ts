@@ -199,6 +199,9 @@ test.runIf(has('Linux'))(
     await ada.say('After the loss');
 
     await reads(benny, received.back.title('Adele', 'Ben'));
+    // The two invitations arrive one by one, in any order.
+    const offer = (...groups) => benny.page.getByText(received.back.body(groups, 'Adele', 'Club'));
+    await offer('Club', 'Committee').or(offer('Committee', 'Club')).last().waitFor();
     expect(await taps(benny, 'come-back-phone', button(benny, received.back.yes))).toBe(1);
     await reads(benny, t.rows.replaced('Adele', 'Ben'));
     await benny.conversation.locator('.seat[aria-pressed=true]').waitFor();

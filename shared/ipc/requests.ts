@@ -238,7 +238,7 @@ export const PEOPLE_REQUESTS = {
   withdrawInvitation: appRequest({ id: shortString }, orError<null>),
   /** Answers one of `PeopleView.invitations`. Its sender gets no reply, and only sees whether the user joins. */
   answerGroupInvitation: appRequest(
-    { id: shortString, answer: v.picklist(['accept', 'ignore', 'block']) },
+    { id: text, answer: v.picklist(['accept', 'ignore', 'block']) },
     orError<null>,
   ),
   /** This member in each of the user's open groups, this group first. */

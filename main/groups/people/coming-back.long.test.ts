@@ -172,6 +172,28 @@ test('a member who does not accept gets nothing, and the admin can take it back'
   expect(selfMemberOf(cleo.status('Club')).name).toBe('Cleo');
 }, 60_000);
 
+test('a tap counts for the groups that were shown, also if another has just arrived', async () => {
+  const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
+  await meet('Club', ada, lost, ben);
+  await meet('Committee', ada, lost);
+  const heir = placeOf(ben, 'Club', ada);
+  const shown = [];
+  for (const group of ['Club', 'Committee']) {
+    const people = [placeOf(lost, group, ada)];
+    valueOf(await requestsOf(ada).lockOut({ people, heir, passesRights: false }));
+    await until(() => expect(peopleViewOf(ben).invitations[0].groupNames).toContain(group));
+    shown.push(peopleViewOf(ben).invitations[0]);
+  }
+  const tap = { id: shown[0].id, answer: 'accept' };
+  valueOf(await requestsOf(ben).answerGroupInvitation(tap));
+  await until(() => expect(ada.people('Club')).toEqual(['Ada', 'Ben']));
+  expect((await requestsOf(ben).answerGroupInvitation(tap)).ok).toBe(false);
+  expect(ben.groupNames).toEqual(['Club']);
+  valueOf(await answerInvitation(ben, ['Committee']));
+  await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
+  expect(ben.groupNames).toEqual(['Club', 'Committee']);
+}, 60_000);
+
 test('beside an older app the seat is freed, as the dialog says', async () => {
   const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
   const otto = await TestApp.open('Otto', OLDER);

@@ -43,9 +43,9 @@ import {
   applyInvitation,
   closeSettled,
   markAnswered,
-  offerIdOf,
   offersOf,
   offerViewOf,
+  shownOffer,
   tellAnswers,
   writeClaims,
 } from './received-invitations.ts';
@@ -181,8 +181,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   answerGroupInvitation({ answer, id }: Args<'answerGroupInvitation'>): Promise<Outcome> {
     return this.#command(async (context) => {
-      const offer = offersOf(context).find((one) => offerIdOf(one) === id);
-      if (offer === undefined) return notReady(t.direct.isGone);
+      const offer = shownOffer(context, id);
+      if (offer === null) return notReady(t.direct.isGone);
       if (answer !== 'accept') {
         markAnswered(context, offer);
         if (answer === 'block')

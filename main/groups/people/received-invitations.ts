@@ -5,9 +5,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { ReceivedInvitationView } from '../../../shared/ipc/people.ts';
 import type { PeerError, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf, personOf, selfMemberOf } from '../../../shared/persons.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import { sha256 } from '../../peer/keys/identity.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -109,9 +107,20 @@ function hasName(
   return recordedNameOf(group, person) === name;
 }
 
-/** It covers all of the offer's invitations, so that an answer applies only to those that were shown. */
-export function offerIdOf({ invitations }: Offer): string {
-  return hexOf(sha256(encodeUtf8(invitations.map(({ id }) => id).join())));
+/** It names each of the offer's invitations. Their ids are the sender's choice, and unique only within the carrier. */
+function offerIdOf({ invitations, sender }: Offer): string {
+  return [sender.carrier.origin, ...invitations.map(({ id }) => id)].join();
+}
+
+/** What is still open of the offer that was shown under this id. Invitations arrive one by one, so it may have grown since. */
+export function shownOffer(context: PeopleContext, offerId: string): Offer | null {
+  const [origin, ...ids] = offerId.split(',');
+  for (const { invitations, sender } of offersOf(context)) {
+    const [first, ...others] = invitations.filter(({ id }) => ids.includes(id));
+    if (first !== undefined && sender.carrier.origin === origin)
+      return { sender, invitations: [first, ...others] };
+  }
+  return null;
 }
 
 export function offerViewOf(context: PeopleContext, offer: Offer): ReceivedInvitationView {
