@@ -13,8 +13,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const nodePath = `${root}node_modules/.bin/node`;
 export const cliPath = `${root}dist/main/cli.js`;
 
-/** Default deadline for a condition. */
-export const PEER_TIMEOUT_MS = 20_000;
+/** Default deadline for a condition. It lies well above the longest patience: just after an outage, a suspicion may take 20 s. */
+export const PEER_TIMEOUT_MS = 45_000;
 
 /** Poll interval for conditions on files or the log, whose changes emit no event. */
 const LOOK_MS = 100;
