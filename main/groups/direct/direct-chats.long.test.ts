@@ -338,3 +338,17 @@ test('without a note or a chat nothing about chats is stored, and the first invi
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   await until(() => expect(documents()).toContain('direct.json'));
 });
+
+test('a request that comes while its group restarts waits for it', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ada, ben);
+  const contact = contactIn(ada, 'Choir', 'Ben');
+  const restart = (app) => void app.group('Choir').opener.reopenGroup();
+  restart(ada);
+  valueOf(await ada.direct.openDirectChat(contact));
+  await ada.say('Ben', 'first');
+  await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
+  restart(ben);
+  valueOf(await answer(ben, 'accept'));
+  await untilChatting(ada, ben, ['first']);
+});

@@ -22,7 +22,11 @@ import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { type ActiveMembership, activeMembershipOf } from '../user/active-membership.ts';
+import {
+  type ActiveMembership,
+  activeMembershipOf,
+  afterRestarts,
+} from '../user/active-membership.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type Contact, deviceKeysOf, personNameOf } from '../user/through-carrier.ts';
 import {
@@ -195,6 +199,7 @@ export class DirectService {
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
     return this.#reconciler.command(async () => {
+      await afterRestarts(this.#deps.manager);
       const outcome = await work(this.#finder());
       this.#updateView();
       return outcome;

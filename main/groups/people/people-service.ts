@@ -6,12 +6,12 @@ import { isCurrentMember, type PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { waitAtMost } from '../../util/wait-at-most.ts';
 import { InvitationThrottle } from '../direct/invitation-throttle.ts';
 import { notReady } from '../error-text.ts';
 import {
   type ActiveMembership,
   activeMembershipOf,
+  afterRestarts,
   allActiveMemberships,
 } from '../user/active-membership.ts';
 import { NoteBus, type ParsedNote } from '../user/note-bus.ts';
@@ -53,8 +53,6 @@ import { addInvitation, advanceInvitations, sentViewsOf } from './sent-invitatio
 
 /** The queue starts the next task after this long, because a group's disk may hang. */
 const TASK_TIMEOUT_MS = 10_000;
-/** A request waits this long for a group that restarts, and has the rest of its time for itself. */
-const RESTART_WAIT_MS = TASK_TIMEOUT_MS / 2;
 
 type Outcome = Result<null, PeerError>;
 
@@ -222,11 +220,8 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     return { ...this.#deps, store: this.#store, book: new AddressBook(memberships), memberships };
   }
 
-  /** A group that restarts, as for a fork, stays on screen but is missing from a context. */
   async #contextAfterRestarts(): Promise<PeopleContext> {
-    const sessions = this.#deps.manager.list();
-    const restarts = sessions.map(async ({ opener }) => opener.betweenRestarts(() => null));
-    await waitAtMost(Promise.all(restarts), RESTART_WAIT_MS);
+    await afterRestarts(this.#deps.manager);
     return this.#context();
   }
 

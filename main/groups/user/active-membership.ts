@@ -3,8 +3,12 @@ import { type InviteView, isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
+import { waitAtMost } from '../../util/wait-at-most.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
+
+/** A request waits this long for a group that restarts, because a disk may hang. */
+const RESTART_WAIT_MS = 5_000;
 
 /** The membership in a group that is open. `peer` and `status` are those of the moment at which it was looked up. */
 export interface ActiveMembership {
@@ -39,6 +43,12 @@ export function allActiveMemberships(
   manager: Pick<GroupManager, 'list'>,
 ): readonly ActiveMembership[] {
   return manager.list().flatMap((session) => activeMembershipOf(session) ?? []);
+}
+
+/** A group that restarts, as for a fork, stays on screen but has no active membership. So a user's request waits for this first. */
+export async function afterRestarts(manager: Pick<GroupManager, 'list'>): Promise<void> {
+  const restarts = manager.list().map(async ({ opener }) => opener.betweenRestarts(() => null));
+  await waitAtMost(Promise.all(restarts), RESTART_WAIT_MS);
 }
 
 export function personCountOf({ status }: Pick<ActiveMembership, 'status'>): number {
