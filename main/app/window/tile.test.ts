@@ -1,14 +1,22 @@
 import { expect, test } from 'vitest';
 import { parseTile, tileBounds } from './tile.ts';
 
-const places = (count, screen) =>
-  Array.from({ length: count }, (_, i) => tileBounds({ number: i + 1, count }, screen));
+const places = (count, screen, zoom = 1) =>
+  Array.from({ length: count }, (_, i) => tileBounds({ number: i + 1, count }, screen, zoom));
 
 test('three windows stand side by side and fill the work area', () => {
   expect(places(3, { x: 60, y: 30, width: 1380, height: 870 })).toEqual([
     { x: 60, y: 30, width: 460, height: 870 },
     { x: 520, y: 30, width: 460, height: 870 },
     { x: 980, y: 30, width: 460, height: 870 },
+  ]);
+});
+
+test('windows with large text take two rows where three would overlap', () => {
+  expect(places(3, { x: 0, y: 0, width: 1920, height: 1080 }, 2)).toEqual([
+    { x: 0, y: 0, width: 960, height: 540 },
+    { x: 960, y: 0, width: 960, height: 540 },
+    { x: 0, y: 540, width: 960, height: 540 },
   ]);
 });
 

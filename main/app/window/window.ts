@@ -40,10 +40,11 @@ export interface WindowOptions {
 export function openWindow(options: WindowOptions): BrowserWindow {
   const { settingsStore, hidden, icon, logger, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
+  const zoom = settingsStore.settings().textSize / 100;
   const bounds =
     tile === null
       ? restorableBounds(settingsStore.windowBounds(), areas)
-      : tileBounds(tile, screen.getPrimaryDisplay().workArea);
+      : tileBounds(tile, screen.getPrimaryDisplay().workArea, zoom);
   const window = new BrowserWindow({
     ...(bounds ?? DEFAULT_SIZE),
     minWidth: MIN_WINDOW_SIZE.width,
