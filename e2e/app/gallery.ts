@@ -1,8 +1,8 @@
 /** Builds the gallery of scenes (`renderer/testing/gallery.tsx`), serves it to this computer, and shows its scenes. */
 import type { CDPSession, Page, ViewportSize } from '@playwright/test';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { build, preview } from 'vite';
 import { splitByPrograms } from '../../build/fast-start.ts';
 import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
@@ -57,12 +57,27 @@ export async function browseGallery(desk: AppLauncher, address: string): Promise
 
 const sessions = new WeakMap<Page, CDPSession>();
 
-/** Lays the page out for this size. Unlike `setViewportSize` it leaves the window alone, whose resize takes several times as long. */
-export async function resize(page: Page, { width, height }: ViewportSize): Promise<void> {
+async function sessionOf(page: Page): Promise<CDPSession> {
   const session = sessions.get(page) ?? (await page.context().newCDPSession(page));
   sessions.set(page, session);
+  return session;
+}
+
+/** Lays the page out for this size. Unlike `setViewportSize` it leaves the window alone, whose resize takes several times as long. */
+export async function resize(page: Page, { width, height }: ViewportSize): Promise<void> {
+  const session = await sessionOf(page);
   const screen = { deviceScaleFactor: 1, mobile: false, dontSetVisibleSize: true };
   await session.send('Emulation.setDeviceMetricsOverride', { width, height, ...screen });
+}
+
+/** Saves the page as it is laid out. Playwright's own screenshot would undo {@link resize}. */
+export async function savePicture(page: Page, path: string): Promise<void> {
+  const session = await sessionOf(page);
+  const size = await page.evaluate(() => ({ width: innerWidth, height: innerHeight }));
+  const clip = { x: 0, y: 0, scale: 1, ...size };
+  const { data } = await session.send('Page.captureScreenshot', { clip });
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, data, 'base64');
 }
 
 /** Replaces the scene if the page is at this URL already, which is much faster than a new page. */

@@ -20,6 +20,7 @@ import {
   type Gallery,
   openGallery,
   resize,
+  savePicture,
   showScene,
 } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
@@ -55,9 +56,7 @@ afterAll(() => gallery.close());
 
 async function faultsNow(page: Page, picture: string): Promise<readonly string[]> {
   const faults = [...new Set((await layoutFaults(page)).map(describeFault))];
-  if (faults.length === 0) return faults;
-  const clip = await page.evaluate(() => ({ x: 0, y: 0, width: innerWidth, height: innerHeight }));
-  await page.screenshot({ path: `${PICTURES}/${picture}.png`, clip });
+  if (faults.length > 0) await savePicture(page, `${PICTURES}/${picture}.png`);
   return faults;
 }
 
