@@ -360,6 +360,11 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'leave-group': () => over({ kind: 'leave-group', group: 'here' }),
 };
 
+function lostDeviceScene(by: string | null): Scene {
+  const warning = { id: 'w1', group: 'board', who: keyOf(2), name: 'Ben Okafor', by };
+  return { ...talk(14), app: appWithPeople({ warnings: [warning] }) };
+}
+
 const SCENES: Readonly<Record<string, () => Scene>> = {
   calm: () => talk(1234),
   million: () => talk(1_000_000),
@@ -759,10 +764,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const clicks = { names: [t.contacts.received.title(from.name, 'Regatta')] };
     return { ...talk(14), app: appWithPeople({ invitations }), clicks };
   },
-  'reported-device': () => {
-    const warning = { id: 'w1', group: 'board', who: keyOf(2), name: 'Ben Okafor', by: 'Chiara' };
-    return { ...talk(14), app: appWithPeople({ warnings: [warning] }) };
-  },
+  'reported-device': () => lostDeviceScene('Chiara'),
+  'returned-device': () => lostDeviceScene(null),
   damage: () => ({ ...talk(14), app: appView({ damage: [t.errors.damaged('devices.json')] }) }),
   'wrong-clock': () => {
     const warning = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
