@@ -213,10 +213,7 @@ test('a locally removed file is downloaded again on request', async () => {
     // Ben requests it while no holder is online, and the request survives a restart.
     await ada.kill();
     ben.send({ cmd: 'fetch', message });
-    await ben.event(
-      'file',
-      ({ digest: of, isWanted, sources }) => of === digest && isWanted && sources === 0,
-    );
+    await ben.until('the stored request', () => isOnDisk(cluster, 2, `${digest}.asked`));
     await ben.kill();
     const again = await cluster.startPeer(2);
     await cluster.startPeer(1);
