@@ -64,6 +64,12 @@ export function devicesOf(
   return indexOf(members).devices.get(person) ?? [];
 }
 
+/** Whether a person is still a member, although all their devices are retired. */
+export function isLockedOut(person: PersonKey, { members }: Pick<PeerStatus, 'members'>): boolean {
+  const devices = devicesOf(person, members);
+  return devices.length > 0 && devices.every(({ retired }) => retired === true);
+}
+
 /** One entry for each person, with the person's key. Its id and address are those of one current device, if there is any. */
 export function personsOf(members: readonly MemberDevice[]): readonly MemberPerson[] {
   return indexOf(members).persons;

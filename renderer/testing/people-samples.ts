@@ -56,6 +56,7 @@ export function standings(): readonly StandingView[] {
     name: 'Ben Okafor',
     reach: 'covered',
     admins: [],
+    isLockedOut: false,
     isAdmin: false,
     isVoteNeeded: false,
     olderApps: [],

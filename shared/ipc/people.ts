@@ -63,6 +63,8 @@ export interface StandingView extends PersonInGroup {
   readonly admins: readonly string[];
   /** Only a retired device links them to the person who was asked about. They may be that person, or its thief. */
   readonly isUncertain?: true;
+  /** All their devices there are retired already. */
+  readonly isLockedOut: boolean;
   readonly isAdmin: boolean;
   /** Without their devices the group has no quorum, and has to go on as a fork. */
   readonly isVoteNeeded: boolean;

@@ -158,8 +158,11 @@ test('a member who does not accept gets nothing, and the admin can take it back'
   const earlier = placeOf(lost, 'Club', ada);
   const wrong = { people: [placeOf(lost, 'Club', cleo)], heir: null, passesRights: false };
   expect((await requestsOf(cleo).lockOut(wrong)).ok).toBe(false);
-  await confirm(ada, earlier, cleo);
+  expect(await confirm(ada, earlier, cleo)).toMatchObject([{ isLockedOut: false }]);
   await until(() => expect(peopleViewOf(cleo).invitations).toMatchObject([{ earlierName: 'Ben' }]));
+  expect(await requestsOf(cleo).getStandings(wrong.people[0])).toMatchObject([
+    { reach: 'other-admins', isLockedOut: true },
+  ]);
   const replaced = { who: earlier.who, replacedBy: keyIn(cleo, 'Club') };
   expect((await peerIn(ada, 'Club').membership.removeMember(replaced)).ok).toBe(false);
 

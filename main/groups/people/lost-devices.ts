@@ -10,7 +10,13 @@ import {
   type PersonKey,
 } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
-import { personKeyOf, personOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import {
+  isLockedOut,
+  personKeyOf,
+  personOf,
+  personsOf,
+  selfMemberOf,
+} from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -61,6 +67,7 @@ function standingViewOf(contact: Contact): StandingView {
     name: nameIn(carrier, person),
     reach: mayRemove(contact) ? 'covered' : admins.length === 0 ? 'only-admin' : 'other-admins',
     admins: namesOf(admins),
+    isLockedOut: isLockedOut(person, carrier.status),
     isAdmin,
     isVoteNeeded,
     olderApps: namesOf(olderApps),

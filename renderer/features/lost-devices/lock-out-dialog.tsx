@@ -39,6 +39,7 @@ export function LockOutDialog(props: {
 
   function notesOn(standing: StandingView): readonly string[] {
     const { appointed, invited, isVoteNeeded, olderApps, reach } = standing;
+    if (!isTicked(standing) && standing.isLockedOut) return [lost.readsNoMore];
     // Without a ticked group nothing is sent.
     if (!isTicked(standing))
       return [lost.readsOn, ...(reach === 'other-admins' && ticked.length > 0 ? [lost.told] : [])];

@@ -95,6 +95,23 @@ test('a warning leads to the lock-out, without an heir', async () => {
   ]);
 });
 
+test('a device that another admin has locked out is not said to read on', async () => {
+  const warnings = [{ id: 'w1', group: 'here', who: keyOf(2), name: BEN, by: 'Grete' }];
+  const [here, , choir] = standings();
+  open({ app: appWithPeople({ warnings }), standings: [here, { ...choir, isLockedOut: true }] });
+  await press(lost.review);
+  await checkbox(standing.as('Choir', 'Benny'));
+  const { textContent } = screen.getByRole('dialog');
+  expect(textContent).toContain(lost.readsNoMore);
+  for (const sentence of [lost.readsOn, lost.told]) expect(textContent).not.toContain(sentence);
+});
+
+test('the list of people marks somebody whose devices are locked out', async () => {
+  open({}, { excluded: true, retired: true });
+  const note = await screen.findByText(new RegExp(lost.lockedOut));
+  expect(note.closest('li').textContent).toContain('Dmitri');
+});
+
 test('a removal offers the other groups, unticked', async () => {
   const asked = open();
   await press(BEN, t.person.remove);

@@ -65,7 +65,7 @@ test('the removal dialog identifies which of two members with the same name is r
   await userEvent.click(within(people()).getByRole('button', { name: 'Ben (id 9)' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
   const question = screen.getByRole('dialog', { name: 'Remove Ben (id 9)?' });
-  await waitFor(() => expect(question.textContent).toMatch(/In the group since .*2025/));
+  await waitFor(() => expect(question.textContent).toMatch(/has been in the group since .*2025/));
   expect(question.textContent).toContain('Who took my bike?');
   await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });

@@ -3,7 +3,7 @@ import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
-import { devicesOf, memberWithId, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, isLockedOut, memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { onlineDevicesOf } from '../../store/panel-state.ts';
@@ -272,7 +272,8 @@ function PersonHints({ person }: { readonly person: Person }) {
   const role = isServer ? t.club.readsAlong : isAdmin ? t.people.admin : '';
   const membership = isUninvited ? t.people.uninvited : role;
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const state = isOnline ? t.status.online : lastSeen;
+  const isLost = useChat(({ status }) => status !== null && isLockedOut(key, status));
+  const state = isLost ? t.contacts.lost.lockedOut : isOnline ? t.status.online : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
   const lines = [useIsTouch() ? '' : ids, state, membership, namesake];
   const notes = lines.filter((note) => note !== '');

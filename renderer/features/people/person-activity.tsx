@@ -23,7 +23,8 @@ interface Activity {
 }
 
 export function PersonActivity({ who }: { readonly who: PersonKey }) {
-  const { joinedAt = null, last } = useActivity(who) ?? {};
+  const name = useChat(({ status }) => authorName(status, who));
+  const { joinedAt = null, last } = useActivity(who, name) ?? {};
   const conversation = useChat((state) => state.conversation);
   // The search finds only final messages.
   const pending = lastMessage(conversation, ({ author, seq }) => author === who && seq === null);
@@ -32,7 +33,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const today = useToday();
   return (
     <>
-      {joinedAt !== null && <p>{t.person.joined(formatSince(joinedAt, today))}</p>}
+      {joinedAt !== null && <p>{t.person.joined(name, formatSince(joinedAt, today))}</p>}
       {lastContent?.kind === 'text' && (
         <p>
           {t.person.wroteLast(
@@ -45,9 +46,8 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   );
 }
 
-function useActivity(who: PersonKey): Activity | null {
+function useActivity(who: PersonKey, name: string): Activity | null {
   const { findRowIndex, loadRows, search } = useActions();
-  const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
     const member = personEntryOf(status, who);
     return member?.admissionSeq ?? member?.joinSeq;

@@ -1,9 +1,9 @@
 /** A member's card: picture, name, and what the user can do. How they joined and their last message are folded away. */
 import { ShieldCheck, UserCog, UserMinus } from 'lucide-react';
 import { useState } from 'react';
-import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isCurrentMember, type MemberPerson, type PersonKey } from '../../../shared/model.ts';
+import type { MemberPerson, PersonKey } from '../../../shared/model.ts';
+import { isLockedOut } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
@@ -41,10 +41,9 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
     return <RemovalDialog who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
   const isOther = !isSelfPerson(status, who);
   const isTheirAdmin = member.admin === true;
-  const isLockedOut = isCurrentMember(member) && currentDevicesOf(who, status).length === 0;
   const marks = [
     isTheirAdmin && t.people.admin,
-    isLockedOut && t.contacts.lost.lockedOut,
+    isLockedOut(who, status) && t.contacts.lost.lockedOut,
     member.learner === true && t.browser.mark,
     isOther && isVerified && t.people.compared,
   ].filter(Boolean);

@@ -141,7 +141,7 @@ export const group = {
     admin: 'Admin: kann Leute entfernen und andere zu Admins machen.',
     invitedBy: (name: string) => `Eingeladen von ${name}.`,
     invitedByYou: 'Von dir eingeladen.',
-    joined: (day: string) => `In der Gruppe seit ${day}.`,
+    joined: (name: string, day: string) => `${name} ist seit ${day} in der Gruppe.`,
     wroteLast: (day: string, text: string) => `Letzte Nachricht, ${day}: „${text}“`,
     namesake: 'Noch jemand hier heißt so. Diese Person entfernst du:',
     isBack: (name: string) =>

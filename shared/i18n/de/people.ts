@@ -78,6 +78,7 @@ export const people = {
       onlyWord: (by: string, name: string) => `Das sagt nur ${by}. Frag ${name} zur Sicherheit.`,
       groups: 'Gruppen',
       readsOn: 'Das verlorene Gerät liest weiter mit.',
+      readsNoMore: 'Das verlorene Gerät ist hier schon gesperrt.',
       uncertain: (name: string) =>
         `Nur ein gesperrtes Gerät verbindet dieses Mitglied mit ${name}. Es kann dieselbe Person sein oder ein Dieb.`,
       oldLink: (name: string) => `Der Link, mit dem ${name} zuerst kam, gilt für niemanden mehr.`,
@@ -101,7 +102,7 @@ export const people = {
         confirm: 'Sperren',
       },
       comeBack: {
-        open: 'Ist ein Mitglied mit neuem Gerät …',
+        open: 'Neues Gerät eines Mitglieds …',
         who: (newcomer: string) => `Wer ist ${newcomer}?`,
         pick: 'Wähle das Mitglied, das ein Gerät verloren hat. Frag zur Sicherheit persönlich nach.',
         tooOld: (newcomer: string) =>

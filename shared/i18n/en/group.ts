@@ -149,7 +149,7 @@ export const group = {
     admin: 'An admin: can remove people, and make others admins.',
     invitedBy: (name: string) => `Invited by ${name}.`,
     invitedByYou: 'Invited by you.',
-    joined: (day: string) => `In the group since ${day}.`,
+    joined: (name: string, day: string) => `${name} has been in the group since ${day}.`,
     wroteLast: (day: string, text: string) => `Last message, ${day}: “${text}”`,
     namesake: 'Somebody else here has the same name. This is the person you are removing:',
     isBack: (name: string) => `Is this ${name} on a new device or browser? Ask ${name} to be sure.`,

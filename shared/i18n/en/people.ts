@@ -44,7 +44,7 @@ export const people = {
     received: {
       title: (sender: string, group: string) => `${sender} invites you to “${group}”`,
       body: (sender: string, shared: string, group: string) =>
-        `You are both in ${shared}. The name “${group}” is only ${sender}’s word. If you accept, the members see your name and picture.`,
+        `You are both in ${shared}. The name “${group}” comes from ${sender}, and is not checked. If you accept, the members see your name and picture.`,
       unnamed: 'Group without a name',
       back: {
         title: (sender: string, name: string) => `${sender} says that you are ${name}`,
@@ -75,6 +75,7 @@ export const people = {
       onlyWord: (by: string, name: string) => `This is only ${by}’s word. Ask ${name} to be sure.`,
       groups: 'Groups',
       readsOn: 'The lost device goes on reading.',
+      readsNoMore: 'The lost device is already locked out here.',
       uncertain: (name: string) =>
         `Only a retired device links this member to ${name}. It may be the same person, or a thief.`,
       oldLink: (name: string) =>
@@ -99,7 +100,7 @@ export const people = {
         confirm: 'Lock out',
       },
       comeBack: {
-        open: 'Is a member with a new device…',
+        open: 'This is a member’s new device…',
         who: (newcomer: string) => `Who is ${newcomer}?`,
         pick: 'Pick the member who has lost a device. Ask in person to be sure.',
         tooOld: (newcomer: string) =>
@@ -108,7 +109,7 @@ export const people = {
         becomes: (newcomer: string, name: string) => `${newcomer} takes the place of ${name}`,
         points: (name: string) => [
           `In the ticked groups, ${name}’s earlier devices get nothing new from now on. They keep what they have. You can’t undo this.`,
-          `${name} gets one invitation. Once it is accepted and your device has been on again, ${name} has name, seats, place in line and answers back.`,
+          `${name} gets one invitation. Once it is accepted and your device has been on again, ${name} gets back the name, the seats, the place in line and the earlier answers.`,
           `Then chats of two with ${name}’s old devices close. The new device gets no old chat of two.`,
         ],
         olderApps: (name: string, people: readonly string[]) =>
