@@ -5,6 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeAnswers } from '../../testing/fake-bridge.ts';
 import { appWithPeople, contact, contacts } from '../../testing/people-samples.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { inviteView, keyOf } from '../../testing/samples.ts';
 
@@ -14,11 +15,6 @@ function open(answers: Partial<FakeAnswers> = {}, width?: number) {
   const fake = createFakeBridge({ app: appWithPeople(), contacts: contacts(), ...answers });
   renderApp(fake, width);
   return (name: string) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
-}
-
-async function press(...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names)
-    await userEvent.click((await screen.findAllByRole('button', { name })).at(-1));
 }
 
 const checkbox = (name: string) => screen.findByRole('checkbox', { name: new RegExp(`^${name}`) });

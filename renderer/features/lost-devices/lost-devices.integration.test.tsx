@@ -11,6 +11,7 @@ import {
   standings,
   statusWithAdmin,
 } from '../../testing/people-samples.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { keyOf, snapshot } from '../../testing/samples.ts';
 
@@ -31,11 +32,6 @@ function open(answers: Partial<FakeAnswers> = {}, newcomer: Partial<MemberDevice
   });
   renderApp(fake);
   return (name: string) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
-}
-
-async function press(...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names)
-    await userEvent.click((await screen.findAllByRole('button', { name })).at(-1));
 }
 
 const checkbox = (name: string) => screen.findByRole('checkbox', { name });
