@@ -270,7 +270,11 @@ const inNode = {
 const inDom = {
   ...inNode,
   environment: 'happy-dom',
-  setupFiles: [...inNode.setupFiles, `${root}renderer/testing/reused-dom.ts`],
+  setupFiles: [
+    ...inNode.setupFiles,
+    `${root}renderer/testing/reused-dom.ts`,
+    `${root}renderer/testing/idle-react.ts`,
+  ],
 };
 
 /** Unit tests only compute. Vitest runs projects together only if they have the same group and number of workers. */
