@@ -5,7 +5,9 @@ import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts'
 import {
   DAY_MS,
   earlyStore,
+  finalTexts,
   letPass,
+  namesAt,
   quit,
   requestToJoin,
 } from '../mailbox/scenarios/testing/world.ts';
@@ -65,6 +67,30 @@ test('the writer rings if its leader can’t', async () => {
   await until(() => expect(subscriptionAt(cleo.data, key)).not.toBe(''));
   await peer.messages.sendText({ text: 'Cancelled' });
   await until(() => expect(mia.rings()).toEqual(['Cleo: Cancelled']));
+});
+
+test('a newcomer who has been in the group is not told afterwards that they are in', async () => {
+  const { asPhone, openLaptop, service, world } = await startClub();
+  const [zoe, target] = [world.person(1, 'Zoe'), await service.newTarget()];
+  const asking = await zoe.start({ ...asPhone, pushTransport: null });
+  await asking.ownSubscription.publish(subscriptionOf(target));
+  await until(async () => {
+    await asking.mailbox.flush();
+    expect(asking.status().mailbox?.isRequestPosted).toBe(true);
+  });
+  await asking.stop();
+  service.status = 503;
+  const laptop = await openLaptop();
+  await until(() => expect(service.statuses).toContain(503));
+  const phone = await zoe.startAndRead({ ...asPhone, createTransport: mailOnlyTransport });
+  await until(() => expect(namesAt(phone)).toHaveLength(2));
+  await phone.messages.sendText({ text: 'Here I am' });
+  await quit(phone);
+  await until(async () => expect(await finalTexts(laptop)).toEqual(['Here I am']));
+  service.status = 201;
+  // A peer that quits tries its failed pushes once more.
+  await quit(laptop);
+  expect(ringsAt(service, target)).toEqual([]);
 });
 
 test('the end of a burst rings as its writer’s page is hidden, before any timer', async () => {

@@ -121,18 +121,11 @@ export class PushSender implements MailPushSender {
     const scope = job.task === 'claim' ? 'all' : isFirstPost ? 'carried' : 'none';
     const { claim, onStored } = this.#scheduler.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
-    const admission: PushAlert = {
-      kind: 'admission',
-      id: null,
-      author: letter.sender.key,
-      // Send no admission push in a direct chat: a user who has accepted the chat already sees it as joined.
-      isValid: () => this.#deps.group.roster.direct === null,
-    };
     return {
       claim,
       onStored: () => {
         onStored(now());
-        if (newcomer !== null) this.#scheduler.add(newcomer, admission, now());
+        if (newcomer !== null) this.#addAdmission(newcomer);
         this.#afterLetter();
       },
     };
@@ -190,6 +183,18 @@ export class PushSender implements MailPushSender {
   #addTextsOf(letter: Letter): void {
     if (this.canPush)
       this.#scheduler.addTexts(this.#records.add(recordsIn(letter), 'letter'), now());
+  }
+
+  #addAdmission(newcomer: PeerKey): void {
+    const { group } = this.#deps;
+    // It is no news to a device that has reported its log, nor in a direct chat, which shows as joined once it is accepted.
+    const isValid = (): boolean =>
+      group.roster.direct === null && this.#owner.mail.members[newcomer]?.hasJoined !== true;
+    this.#scheduler.add(
+      newcomer,
+      { kind: 'admission', id: null, author: group.self, isValid },
+      now(),
+    );
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */
