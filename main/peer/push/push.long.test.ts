@@ -10,6 +10,9 @@ import { finalAt, SILENT, startPeer, until, valueOf } from '../testing/peers.ts'
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
+/** On a busy machine a request by mail may overtake the connection, and its welcome would ring. */
+const withoutRelays = (link: string) => link.replaceAll(/&relay=[^&]*/g, '');
+
 async function startGroup(readMark?: PeerOptions['readMark']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   onTestFinished(() => relay.close());
@@ -31,13 +34,17 @@ async function startGroup(readMark?: PeerOptions['readMark']) {
     subscriptionAt(folders.get(reader), phone.status().key) !== '';
   const inviteLink = valueOf(await ada.membership.makeInvite({ until: 0, uses: 50 })).link;
   const join = async (id: number, learner: boolean) => {
-    const { data, peer } = await startPeer(id, { inviteLink, learner, mailbox });
+    const { data, peer } = await startPeer(id, {
+      inviteLink: withoutRelays(inviteLink),
+      learner,
+      mailbox,
+    });
     folders.set(peer, data);
     return peer;
   };
   const link = async (id: number, owner: Peer, learner: boolean) => {
     const deviceLink = valueOf(await owner.devices.makeInvite({ kind: 'link' })).link;
-    return (await startPeer(id, { deviceLink, learner, mailbox })).peer;
+    return (await startPeer(id, { deviceLink: withoutRelays(deviceLink), learner, mailbox })).peer;
   };
   /** Resolves once Ada has the subscription. */
   const joinPhone = async (id: number, wishes: Partial<Subscription> = {}, owner?: Peer) =>
