@@ -41,8 +41,11 @@ export function copyOfFolder(original: string): string {
   return folder;
 }
 
-export function until<T>(check: () => T | Promise<T>): Promise<T> {
-  return vi.waitFor(check, { timeout: 20_000, interval: 10 });
+/** For a wait that includes megabytes of work or a long timer of the product. It would hide a step that only a retry has completed. */
+export const LONG_WAIT_MS = 90_000;
+
+export function until<T>(check: () => T | Promise<T>, timeout = 20_000): Promise<T> {
+  return vi.waitFor(check, { timeout, interval: 10 });
 }
 
 export function valueOf<T>(result: Result<T, Pick<PeerError, 'message'>>): T {

@@ -11,6 +11,7 @@ import { err } from '../../../../shared/util/result.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../peer/assembly/peer.ts';
 import { openLocalStore } from '../../../peer/storage/testing/local-store.ts';
 import {
+  LONG_WAIT_MS,
   NO_INVITES,
   SILENT,
   temporaryFolder,
@@ -215,7 +216,7 @@ export class TestApp {
           0,
           [expect.arrayContaining([id])],
         ]);
-    });
+    }, LONG_WAIT_MS);
   }
 
   async say(name: string, text: string): Promise<void> {

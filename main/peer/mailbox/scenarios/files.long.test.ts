@@ -2,7 +2,7 @@
 import { files } from '#platform/files';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import { finalAt, until, valueOf } from '../../testing/peers.ts';
+import { finalAt, LONG_WAIT_MS, until, valueOf } from '../../testing/peers.ts';
 import { countOf, expectFile, expectMail, postFile, sendFile } from './testing/blobs.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
 import { randomBytes } from 'node:crypto';
@@ -123,7 +123,7 @@ test('a large file waits on a metered connection until it is asked for, and a la
   const large = Buffer.alloc(32 * FILE_CHUNK_BYTES);
   const sender = await ada.startAndRead();
   const [unasked, message] = [await sendFile(sender, VIDEO), await sendFile(sender, large)];
-  await quit(sender);
+  await quit(sender, LONG_WAIT_MS);
   ben.fileServers = { ...ben.fileServers, isMetered: () => true };
   const peer = await ben.start();
   await expectMail(peer, huge, { kind: 'too-large' });

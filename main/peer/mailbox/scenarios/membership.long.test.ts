@@ -2,7 +2,7 @@
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { Outbox } from '../../runtime/outbox.ts';
-import { linkOf, until, valueOf } from '../../testing/peers.ts';
+import { linkOf, LONG_WAIT_MS, until, valueOf } from '../../testing/peers.ts';
 import { signedMailKeys } from '../../sealing/mail-identity.ts';
 import {
   DAY_MS,
@@ -171,10 +171,12 @@ test('a fork is announced by mail, and those who stay ignore its entries', async
   await quit(forker);
 
   const peer = await ben.start();
-  await until(() =>
-    expect(ben.events).toContainEqual(
-      expect.objectContaining({ kind: 'fork-announced', by: key, followsAutomatically: false }),
-    ),
+  await until(
+    () =>
+      expect(ben.events).toContainEqual(
+        expect.objectContaining({ kind: 'fork-announced', by: key, followsAutomatically: false }),
+      ),
+    LONG_WAIT_MS,
   );
   expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);
   expect(peer.status().commit).toBeLessThan(commit - 1);

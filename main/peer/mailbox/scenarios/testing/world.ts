@@ -213,12 +213,12 @@ export async function requestToJoin(
 }
 
 /** Quits once everything is on the relays. */
-export async function quit(peer: Peer): Promise<void> {
+export async function quit(peer: Peer, timeout?: number): Promise<void> {
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.status().mailbox?.unposted).toBe(0);
     expect(peer.status().mailbox?.isTransferring).toBeUndefined();
-  });
+  }, timeout);
   await peer.stop();
 }
 
