@@ -279,8 +279,13 @@ const inDom = {
 
 /** Unit tests only compute. Vitest runs projects together only if they have the same group and number of workers. */
 const asUnit = { maxWorkers: availableParallelism(), sequence: { groupOrder: 0 } };
-/** Integration tests also wait for disks and timers, so more workers keep the cores busy. */
-const asIntegration = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
+const asIntegration = {
+  // These tests also wait for disks and timers, so more workers keep the cores busy.
+  maxWorkers: availableParallelism() + 1,
+  // Each wait has its own deadline. On cores shared with another tier, the longest test took half of this.
+  testTimeout: 300_000,
+  sequence: { groupOrder: 1 },
+};
 
 /** These tests start the built programs, some of them in a hook for all tests of a file. */
 const onPrograms = { ...common, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };

@@ -93,4 +93,4 @@ test('a further group is offered to follow its club, and only then is a link tha
     await peerIn(ada, 'Committee').membership.makeInvite({ uses: 1, until: 0 }),
   );
   expect(valueOf(ada.session.startScreen.readInvite({ link })).isMovedClub).toBeUndefined();
-}, 120_000);
+});

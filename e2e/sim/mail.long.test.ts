@@ -4,7 +4,6 @@ import { MAIL_MUTANTS } from '../../shared/sim/mail/mutants.ts';
 import { loadEdited } from './mutants.ts';
 
 const SCHEDULES = 1_000;
-const PATIENT = { timeout: 180_000 };
 
 /** The seeds that last killed the mutants that are slow to find. Their search starts there. */
 const FIRST_SEEDS = {
@@ -25,11 +24,11 @@ async function firstFailure(edits, firstSeed = 1) {
   return null;
 }
 
-test('mail that is claimed to be left arrives', PATIENT, async () => {
+test('mail that is claimed to be left arrives', async () => {
   expect(await firstFailure([])).toBeNull();
 });
 
-test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', PATIENT, async ([name, edit]) => {
+test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', async ([name, edit]) => {
   // A checker's verdict, and no crash of the edited code.
   expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(/^[a-z-]+: /);
 });

@@ -98,7 +98,7 @@ test('a deletion that is not final takes the text out of search, exports and all
     SECRET.test(readFileSync(join(folder, name), 'latin1')),
   );
   expect(holding).toEqual([]);
-}, 60_000);
+});
 
 test('a projection that missed such a deletion applies it at the next start', async () => {
   const { close, folder, message, ref, root } = await leftAlone();
@@ -113,7 +113,7 @@ test('a projection that missed such a deletion applies it at the next start', as
   await until(() => expect(again.manager.get(ref)?.phase.kind).toBe('open'));
   await again.close();
   expect(view()).not.toMatch(SECRET);
-}, 60_000);
+});
 
 test('a deletion removes the drafts that edit its message, in every topic', async () => {
   const { store, message, node, ref: group, settings, controller } = await leftAlone();
@@ -149,7 +149,7 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
     draftTarget: null,
     draft: 'a new message',
   });
-}, 60_000);
+});
 
 test('a hiding that is not final keeps the text out of search and exports until it is undone', async () => {
   const { close, exported, folder, found, message, node, number } = await leftAlone();
@@ -165,4 +165,4 @@ test('a hiding that is not final keeps the text out of search and exports until 
   expect(await exportAs([file, '--data', folder])).toMatchObject({ code: 0 });
   expect(readFileSync(file, 'utf8')).toContain('Which quince?');
   expect(readFileSync(file, 'utf8')).not.toMatch(SECRET);
-}, 60_000);
+});

@@ -149,7 +149,7 @@ test('one confirmation locks the lost phone out of all her groups, and gives the
   const form = { id: null, name: 'Otto', host: '127.0.0.1', port: 0, seed: '', code: '' };
   await older.session.startScreen.joinGroup({ ...form, inviteLink: await linkTo(ada, 'Club') });
   await until(() => expect(older.session.startScreen.view.error?.code).toBe('VERSION'));
-}, 90_000);
+});
 
 test('a member who does not accept gets nothing, and the admin can take it back', async () => {
   const [ada, lost, cleo] = await open('Ada', 'Ben', 'Cleo');
@@ -173,7 +173,7 @@ test('a member who does not accept gets nothing, and the admin can take it back'
   await until(() => expect(peopleViewOf(cleo).invitations).toEqual([]));
   await untilLine(ada, 'Club', message, [earlier.who]);
   expect(selfMemberOf(cleo.status('Club')).name).toBe('Cleo');
-}, 60_000);
+});
 
 test('a tap counts for the groups that were shown, also if another has just arrived', async () => {
   const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
@@ -195,7 +195,7 @@ test('a tap counts for the groups that were shown, also if another has just arri
   valueOf(await answerInvitation(ben, ['Committee']));
   await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
   expect(ben.groupNames).toEqual(['Club', 'Committee']);
-}, 60_000);
+});
 
 test('beside an older app the seat is freed, as the dialog says', async () => {
   const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
@@ -208,7 +208,7 @@ test('beside an older app the seat is freed, as the dialog says', async () => {
   valueOf(await answerInvitation(ben, ['Club']));
   for (const app of [ada, otto, ben]) await untilLine(app, 'Club', message, [keyIn(otto, 'Club')]);
   expect(ada.people('Club')).toEqual(['Ada', 'Ben', 'Otto']);
-}, 60_000);
+});
 
 test('two admins who confirm at once bring him back once', async () => {
   const [ada, lost, cleo, ben] = await open('Ada', 'Ben', 'Cleo', 'Benjamin');
@@ -239,7 +239,7 @@ test('two admins who confirm at once bring him back once', async () => {
   expect(cleo.people('Committee')).toEqual(['Ada', 'Ben', 'Cleo']);
   const { rows } = cleo.group('Committee').snapshot().conversation;
   expect(rows.filter(({ kind }) => kind === 'removal')).toMatchObject([{ isInherited: true }]);
-}, 60_000);
+});
 
 test('a lost device that has the vote costs a fork, of which the admin is told first', async () => {
   const [lost, ada, ben] = await open('Ben', 'Ada', 'Benjamin');
@@ -259,7 +259,7 @@ test('a lost device that has the vote costs a fork, of which the admin is told f
   valueOf(await answerInvitation(ben, ['Club']));
   await until(() => expect(peopleViewOf(ada).sent).toEqual([]));
   await untilLine(ada, 'Club', message, [keyIn(ben, 'Club')]);
-}, 60_000);
+});
 
 test('an admin whose backup is older than her confirmation finishes with a second one', async () => {
   const [cleo, ada, lost, ben] = await open('Cleo', 'Ada', 'Ben', 'Benjamin');
@@ -290,7 +290,7 @@ test('an admin whose backup is older than her confirmation finishes with a secon
   for (const app of [restored, cleo, ben])
     await untilLine(app, 'Club', message, [keyIn(ben, 'Club'), keyIn(cleo, 'Club')]);
   await until(() => expect(peopleViewOf(ben).invitations).toEqual([]));
-}, 60_000);
+});
 
 test('a new name that the admin had not seen is offered to the heir', async () => {
   const [cleo, ada, lost, ben] = await open('Cleo', 'Ada', 'Ben', 'Benjamin');
@@ -313,7 +313,7 @@ test('a new name that the admin had not seen is offered to the heir', async () =
   );
   valueOf(await answerInvitation(ben, ['Club']));
   await untilLine(cleo, 'Club', message, [keyIn(ben, 'Club')]);
-}, 60_000);
+});
 
 test('a request that comes while a group restarts waits for it', async () => {
   const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
@@ -328,4 +328,4 @@ test('a request that comes while a group restarts waits for it', async () => {
   restart(ben);
   valueOf(await requestsOf(ben).answerGroupInvitation({ id, answer: 'accept' }));
   await until(() => expect(ada.people('Club')).toEqual(['Ada', 'Ben']));
-}, 60_000);
+});

@@ -98,7 +98,7 @@ test('a name and a picture reach all groups and chats, a later group, and a devi
   ]);
   valueOf(await requestsOf(phone).setNameInGroup({ group: phone.group('Team').ref, name: null }));
   expect(selfIn(phone, 'Team').name).toBe('Ada Lovelace');
-}, 90_000);
+});
 
 test('people are merged by their devices, never by name, and one group publishes nothing', async () => {
   const [ada, ben, namesake] = await open('Ada', 'Ben', 'Ben');
@@ -126,7 +126,7 @@ test('people are merged by their devices, never by name, and one group publishes
   await namesake.say('Go', 'after');
   await until(() => expect(ada.texts('Go')).toEqual(['after']));
   await untilContacts(ada, ['Ben 1', 'Ben 2']);
-}, 60_000);
+});
 
 test('a committee starts by mail, with nobody online together', async () => {
   const relay = await startTestRelay();
@@ -156,7 +156,7 @@ test('a committee starts by mail, with nobody online together', async () => {
   await ada.quit();
   await ben.start();
   await until(() => expect(ben.texts('Committee')).toEqual(['Welcome']));
-}, 90_000);
+});
 
 test('an invitation can be taken back or ignored, and is bounded; a blocked person adds nobody', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
@@ -196,4 +196,4 @@ test('an invitation can be taken back or ignored, and is bounded; a blocked pers
   for (const group of ['Club', 'Chess'])
     valueOf(await ben.direct.unblock(contactIn(ben, group, 'Ada')));
   await until(() => expect(invitedTo(ben).sort()).toEqual(['B', 'C', 'F']));
-}, 90_000);
+});

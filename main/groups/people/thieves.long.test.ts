@@ -54,7 +54,7 @@ test('a thief who swaps the stolen device for his own is still listed', async ()
     true,
   ]);
   await until(() => expect(thief.groupNames).toEqual([]));
-}, 60_000);
+});
 
 test('a device that the thief has linked while the admin was off is locked out when she hears of it', async () => {
   const [cleo, ada, lost, thief] = await open('Cleo', 'Ada', 'Ben', 'Thief');
@@ -77,7 +77,7 @@ test('a device that the thief has linked while the admin was off is locked out w
   expect(deviceAt(ada)).toBeUndefined();
   await cleo.start();
   await until(() => expect(deviceAt(cleo)?.retired).toBe(true));
-}, 60_000);
+});
 
 test('of the persons that a thief has become in a group, the heir inherits the oldest', async () => {
   const [ada, lost, ben, thief] = await open('Ada', 'Ben', 'Benjamin', 'Thief');
@@ -100,7 +100,7 @@ test('of the persons that a thief has become in a group, the heir inherits the o
     const inherited = ada.status('Committee').members.filter(({ isInherited }) => isInherited);
     expect([inherited.map(({ key }) => key), thief.groupNames]).toEqual([[original], ['Den']]);
   });
-}, 60_000);
+});
 
 test('the admin is warned when the lost device turns up in another of her groups, but not of one that she has left unticked', async () => {
   const [ada, lost] = await open('Ada', 'Ben');
@@ -115,7 +115,7 @@ test('the admin is warned when the lost device turns up in another of her groups
       { ...placeOf(lost, 'Committee', ada), by: null },
     ]),
   );
-}, 60_000);
+});
 
 test('a joiner whose admission has lost against the revocation of its invite is not listed', async () => {
   const [ada, cleo, ben] = await open('Ada', 'Cleo', 'Ben');
@@ -141,7 +141,7 @@ test('a joiner whose admission has lost against the revocation of its invite is 
   await cleo.untilSettled('Club');
   for (const app of [cleo, ada])
     await until(() => expect(app.people('Club')).toEqual(['Ada', 'Cleo']));
-}, 60_000);
+});
 
 test('a lock-out ends his link and her invitations to him, and a report about himself silences no warning', async () => {
   const [ada, lost, cleo] = await open('Ada', 'Ben', 'Cleo');
@@ -167,7 +167,7 @@ test('a lock-out ends his link and her invitations to him, and a report about hi
   });
   await requestsOf(cleo).dismissLostWarning({ id: peopleViewOf(cleo).warnings[0].id });
   expect(peopleViewOf(cleo).warnings).toEqual([]);
-}, 60_000);
+});
 
 test('a lock-out that every group refuses takes back no invitation, and warns nobody', async () => {
   const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
@@ -183,7 +183,7 @@ test('a lock-out that every group refuses takes back no invitation, and warns no
   valueOf(await requestsOf(ada).addPeople({ group: ada.group('Committee').ref, people: invited }));
   await until(() => expect(peopleViewOf(cleo).invitations).toHaveLength(1));
   expect(peopleViewOf(cleo).warnings).toEqual([]);
-}, 60_000);
+});
 
 test('an offer to come back is shown only under the true name, and only where its sender is an admin', async () => {
   const [ada, mal, cleo, ben] = await open('Ada', 'Mal', 'Cleo', 'Ben');
@@ -211,7 +211,7 @@ test('an offer to come back is shown only under the true name, and only where it
       { earlierName: 'Ben', groupNames: ['Chess'] },
     ]),
   );
-}, 60_000);
+});
 
 test('who has agreed to a name that the log does not have is still offered the true one', async () => {
   const [mal, cleo, ben] = await open('Mal', 'Cleo', 'Ben');
@@ -233,7 +233,7 @@ test('who has agreed to a name that the log does not have is still offered the t
     earlier: { person, name: 'Ben' },
   });
   await until(() => expect(peopleViewOf(cleo).invitations).toMatchObject([{ earlierName: 'Ben' }]));
-}, 60_000);
+});
 
 test('an answer in time counts after the 30 days, but rights that were taken meanwhile do not come back', async () => {
   const [ada, lost, ben] = await open('Ada', 'Ben', 'Benjamin');
@@ -260,7 +260,7 @@ test('an answer in time counts after the 30 days, but rights that were taken mea
     ),
   );
   expect(selfMemberOf(ben.status('Club')).admin).toBeUndefined();
-}, 60_000);
+});
 
 test('a stolen device can’t set a name that no later change outdates', async () => {
   const [ada] = await open('Ada');
@@ -277,4 +277,4 @@ test('a stolen device can’t set a name that no later change outdates', async (
   await until(() => expect(selfMemberOf(ada.status('Club')).name).toBe('Stolen'));
   valueOf(await requestsOf(ada).setProfileName({ name: 'Zoe' }));
   expect(selfMemberOf(ada.status('Club')).name).toBe('Zoe');
-}, 60_000);
+});

@@ -43,41 +43,37 @@ async function startMember(options: Partial<PeerOptions> = {}) {
   return { ask, list, peer, place };
 }
 
-test(
-  'thirty guests who are admitted at once all get in, and leave no open invite',
-  { timeout: 150_000 },
-  async () => {
-    const { list, peer, place } = await startMember();
-    const joining = Array.from({ length: 30 }, async (_, at) => {
-      const stream = beginTls(connect({ ...place, localAddress: `127.0.0.${at + 2}` }), [
-        INVITE_REQUEST_PROTOCOL,
-      ]);
-      await once(stream, 'secureConnect');
-      const link = valueOf(
-        await sendInviteRequest({ stream, binding: bindingOf(stream) }, `Guest ${at}`, nothing),
-      );
-      stream.destroy();
-      const guest = await openTestPeer(at + 2, {
-        inviteLink: groupInviteIn(link),
-        isInviteRequested: true,
-      });
-      await vi.waitFor(
-        () => expect(guest.events.map(({ kind }) => kind)).toContain('ready'),
-        120_000,
-      );
-      // One thread can't carry the 465 connections of the whole class.
-      await guest.peer.close();
-    });
-    await until(() => expect(list.pending).toHaveLength(30));
-    for (const { id } of list.pending) list.settle(id, 'admitted');
-    await Promise.all(joining);
-    await until(() =>
-      expect(peer.membership.invites().map(({ used, uses }) => [used, uses])).toEqual(
-        Array.from({ length: 30 }, () => [1, 1]),
-      ),
+test('thirty guests who are admitted at once all get in, and leave no open invite', async () => {
+  const { list, peer, place } = await startMember();
+  const joining = Array.from({ length: 30 }, async (_, at) => {
+    const stream = beginTls(connect({ ...place, localAddress: `127.0.0.${at + 2}` }), [
+      INVITE_REQUEST_PROTOCOL,
+    ]);
+    await once(stream, 'secureConnect');
+    const link = valueOf(
+      await sendInviteRequest({ stream, binding: bindingOf(stream) }, `Guest ${at}`, nothing),
     );
-  },
-);
+    stream.destroy();
+    const guest = await openTestPeer(at + 2, {
+      inviteLink: groupInviteIn(link),
+      isInviteRequested: true,
+    });
+    await vi.waitFor(
+      () => expect(guest.events.map(({ kind }) => kind)).toContain('ready'),
+      120_000,
+    );
+    // One thread can't carry the 465 connections of the whole class.
+    await guest.peer.close();
+  });
+  await until(() => expect(list.pending).toHaveLength(30));
+  for (const { id } of list.pending) list.settle(id, 'admitted');
+  await Promise.all(joining);
+  await until(() =>
+    expect(peer.membership.invites().map(({ used, uses }) => [used, uses])).toEqual(
+      Array.from({ length: 30 }, () => [1, 1]),
+    ),
+  );
+});
 
 test('an unused answer is listed nowhere and expires, and a closing peer ends its requests', async () => {
   const { ask, list, peer } = await startMember();

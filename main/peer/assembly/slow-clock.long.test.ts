@@ -41,7 +41,7 @@ test('one member whose clock has passed the end of an invite is enough for a war
   expect(errorsIn(events, 'CLOCK')).toHaveLength(1);
   await invite(2);
   expect(errorsIn(events, 'CLOCK')).toHaveLength(2);
-}, 60_000);
+});
 
 test('a newcomer hears when the invite ended, and that a clock may be the cause', async () => {
   const { peer } = await startPeer(2);
@@ -66,4 +66,4 @@ test('a newcomer hears when the invite ended, and that a clock may be the cause'
   const [error] = errorsIn(events, 'INVITE_EXPIRED');
   expect(error?.about).toBe(new Date(end).toISOString());
   expect(error?.message).toMatch(new RegExp(`a clock is wrong.*${error?.about}`));
-}, 60_000);
+});

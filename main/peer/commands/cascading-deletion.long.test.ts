@@ -32,7 +32,7 @@ test('a restored folder deletes the edits that it catches up with, after the del
   await finalAt(peer, lastEdit);
   valueOf(await peer.messages.deleteMessage({ message: messages[1] }));
   await until(async () => expect(await erasedAtLeader()).toEqual([true, true, false]));
-}, 60_000);
+});
 
 test('a start deletes the edits that an earlier run has left behind', async () => {
   const { backup, erasedAtLeader, lastEdit, messages } = await editedAfterBackup();
@@ -45,4 +45,4 @@ test('a start deletes the edits that an earlier run has left behind', async () =
   expect(await erasedAtLeader()).toEqual([false, false, false]);
   await startPeer(1, { data: backup });
   await until(async () => expect(await erasedAtLeader()).toEqual([false, true, false]));
-}, 60_000);
+});

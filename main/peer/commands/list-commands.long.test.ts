@@ -60,7 +60,7 @@ test('validating a pick reads no earlier picks, and options and closings survive
   expect(await answerTo(pick(again, open, 3))).toBe('accepted');
   expect(await answerTo(pick(again, open, 4))).toBe('that list has no option 4');
   expect(await answerTo(pick(again, closed, 1))).toBe('that list is closed');
-}, 60_000);
+});
 
 test('the same holds without a quorum, where pending records count', async () => {
   const { data, peer } = await startPeer(1);
@@ -80,7 +80,7 @@ test('the same holds without a quorum, where pending records count', async () =>
   expect(await answersOf(peer)).toEqual(answers);
   await peer.close();
   expect(await answersOf((await startPeer(1, { data })).peer)).toEqual(answers);
-}, 60_000);
+});
 
 test('a leader tells of a seat on an open list, but not on a closed one', async () => {
   const ada = (await startPeer(2)).peer;

@@ -156,7 +156,7 @@ test('the first relay to try varies, since one may answer and then forward nothi
   await one.untilUp(middle, other);
   first.clear();
   await one.until(() => first.size === 2, 'asked both', 20_000);
-}, 25_000);
+});
 
 test('close() aborts a pending relayed dial', async () => {
   const dial = vi.spyOn(CircuitRelay.prototype, 'dial');

@@ -65,4 +65,4 @@ test('folders on one disk share a few threads, and one that fails or closes does
   expect(again.stored.metadata?.name).toBe('peer 5');
   await again.close();
   expect(countThreads()).toBe(0);
-}, 120_000);
+});

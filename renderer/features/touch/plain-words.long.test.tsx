@@ -85,12 +85,12 @@ test('without its host, a page promises nothing for the return of other members'
       snapshot: snapshot({ status: alone }),
     }),
   );
-  await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
+  await screen.findByText(t.phones.gone);
   expect(document.querySelector('.composer-line')?.textContent).toBe('');
   const { advice, hint } = t.phones.goneLocal;
   screen.getByText(hint, { exact: false });
   for (const words of advice) expect(screen.getByText(words).closest('details')?.open).toBe(false);
-}, 15_000);
+});
 
 test.each([
   ['192.168.1.20', 1],

@@ -1,8 +1,6 @@
 /** A hung leader is replaced in seconds, whatever came before. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { type Hang, PROMPT_BOUND_MS, drawHangs, runHangs } from './hangs.ts';
-
-vi.setConfig({ testTimeout: 180_000 });
 
 const AT_ONCE = { afterMs: 60, fault: 'pause', returnsAfterMs: 1_000 } as const;
 

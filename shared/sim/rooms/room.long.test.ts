@@ -1,9 +1,7 @@
 /** A crowded room slows down, and never collapses. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { must } from '../../util/assert.ts';
 import { type RoomOptions, type RoomPhase, drawRoom, runRoom } from './room.ts';
-
-vi.setConfig({ testTimeout: 180_000 });
 
 const ROOM: RoomOptions = {
   seed: 1,

@@ -176,4 +176,4 @@ test('among 30 members the latest pins go before the lists, and leave room for t
     { text: 'newest' },
   ]);
   expect(pendingTexts(ben).filter((text) => text === FILLER).length).toBeGreaterThan(10);
-}, 120_000);
+});
