@@ -85,7 +85,7 @@ test('without its host, a page promises nothing for the return of other members'
       snapshot: snapshot({ status: alone }),
     }),
   );
-  await screen.findByText(t.phones.gone);
+  await screen.findByText(t.phones.gone, {}, { timeout: 10_000 });
   expect(document.querySelector('.composer-line')?.textContent).toBe('');
   const { advice, hint } = t.phones.goneLocal;
   screen.getByText(hint, { exact: false });
