@@ -70,15 +70,8 @@ test('the writer rings if its leader can’t', async () => {
 });
 
 test('a newcomer who has been in the group is not told afterwards that they are in', async () => {
-  const { asPhone, openLaptop, service, world } = await startClub();
-  const [zoe, target] = [world.person(1, 'Zoe'), await service.newTarget()];
-  const asking = await zoe.start({ ...asPhone, pushTransport: null });
-  await asking.ownSubscription.publish(subscriptionOf(target));
-  await until(async () => {
-    await asking.mailbox.flush();
-    expect(asking.status().mailbox?.isRequestPosted).toBe(true);
-  });
-  await asking.stop();
+  const { askToJoin, asPhone, openLaptop, service } = await startClub();
+  const { person: zoe, target } = await askToJoin('Zoe');
   service.status = 503;
   const laptop = await openLaptop();
   await until(() => expect(service.statuses).toContain(503));

@@ -23,8 +23,8 @@ export async function startClub() {
   };
   let phones = 0;
 
-  /** It asks to join, without a join push, and is closed. Resolves once the laptop has admitted and rung it. */
-  async function addPhone(name: string, choices: Partial<Subscription> = {}) {
+  /** It asks to join, without a join push, and is closed. */
+  async function askToJoin(name: string, choices: Partial<Subscription> = {}) {
     const [person, target] = [world.person(++phones, name), await service.newTarget()];
     const asking = await person.start({ ...asPhone, pushTransport: null });
     await asking.ownSubscription.publish(subscriptionOf(target, choices));
@@ -33,6 +33,12 @@ export async function startClub() {
       expect(asking.status().mailbox?.isRequestPosted).toBe(true);
     });
     await asking.stop();
+    return { person, target };
+  }
+
+  /** Resolves once the laptop has admitted and rung it. */
+  async function addPhone(name: string, choices: Partial<Subscription> = {}) {
+    const { person, target } = await askToJoin(name, choices);
     const admitter = await openLaptop();
     await until(async () => {
       await admitter.mailbox.flush();
@@ -47,5 +53,5 @@ export async function startClub() {
     return { open, person, target, rings: () => ringsAt(service, target).slice(1) };
   }
 
-  return { addPhone, asPhone, forwarder, openLaptop, service, world };
+  return { addPhone, askToJoin, asPhone, forwarder, openLaptop, service, world };
 }
