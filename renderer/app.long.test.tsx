@@ -7,6 +7,7 @@ import { TEXT_BYTES_MAX } from '../shared/model.ts';
 import type { Payload } from '../shared/record/payload.ts';
 import { err, ok } from '../shared/util/result.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from './testing/fake-bridge.ts';
+import { press } from './testing/press.ts';
 import { renderApp } from './testing/render-app.tsx';
 import {
   appView,
@@ -73,8 +74,6 @@ function conversation(part: Parameters<typeof status>[0] = {}) {
 
 describe('the start card', () => {
   const field = (name: string) => screen.getByRole('textbox', { name });
-  const press = async (name: string) =>
-    userEvent.click(await screen.findByRole('button', { name }));
 
   test('offers two modes, and asks for a name and an invite link without jargon', async () => {
     const fake = show(firstCard());

@@ -6,6 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
 import { err } from '../../../shared/util/result.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, firstView } from '../../testing/samples.ts';
 
@@ -35,10 +36,6 @@ function devices(part: Partial<DevicesView> = {}): DevicesView {
 
 function asked(fake: FakeBridge, name: string): readonly unknown[] {
   return fake.requests.filter((request) => request.name === name).map((request) => request.args);
-}
-
-async function press(name: string): Promise<void> {
-  await userEvent.click(await screen.findByRole('button', { name }));
 }
 
 test('the confirmation opens by itself, and an Enter that was meant for a message confirms nothing', async () => {

@@ -5,6 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, inviteView, keyOf, status } from '../../testing/samples.ts';
 import { sceneOf } from '../../testing/scenes.ts';
@@ -15,7 +16,6 @@ const onSite = `https://chat.example/join/#${byMail}`;
 afterEach(cleanup);
 
 const asked = (fake, request: string) => fake.requests.filter(({ name }) => name === request);
-const press = async (name: string) => userEvent.click(await screen.findByRole('button', { name }));
 
 async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
   const fake = createFakeBridge({ invites: [inviteView(invite)] });

@@ -4,6 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
   appView,
@@ -24,10 +25,6 @@ function show(given: Partial<FakeAnswers>): FakeBridge {
 
 function asked(fake: FakeBridge, name: string): readonly unknown[] {
   return fake.requests.filter((request) => request.name === name).map((request) => request.args);
-}
-
-async function press(name: string): Promise<void> {
-  await userEvent.click(await screen.findByRole('button', { name }));
 }
 
 test('the start card lists nearby groups, and requests to join with the typed name', async () => {

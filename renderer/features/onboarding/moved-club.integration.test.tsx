@@ -1,16 +1,14 @@
 /** After a club's move: its invitation asks for a backup first, and further groups are offered to follow. */
 import { cleanup, screen } from '@testing-library/react';
-import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { press } from '../../testing/press.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, snapshot, status } from '../../testing/samples.ts';
 import { sceneOf } from '../../testing/scenes.ts';
 
 afterEach(cleanup);
-
-const press = async (name) => userEvent.click(await screen.findByRole('button', { name }));
 
 test('a moved club’s invitation offers no Join until the user has said that they are new', async () => {
   renderApp(createFakeBridge(sceneOf('invited-moved-club')));
