@@ -23,7 +23,8 @@ test('the older version shows a text without its preview, and no row when the pr
   // It reads the invitations of an app with a site, too.
   const invitation = invitationPageUrl('https://a.example', await newer.invite());
   const older = await group.startPeer(2, ['--invite', invitation], firstRelease);
-  await group.allStatus('both have a vote', ({ voters }) => voters.length === 2);
+  // While peer 2 takes the lead there is no quorum, and a preview would be refused.
+  await group.settled();
   const address = 'https://a.example';
   await sendAndCommitOnAll(newer, address);
   const [text] = newer.final.filter((entry) => entry.text === address);
