@@ -62,10 +62,12 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   const mia = await subscriber(service, url, 'Mia', false);
   await mia.phone.say('Hello');
   await mia.phone.app.page.locator(SENT_TICK).last().waitFor();
+  const { waiting } = t.notifications;
+  await expect.poll(() => [ben.rings(), cleo.rings()]).toEqual([[waiting], [waiting]]);
   await mia.close();
   await ben.phone.app.page.goto(home);
   await expect.poll(mia.rings).toEqual([t.joining.isIn]);
-  await expect.poll(cleo.rings).toEqual(['Mia: Hello']);
+  await expect.poll(cleo.rings).toEqual([waiting, 'Mia: Hello']);
   await ben.phone.say('Who brings bread, @Cleo?');
   const question = 'Ben: Who brings bread, @Cleo?';
   await expect.poll(() => [cleo.rings().at(-1), mia.rings().at(-1)]).toEqual([question, question]);
@@ -91,8 +93,8 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
     .toEqual([last, last, last]);
   await back.stop();
   expect([ben.rings(), cleo.rings(), mia.rings(), forwarder.requests]).toEqual([
-    [answer, last],
-    ['Mia: Hello', question, last],
+    [waiting, answer, last],
+    [waiting, 'Mia: Hello', question, last],
     [t.joining.isIn, question, answer, last],
     requests,
   ]);
