@@ -469,10 +469,19 @@ export class AppDriver {
   /** Closes the window but cancels at the prompt. Returns the prompt's text. */
   async cancelClose(): Promise<string> {
     await this.#close(0);
-    const question = (): Promise<string> =>
-      this.electron.evaluate(() => (globalThis as { question?: string }).question ?? '');
-    await expect.poll(question).not.toBe('');
-    return question();
+    await expect.poll(() => this.#question()).not.toBe('');
+    return this.#question();
+  }
+
+  /** Closes the window, and expects the app to end without a prompt. */
+  async closeUnasked(): Promise<void> {
+    expect(this.complaints).toEqual([]);
+    await this.#close(0);
+    await expect.poll(() => (this.isUp() ? this.#question() : 'ended')).toBe('ended');
+  }
+
+  #question(): Promise<string> {
+    return this.electron.evaluate(() => (globalThis as { question?: string }).question ?? '');
   }
 
   async #close(answer: number): Promise<void> {
@@ -482,7 +491,10 @@ export class AppDriver {
         Object.assign(globalThis, { question: message });
         return Promise.resolve({ response, checkboxChecked: false });
       };
-      for (const window of BrowserWindow.getAllWindows()) window.close();
+      // Afterwards, because an app that is quitting may never answer this call.
+      setImmediate(() => {
+        for (const window of BrowserWindow.getAllWindows()) window.close();
+      });
     }, answer);
   }
 

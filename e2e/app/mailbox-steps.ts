@@ -1,5 +1,5 @@
 /** Steps for windows that use the mailbox, with two test relays and a local DHT. */
-import { expect, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 import { startTestRelay, type TestRelay } from '../../main/server/testing/test-relay.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -58,20 +58,5 @@ export async function requestByMail(world: MailWorld, name: string, link: string
   await app.joinByLink(link);
   await app.page.locator(REQUEST_POSTED).waitFor();
   await app.saveScreenshots('mailbox-joining');
-  await closeUnasked(app);
-}
-
-/** Closes the window, and expects the app to end without a question. */
-export async function closeUnasked(app: AppDriver): Promise<void> {
-  expect(app.complaints).toEqual([]);
-  await app.electron.evaluate(({ BrowserWindow, dialog }) => {
-    dialog.showMessageBox = (_, { detail, message }) => {
-      globalThis.quitQuestion = `${message} ${detail}`;
-      return Promise.resolve({ response: 0, checkboxChecked: false });
-    };
-    for (const window of BrowserWindow.getAllWindows()) window.close();
-  });
-  const outcome = () =>
-    app.isUp() ? app.electron.evaluate(() => globalThis.quitQuestion ?? 'running') : 'ended';
-  await expect.poll(outcome).toBe('ended');
+  await app.closeUnasked();
 }

@@ -6,13 +6,7 @@ import { describeProbe } from '../../shared/mailbox/relay-text.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
-import {
-  closeUnasked,
-  foundWithMailbox,
-  openMailWorld,
-  requestByMail,
-  SENT_TICK,
-} from './mailbox-steps.ts';
+import { foundWithMailbox, openMailWorld, requestByMail, SENT_TICK } from './mailbox-steps.ts';
 
 const shows = (app: AppDriver, text: string) => app.conversation.getByText(text).first().waitFor();
 const untilSent = (app: AppDriver) => app.conversation.locator(SENT_TICK).last().waitFor();
@@ -22,7 +16,7 @@ test('three people who are never online together hold a conversation', async () 
   const { ada: founder, link } = await foundWithMailbox(world);
   await founder.page.keyboard.press('Escape');
   await shows(founder, t.mailbox.row.on('Ada'));
-  await closeUnasked(founder);
+  await founder.closeUnasked();
   await requestByMail(world, 'Ben', link);
   await requestByMail(world, 'Cleo', link);
 
@@ -30,20 +24,20 @@ test('three people who are never online together hold a conversation', async () 
   for (const name of ['Ben', 'Cleo']) await shows(ada, t.rows.invited([name], 'Ada'));
   await ada.say('Who comes to the lake?');
   await untilSent(ada);
-  await closeUnasked(ada);
+  await ada.closeUnasked();
 
   const ben = await world.open('Ben');
   const question = ben.conversation.getByRole('article').filter({ hasText: 'Who comes' });
   await clickHoverButton(question, t.message.reply);
   await ben.say('I do, with skates.');
   await untilSent(ben);
-  await closeUnasked(ben);
+  await ben.closeUnasked();
 
   const cleo = await world.open('Cleo');
   await shows(cleo, 'I do, with skates.');
   expect(await cleo.page.getByRole('alert').count()).toBe(0);
   await cleo.saveScreenshots('mailbox-three');
-  await closeUnasked(cleo);
+  await cleo.closeUnasked();
 
   ada = await world.open('Ada');
   await shows(ada, 'I do, with skates.');
@@ -93,7 +87,7 @@ test('the diagnostics probe the relays, and an admin stays out and switches the 
 
 test('a group with the mailbox is offered file servers, and its admin switches them on and off', async () => {
   const world = await openMailWorld(launcher);
-  await closeUnasked((await foundWithMailbox(world)).ada);
+  await (await foundWithMailbox(world)).ada.closeUnasked();
   const servers = await Promise.all([startTestFileServer(), startTestFileServer()]);
   for (const { close } of servers) onTestFinished(close);
   const ada = await world.open(

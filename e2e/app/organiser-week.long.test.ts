@@ -4,7 +4,6 @@ import { has } from '../../main/platform/testing/needs.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { launcher } from './launcher-per-test.ts';
-import { closeUnasked } from './mailbox-steps.ts';
 import { openWeek } from './week.ts';
 
 const DESCRIPTION = 'We sing on Tuesdays in the old school.';
@@ -133,7 +132,7 @@ test.runIf(has('Linux'))(
     const [sentence, url] = (await foundChoir(ada)).split(/\s+(?=http)/);
     expect(sentence).toBe(t.invite.toOpen('Choir', false, true));
     expect(url).toContain(site.url);
-    await closeUnasked(ada.app);
+    await ada.app.closeUnasked();
 
     setClock(1, 21);
     const ben = await greet(await joinInChromium('Ben', url, true), 'Hello from Ben', 1);
@@ -176,7 +175,7 @@ test.runIf(has('Linux'))(
     for (const { rings } of [ben, cleo])
       await expect.poll(() => rings().join()).toContain('📎 The score');
     await ada.look('2-evening');
-    await closeUnasked(ada.app);
+    await ada.app.closeUnasked();
 
     setClock(3, 8);
     await mia.open();
@@ -217,7 +216,7 @@ test.runIf(has('Linux'))(
     await expect.poll(() => lastSeen('Mia')).toContain(t.people.lastSeen.today('8:'));
     await expect.poll(() => lastSeen('Ben')).toContain(t.people.lastSeen.today('12:'));
     await ada.look('3-evening');
-    await closeUnasked(ada.app);
+    await ada.app.closeUnasked();
 
     setClock(4, 9);
     await cleo.open();
@@ -258,7 +257,7 @@ test.runIf(has('Linux'))(
     await question.getByRole('button', { name: t.header.dismiss }).click();
     await question.waitFor({ state: 'detached' });
     await ada.look('4-evening');
-    await closeUnasked(ada.app);
+    await ada.app.closeUnasked();
 
     setClock(5, 10);
     await mia.open();
