@@ -58,8 +58,9 @@ async function contentsOf(name: string) {
   if (!opened.ok) throw new Error(opened.error.message);
   const peer = opened.value;
   const { id, groupName, members } = peer.status();
-  const history = await peer.history.entries(1, 100);
+  // Both at one moment: a sole voter elects itself, and makes the waiting messages final.
   const waiting = peer.history.pending();
+  const history = await peer.history.entries(1, 100);
   await peer.close();
   return { names: [id, groupName, ...members.map((member) => member.name)], history, waiting };
 }
@@ -96,14 +97,14 @@ test.each([
   >;
   expect(names).toEqual([id, 'Lake weekend', 'Ada', 'Ben']);
   const hashes = history.map(({ hash }) => Buffer.from(hash).toString('hex'));
-  // A killed peer may not have persisted its last commit index.
-  expect(hashes).toEqual(told.hashes.slice(0, hashes.length));
+  // A killed peer may not have persisted its last commit index, or may lead again and have added entries.
+  expect(hashes.slice(0, told.hashes.length)).toEqual(told.hashes.slice(0, hashes.length));
   const held = [...history, ...waiting].map((message) => message.id);
   expect(told.accepted.filter((message) => !held.includes(message))).toEqual([]);
   const words = [
     ...history.map(wordsOf),
     ...waiting.map(({ payload }) => ('text' in payload ? payload.text : payload.kind)),
-  ];
+  ].filter((word) => word !== 'leader' && word !== 'features');
   expect(words).toEqual(
     expect.arrayContaining(['erased', 'I am, @Ada.', '👍', 'Who drives?', 'The route']),
   );
