@@ -320,7 +320,7 @@ describe('the conversation', () => {
   test('shows messages with their states, and system notes', async () => {
     show({ app: appView({ settings: watching }), snapshot: conversation() });
     const log = await screen.findByRole('log', { name: 'Conversation' });
-    const note = within(log).getByRole('note', { name: '#2 Chiara leads · epoch 4' });
+    const note = within(log).getByRole('note', { name: '#2 Chiara was elected · epoch 4' });
     expect(note.dataset).toMatchObject({ seq: '2', kind: 'protocol' });
     expect(within(log).getByText('Ann started the group')).toBeDefined();
     const [first, second] = within(log).getAllByRole('article');
@@ -581,8 +581,8 @@ describe('the conversation', () => {
     expect(log.getAllByRole('separator')).toHaveLength(2);
     expect(notes()).toEqual([
       '#1 Ann started the group',
-      '#3 to #302 300 elections · Chiara leads · epoch 4',
-      '#305 Chiara leads · epoch 4 · Ben Okafor is away',
+      '#3 to #302 300 elections · Chiara was elected · epoch 4',
+      '#305 Chiara was elected · epoch 4 · Ben Okafor is away',
     ]);
     await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
     await userEvent.click(screen.getByRole('checkbox', { name: 'Show elections in the chat' }));

@@ -60,12 +60,12 @@ describe('system notes', () => {
   });
 
   test.each([
-    [protocolRun(4, 4), 'Chiara leads · epoch 4'],
+    [protocolRun(4, 4), 'Chiara was elected · epoch 4'],
     [
       protocolRun(4, 9, { returnedVoters: [keyOf(1)], droppedVoters: [keyOf(2), keyOf(3)] }),
-      '6 elections · Chiara leads · epoch 4 · Ann is back · Ben Okafor and Chiara are away',
+      '6 elections · Chiara was elected · epoch 4 · Ann is back · Ben Okafor and Chiara are away',
     ],
-    [protocolRun(4, 5, { formerLeaders: [2] }), /^Ben Okafor led · Chiara leads · epoch 4$/],
+    [protocolRun(4, 5, { formerLeaders: [2] }), /^Ben Okafor led · Chiara was elected · epoch 4$/],
     [
       protocolRun(4, 9, { formerLeaders: [1, 2] }),
       '6 elections · Ann led · Ben Okafor led · Chiara',

@@ -374,7 +374,7 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
   return t.rows.invited(names, authorName(status, by));
 }
 
-/** “3 elections · Ann led · Ben leads · epoch 4 · Ann is away”. The count is omitted if each election's winner is named. */
+/** “3 elections · Ann led · Ben was elected · epoch 4 · Ann is away”. The count is omitted if each election's winner is named. */
 export function describeProtocolSummary(
   status: PeerStatus | null,
   summary: ProtocolSummary,
@@ -383,7 +383,7 @@ export function describeProtocolSummary(
   const parts = [
     ...(elections > 1 + formerLeaders.length ? [t.rows.elections(elections)] : []),
     ...formerLeaders.map((id) => t.rows.led(nameOf(status, id))),
-    ...(leader === null ? [] : [t.rows.leads(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
+    ...(leader === null ? [] : [t.rows.elected(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
     ...(returnedVoters.length > 0 ? [t.rows.back(namesIn(status, returnedVoters))] : []),
     ...(droppedVoters.length > 0 ? [t.rows.away(namesIn(status, droppedVoters))] : []),
   ];

@@ -56,7 +56,7 @@ export const conversation = {
     numbers: (from: number, to: number) => `#${from} bis #${to}`,
     elections: (elections: number) => `${elections} Wahlen`,
     led: (name: string) => `${name} hat geleitet`,
-    leads: (name: string) => `${name} leitet`,
+    elected: (name: string) => `${name} wurde gewählt`,
     epoch: (epoch: number) => `Epoche ${epoch}`,
     back: (people: readonly string[]) =>
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} zurück`,

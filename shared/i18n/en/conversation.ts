@@ -55,7 +55,7 @@ export const conversation = {
     numbers: (from: number, to: number) => `#${from} to #${to}`,
     elections: (elections: number) => `${elections} elections`,
     led: (name: string) => `${name} led`,
-    leads: (name: string) => `${name} leads`,
+    elected: (name: string) => `${name} was elected`,
     epoch: (epoch: number) => `epoch ${epoch}`,
     back: (people: readonly string[]) =>
       `${and(people)} ${plural(people.length, { one: 'is', other: 'are' })} back`,
