@@ -1,5 +1,7 @@
 /** A seeded day of a club on real peers: phones that are never online together, and a laptop in the evening. */
 import { Random } from '../../../shared/util/random.ts';
+import { parseInvite } from '../keys/invite.ts';
+import { welcomeTagOf } from '../mailbox/joining/join-request.ts';
 import { letPass, quit } from '../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
@@ -16,12 +18,20 @@ test(
   { timeout: MESSAGES * 15_000 },
   async () => {
     const random = new Random(1);
-    const { addPhone, forwarder, openLaptop, service, world } = await startClub();
+    const { addPhone, asPhone, forwarder, openLaptop, service, world } = await startClub();
     const phones = [];
     for (let id = 1; id <= PHONES; id++) {
       const level = id % 4 === 0 ? 'calls' : 'all';
       phones.push({ ...(await addPhone(`Phone${id}x`, { level })), level, due: ['You are in!'] });
     }
+
+    const { groupId } = valueOf(parseInvite(asPhone.inviteLink));
+    const welcomeTags = await Promise.all(
+      phones.map(async ({ person }) => welcomeTagOf(groupId, (await person.keys()).box)),
+    );
+    const welcomedIn = (events) =>
+      welcomeTags.filter((tag) => events.some(({ tags }) => tags.flat().includes(tag)));
+    expect(welcomedIn(world.events)).toEqual(welcomeTags);
 
     const posted = world.watch();
     let requestsMax = 0;
@@ -56,8 +66,7 @@ test(
     };
     await until(() => expect(totals()).toMatchObject({ missed: 0, doubled: 0 }));
     process.stdout.write(`${PHONES} phones, ${MESSAGES} messages: ${JSON.stringify(totals())}\n`);
-    // Only join requests and welcomes are tagged, and no phone has welcomed another again.
-    expect(posted().filter(({ tags }) => tags.some(([name]) => name !== 'expiration'))).toEqual([]);
+    expect(welcomedIn(posted())).toEqual([]);
     expect(forwarder.requests).toBeLessThanOrEqual(requestsMax);
     for (const { due, target } of phones.filter(({ level }) => level === 'calls'))
       expect(ringsAt(service, target)).toEqual(due);
