@@ -55,6 +55,8 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   // Ben can admit only with the invite's record, which the rate limit may still hold back.
   const reached = ({ deliveredTo, leftFor }) => deliveredTo.length + leftFor.length;
   await expect.poll(() => reached(ada.mailbox.deliveries().at(-1))).toBe(2);
+  // Mia can ring only with the invite's preview, which is posted last.
+  await ada.mailbox.flush();
   const home = ben.phone.app.page.url();
   await Promise.all([ada.stop(), ben.close(), cleo.close()]);
 
