@@ -383,7 +383,9 @@ export function describeProtocolSummary(
   const parts = [
     ...(elections > 1 + formerLeaders.length ? [t.rows.elections(elections)] : []),
     ...formerLeaders.map((id) => t.rows.led(nameOf(status, id))),
-    ...(leader === null ? [] : [t.rows.elected(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
+    ...(leader === null
+      ? []
+      : [t.rows.elected(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
     ...(returnedVoters.length > 0 ? [t.rows.back(namesIn(status, returnedVoters))] : []),
     ...(droppedVoters.length > 0 ? [t.rows.away(namesIn(status, droppedVoters))] : []),
   ];
