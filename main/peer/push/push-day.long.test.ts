@@ -2,6 +2,7 @@
 import { Random } from '../../../shared/util/random.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { welcomeTagOf } from '../mailbox/joining/join-request.ts';
+import { tagOf } from '../mailbox/nostr/event.ts';
 import { letPass, quit } from '../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
@@ -30,7 +31,7 @@ test(
       phones.map(async ({ person }) => welcomeTagOf(groupId, (await person.keys()).box)),
     );
     const welcomedIn = (events) =>
-      welcomeTags.filter((tag) => events.some(({ tags }) => tags.flat().includes(tag)));
+      welcomeTags.filter((tag) => events.some((event) => tagOf(event) === tag));
     expect(welcomedIn(world.events)).toEqual(welcomeTags);
 
     const posted = world.watch();
