@@ -368,32 +368,63 @@ test('the virtual list renders a long conversation at every scroll position', as
   await expect.poll(async () => (await onScreen(list)).seqs[0]).toBe(300);
 });
 
+const QUIET_TEXTS = Array.from({ length: QUIET_ROWS }, (_, i) => `message ${i + 1}`);
+
+function quietRow(rowIndex) {
+  return app.conversation.getByText(`message ${rowIndex}`, { exact: true });
+}
+
+async function expectToCopy(texts) {
+  await app.electron.evaluate(({ clipboard }) => clipboard.clear());
+  await app.page.keyboard.press('Control+c');
+  await expect.poll(async () => (await copied()).match(/message \d+$/gm)).toEqual(texts);
+}
+
 test('copying a long selection includes rows that are not rendered', async () => {
   await showQuiet(0);
-  const { keyboard, mouse } = app.page;
-  const said = async (): Promise<readonly string[]> =>
-    (await copied()).match(/message \d+$/gm) ?? [];
-  const all = Array.from({ length: QUIET_ROWS }, (_, i) => `message ${i + 1}`);
-  const first = app.conversation.getByText('message 1', { exact: true });
-
-  await app.conversation.getByText(`message ${QUIET_ROWS}`).click();
+  await quietRow(QUIET_ROWS).click();
   await app.conversation.hover();
   const scrolled = async (): Promise<number> => {
-    await mouse.wheel(0, -3000);
-    return first.count();
+    await app.page.mouse.wheel(0, -3000);
+    return quietRow(1).count();
   };
   await expect.poll(scrolled).toBe(1);
-  await first.click({ modifiers: ['Shift'], position: { x: 1, y: 8 } });
-  await keyboard.press('Control+c');
-  await expect.poll(said).toEqual(all);
+  await quietRow(1).click({ modifiers: ['Shift'], position: { x: 1, y: 8 } });
+  await expectToCopy(QUIET_TEXTS);
+});
 
-  await app.electron.evaluate(({ clipboard }) => clipboard.clear());
-  await keyboard.press('Control+a');
-  await keyboard.press('Control+c');
-  await expect.poll(said).toEqual(all);
-  expect(await app.page.evaluate(() => window.getSelection()?.toString())).not.toContain(
-    t.people.title,
+test.each([420, 1280])(
+  'Select All takes the whole conversation and nothing else, at %i px',
+  async (width) => {
+    await resize(width, 820);
+    await showQuiet(0);
+    await quietRow(QUIET_ROWS).click();
+    expect(await quietRow(1).count()).toBe(0);
+    await app.page.keyboard.press('Control+a');
+    await expectToCopy(QUIET_TEXTS);
+
+    await app.conversation.press('Home');
+    await quietRow(2).click();
+    await expect.poll(() => quietRow(QUIET_ROWS).count()).toBe(0);
+    await app.page.keyboard.press('Control+a');
+    await expectToCopy(QUIET_TEXTS);
+    const isInList = (list) => list.contains(getSelection().getRangeAt(0).commonAncestorContainer);
+    await expect.poll(() => app.conversation.evaluate(isInList)).toBe(true);
+  },
+);
+
+test('a selection that leaves the list takes every row on that side', async () => {
+  await showQuiet(0);
+  await quietRow(QUIET_ROWS - 2).evaluate((text) =>
+    getSelection().setBaseAndExtent(text, 1, document.body, 0),
   );
+  await expectToCopy(QUIET_TEXTS.slice(0, -2));
+
+  await app.conversation.press('Home');
+  await quietRow(3).evaluate((text) =>
+    getSelection().setBaseAndExtent(text, 0, document.body, document.body.childNodes.length),
+  );
+  await expectToCopy(QUIET_TEXTS.slice(2));
 });
 
 test('missed messages are counted and appear below the unread divider', async () => {

@@ -14,21 +14,24 @@ export function endsOfSelection(list: HTMLElement | null): readonly RowIndex[] {
     .flatMap((slot) => (slot !== null && list.contains(slot) ? [rowIndexOf(slot)] : []));
 }
 
-/** The selected rows, if there are several. `last` is the index of the conversation's last row. */
+/**
+ * The selected rows, if there are several. `last` is the index of the conversation's last row. A selection that reaches
+ * an edge of the list includes all rows on that side, mounted or not.
+ */
 export function selectedRowRange(list: HTMLElement | null, last: RowIndex): RowRange | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;
-  const [rows] = list.children;
-  if (rows !== undefined && document.getSelection()?.containsNode(rows) === true)
-    return { from: 1, to: last };
   const slots = [...list.querySelectorAll<HTMLElement>('[data-row-index]')].filter((slot) =>
     range.intersectsNode(slot),
   );
   const top = slots[0];
   const bottom = slots.at(-1);
   if (top === undefined || bottom === undefined) return null;
-  const from = rowIndexOf(top) + (selectsTextIn(range, top) ? 0 : 1);
-  const to = rowIndexOf(bottom) - (selectsTextIn(range, bottom) ? 0 : 1);
+  // Ask the range: Chromium's `Selection.containsNode` first shrinks the selection to its visible text.
+  const reachesStart = range.isPointInRange(list, 0);
+  const reachesEnd = range.isPointInRange(list, list.childNodes.length);
+  const from = reachesStart ? 1 : rowIndexOf(top) + (selectsTextIn(range, top) ? 0 : 1);
+  const to = reachesEnd ? last : rowIndexOf(bottom) - (selectsTextIn(range, bottom) ? 0 : 1);
   return from < to ? { from, to } : null;
 }
 
