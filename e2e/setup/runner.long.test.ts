@@ -1,4 +1,4 @@
-/** Runs Vitest with the repository's runner on tests that leak. */
+/** Runs Vitest with the repository's runner on tests that leak or fail. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,26 +10,32 @@ import { readReport } from '../../scripts/lib/report.mjs';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 
-test('each test that leaks fails by its name, and so does a unit test that opens more than a timer', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-leaks-'));
+/** The first error of each test that fails in this file of testdata/, by the test's name. */
+async function failuresIn(file: string, name: string, pool = 'forks') {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-runner-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const failuresIn = async (name: string) => {
-    const [config, outputFile] = [join(folder, `${name}.mjs`), join(folder, `${name}.json`)];
-    const settings = { name, root, include: ['testdata/leaky.mjs'], outputFile };
-    const test = {
-      ...settings,
-      runner: join(root, 'runner.ts'),
-      reporters: ['json'],
-      cache: false,
-    };
-    writeFileSync(config, `export default ${JSON.stringify({ cacheDir: folder, test })};`);
-    const args = [join(nodeModules, 'vitest', 'vitest.mjs'), 'run', '--config', config];
-    const failed = await new Promise((resolve) => execFile(process.execPath, args, resolve));
-    expect(failed).toMatchObject({ code: 1 });
-    const { failures } = readReport(readFileSync(outputFile, 'utf8'));
-    return Object.fromEntries(failures.map(({ name, message }) => [name, message]));
+  const [config, outputFile] = [join(folder, 'config.mjs'), join(folder, 'report.json')];
+  const settings = { name, root, pool, include: [`testdata/${file}`], outputFile };
+  const test = {
+    ...settings,
+    runner: join(root, 'runner.ts'),
+    reporters: ['json'],
+    cache: false,
   };
-  const [integration, unit] = await Promise.all([failuresIn('integration'), failuresIn('unit')]);
+  writeFileSync(config, `export default ${JSON.stringify({ cacheDir: folder, test })};`);
+  const args = [join(nodeModules, 'vitest', 'vitest.mjs'), 'run', '--config', config];
+  const limit = { timeout: 90_000, killSignal: 'SIGKILL' } as const;
+  const failed = await new Promise((resolve) => execFile(process.execPath, args, limit, resolve));
+  expect(failed).toMatchObject({ code: 1 });
+  const { failures } = readReport(readFileSync(outputFile, 'utf8'));
+  return Object.fromEntries(failures.map(({ name, message }) => [name, message]));
+}
+
+test('each test that leaks fails by its name, and so does a unit test that opens more than a timer', async () => {
+  const [integration, unit] = await Promise.all([
+    failuresIn('leaky.mjs', 'integration'),
+    failuresIn('leaky.mjs', 'unit'),
+  ]);
   const left = (kind: string) => expect.stringMatching(`left a ${kind} behind[^]*leaky.mjs`);
   expect(integration).toEqual({
     'a timer': left('timer'),
@@ -41,4 +47,14 @@ test('each test that leaks fails by its name, and so does a unit test that opens
   });
   expect(Object.keys(unit)).toEqual([...Object.keys(integration), 'a socket that it closes']);
   expect(unit['a socket that it closes']).toContain('A unit test opens no socket');
+});
+
+test('a failed comparison of large files is reported, and does not hang the run', async () => {
+  // A thread that hangs ends with its process.
+  expect(await failuresIn('differing.mjs', 'integration', 'threads')).toEqual({
+    'a file': expect.stringContaining('to deeply equal'),
+    'a file in a field': expect.stringContaining('to match object'),
+    'a file that is polled': expect.stringContaining('to deeply equal'),
+    'a key': expect.stringContaining('to deeply equal'),
+  });
 });

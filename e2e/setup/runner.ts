@@ -4,7 +4,14 @@
  * them but a timer.
  */
 import { setTimeout as wait } from 'node:timers/promises';
-import { type RunnerTask, type RunnerTestFile, type RunnerTestSuite, TestRunner } from 'vitest';
+import {
+  type RunnerTask,
+  type RunnerTestCase,
+  type RunnerTestFile,
+  type RunnerTestSuite,
+  TestRunner,
+} from 'vitest';
+import { omitLargeDiff } from './large-diffs.ts';
 import { isLibraryTimer, type Resource, watchResources } from './resources.ts';
 
 /** How long resources may take to close after the last hook. Only a file that leaks waits that long. */
@@ -38,6 +45,16 @@ export default class LeakCheckingRunner extends TestRunner {
   override onBeforeRunTask(test: RunnerTask): Promise<void> {
     running = test;
     return super.onBeforeRunTask(test);
+  }
+
+  /** Vitest has no other hook between a test's failure and its diff. */
+  async runTask(test: RunnerTestCase): Promise<void> {
+    try {
+      await TestRunner.getTestFn(test)();
+    } catch (error) {
+      omitLargeDiff(error);
+      throw error;
+    }
   }
 
   override onBeforeRunSuite(suite: RunnerTestSuite): Promise<void> {
