@@ -1,13 +1,10 @@
 /** Files are transferred outside the log, from any peer that has a copy. */
 import { expect, test } from 'vitest';
-import { makeFile, sendFile, saved, onThree, emptied } from './fixtures/files.ts';
-
-/** The header of a 400 × 300 photo. */
-const JPEG = Buffer.from('ffd8ffc0001108012c0190', 'hex');
+import { makePhoto, sendFile, saved, onThree, emptied } from './fixtures/files.ts';
 
 test('a file reaches every peer, and later joiners get it from any holder', async () => {
   await onThree(async ({ cluster }) => {
-    const photo = makeFile('Hütte', 3_500_000, JPEG);
+    const photo = makePhoto('Hütte', 3_500_000);
     const message = await sendFile(cluster.peer(1), photo.path, 'Look!');
     for (const id of [2, 3]) expect(await saved(cluster.peer(id), message)).toEqual(photo.bytes);
     expect(cluster.peer(3).final.find((entry) => entry.message === message)).toMatchObject({
