@@ -9,7 +9,7 @@ import { startTestFileServer } from '../../main/server/testing/test-file-server.
 import { decodeRecord } from '../../shared/record/record.ts';
 import { Cluster, historyViolations } from './cluster.ts';
 import { copyFrom, makeFile, saved, sendFile } from './fixtures/files.ts';
-import { leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';
+import { leaves, mailboxOf, part, reads, twoRelays } from './fixtures/mailbox.ts';
 import { cliPath, type PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -25,16 +25,6 @@ async function setUp() {
   const group = new Cluster((await twoRelays()).flatMap(({ url }) => ['--mailbox', url]));
   onTestFinished(() => group.close());
   return { args: servers.flatMap(({ url }) => ['--file-server', url]), group, servers };
-}
-
-/** Stops all peers once they know each other's mail keys. */
-async function part(group: Cluster) {
-  await group.allStatus('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
-  await group.settled();
-  await group.allStatus('all have reported', ({ commit, peers }) =>
-    peers.every((peer) => peer.commit === commit),
-  );
-  await Promise.all(group.running().map((peer) => peer.quit()));
 }
 
 async function quitOnceStored(peer: PeerProcess) {

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
-import { groupOf, leaves, reads, twoRelays } from './fixtures/mailbox.ts';
+import { groupOf, leaves, part, reads, twoRelays } from './fixtures/mailbox.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
@@ -86,7 +86,7 @@ test('pins, the description and a picture’s record travel by mail, and the fil
     3,
     (await twoRelays()).map(({ url }) => url),
   );
-  await cluster.stop();
+  await part(cluster);
   const file = join(temporaryFolder(), 'photo.jpg');
   writeFileSync(file, photoOf(64, 64));
   const ada = await cluster.startPeer(1);

@@ -5,7 +5,15 @@ import { expect, onTestFinished, test } from 'vitest';
 import { independentRelay } from '../../main/server/testing/independent-relay.mjs';
 import { clockAhead } from './clock-skew.ts';
 import { Cluster } from './cluster.ts';
-import { converseApart, groupOf, leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';
+import {
+  converseApart,
+  groupOf,
+  leaves,
+  mailboxOf,
+  part,
+  reads,
+  twoRelays,
+} from './fixtures/mailbox.ts';
 import { cliPath } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -85,7 +93,7 @@ test('members who are all online post nothing, a released peer is named, and che
 test('lost mail is posted again at the next start, also after weeks', async () => {
   const relays = await twoRelays();
   const group = await groupOf(3, urlsOf(relays));
-  await group.stop();
+  await part(group);
   const startAfter = (days, id) => {
     for (const { faults } of relays) faults.clockOffsetMs = days * 86_400_000;
     return group.startPeer(id, [], { env: clockAhead(days * 86_400_000) });
