@@ -9,7 +9,7 @@ import { parseInvite } from '../../main/peer/keys/invite.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
-import { mailboxOf } from './fixtures/mailbox.ts';
+import { exchangeKeys, mailboxOf } from './fixtures/mailbox.ts';
 import { cliPath, PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -126,8 +126,7 @@ withNginx(
       expect((await copyFrom(receiver, message)).equals(bytes)).toBe(true);
     };
     for (const id of [2, 1]) await start(id);
-    await group.allStatus('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
-    await group.settled();
+    await exchangeKeys(group);
     await group.peer(2).quit();
     await passFile(1, 2);
     await configure('location', 'client_max_body_size 2m; location');

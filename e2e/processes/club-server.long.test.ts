@@ -8,7 +8,7 @@ import { parseInvite } from '../../main/peer/keys/invite.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
-import { mailboxOf, twoRelays } from './fixtures/mailbox.ts';
+import { exchangeKeys, mailboxOf, twoRelays } from './fixtures/mailbox.ts';
 import { cliPath, PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -186,8 +186,7 @@ test('peers of 93946768 that are never online together pass a file through it, a
   const args = serversOf((await server.event('admin-invite')).link);
   const old = released('93946768');
   for (const id of [2, 1]) await group.startPeer(id, args, old);
-  await group.allStatus('all have keys', (status) => mailboxOf(status)?.unreachable.length === 0);
-  await group.settled();
+  await exchangeKeys(group);
   await group.peer(2).quit();
   const ada = group.peer(1);
   const { bytes, path } = makeFile('form.pdf', 2_500_000);

@@ -7,6 +7,7 @@ import { clockAhead } from './clock-skew.ts';
 import { Cluster } from './cluster.ts';
 import {
   converseApart,
+  exchangeKeys,
   groupOf,
   leaves,
   mailboxOf,
@@ -29,6 +30,7 @@ test('a peer joins without meeting a member, while the relays forge and replay',
   const relays = await twoRelays();
   for (const { faults } of relays) Object.assign(faults, { forge: true, replay: true });
   const group = await groupOf(1, urlsOf(relays));
+  await exchangeKeys(group);
   await group.peer(1).say({ cmd: 'send', text: 'before' });
   const joinBy = ['--invite', await group.peer(1).invite({ uses: 1 })];
   await group.peer(1).quit();
