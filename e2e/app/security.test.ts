@@ -336,7 +336,8 @@ test('the app makes no external request, even with a compromised renderer', asyn
       });
     });
     await call.setLocalDescription();
-    await tried;
+    // Without a network interface there is nothing to gather from, and gathering never ends.
+    if (navigator.onLine) await tried;
   }, targets);
   // Spell checking uses the bundled dictionaries.
   await expect.poll(() => misspelled('wrod')).toContain('word');

@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { expect, test } from 'vitest';
 import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
 
@@ -33,7 +34,7 @@ test.each([
   ['/%', null],
   ['/', null],
 ])('%s resolves to the file %s', (path, expected) => {
-  expect(pageFile('/page', path)).toBe(expected);
+  expect(pageFile(normalize('/page'), path)).toBe(expected && normalize(expected));
 });
 
 test('an invite link dropped on the window is redacted in the log', () => {

@@ -111,7 +111,7 @@ describe('the invite store', () => {
 
 test.each<[NodeJS.Platform, Record<string, string>, string]>([
   ['linux', { LOCKSTEP_HOME: '/own' }, '/own'],
-  ['linux', { XDG_DATA_HOME: '/data' }, '/data/lockstep'],
+  ['linux', { XDG_DATA_HOME: '/data' }, join('/data', 'lockstep')],
   ['linux', { XDG_DATA_HOME: 'relative' }, join(homedir(), '.local/share/lockstep')],
   ['linux', {}, join(homedir(), '.local/share/lockstep')],
   ['darwin', {}, join(homedir(), 'Library/Application Support/Lockstep')],
