@@ -4,6 +4,7 @@
  * and Node 20.18. scripts/build.mjs decides when to build.
  */
 import react from '@vitejs/plugin-react';
+import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
@@ -243,6 +244,9 @@ export const buildConfigs: Readonly<
   playground: playgroundConfig,
 };
 
+/** Tests on the virtual host. They belong to the long suite. */
+const STORIES = '**/*.story.test.ts';
+
 /**
  * The test files that match these globs. LOCKSTEP_SUITE selects by name: `long` takes `*.long.test.*`, `short` all others.
  * Without it Vitest finds both, so that any file can be run by its name.
@@ -250,13 +254,24 @@ export const buildConfigs: Readonly<
 function testsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
   const suite = process.env['LOCKSTEP_SUITE'];
   const other = { short: '**/*.long.test.*', long: '**/!(*.long).test.*' }[suite ?? ''];
-  return { include: [...globs], exclude: [...defaultExclude, ...(other ? [other] : [])] };
+  return { include: [...globs], exclude: [...defaultExclude, STORIES, ...(other ? [other] : [])] };
 }
 
 /** The unit tests among the files that match these globs. */
-function unitTestsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
-  return { include: [...globs], exclude: [...defaultExclude, '**/*.{integration,long}.test.*'] };
+function unitTestsIn(
+  globs: readonly string[],
+  except: readonly string[] = [],
+): { include: string[]; exclude: string[] } {
+  const others = '**/*.{integration,long,story}.test.*';
+  return { include: [...globs], exclude: [...defaultExclude, others, ...except] };
 }
+
+/** The unit tests without a DOM. */
+const NODE_TESTS = ['{shared,main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'];
+/** Only Vite's module runner can replace a module, or load it again. */
+const MOCKING_TESTS = globSync(NODE_TESTS, { cwd: root })
+  .filter((file) => /\bvi\.(?:mock|doMock|resetModules)\(/.test(readFileSync(root + file, 'utf8')))
+  .map((file) => file.replaceAll('\\', '/'));
 
 /** Most of these files take less time than the start of a process, so they share one. */
 const inNode = {
@@ -287,6 +302,23 @@ const asIntegration = {
   sequence: { groupOrder: 1 },
 };
 
+/** Node's own loader is faster than Vite's. The files of a process then share their modules. */
+const onNodeLoader = {
+  isolate: false,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+
+/** These tests only compute, and get the time that the others leave. Their limits are in virtual time or processor time. */
+const inBackground = {
+  ...common,
+  ...onNodeLoader,
+  testTimeout: 0,
+  hookTimeout: 0,
+  maxWorkers: availableParallelism(),
+  maxConcurrency: availableParallelism(),
+  sequence: { groupOrder: 4 },
+};
+
 /** These tests start the built programs, some of them in a hook for all tests of a file. */
 const onPrograms = { ...common, pool: 'forks', testTimeout: 180_000, hookTimeout: 180_000 };
 
@@ -294,31 +326,27 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
   {
     ...inNode,
     ...asUnit,
-    name: 'unit:pure',
-    // Pure code needs neither mocks nor fresh modules, and runs faster on Node's own loader.
-    experimental: { viteModuleRunner: false, nodeLoader: false },
-    setupFiles: common.setupFiles,
-    ...unitTestsIn('shared/**/*.test.ts'),
+    ...onNodeLoader,
+    name: 'unit:node',
+    ...unitTestsIn(NODE_TESTS, MOCKING_TESTS),
   },
   {
     ...inNode,
     ...asUnit,
-    name: 'unit:node',
-    ...unitTestsIn('{main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'),
+    name: 'unit:mocks',
+    ...unitTestsIn(MOCKING_TESTS),
   },
   {
     ...inDom,
     ...asUnit,
     name: 'unit:dom',
-    ...unitTestsIn('renderer/**/*.test.{ts,tsx}', '{teaching,web}/**/*.test.tsx'),
+    ...unitTestsIn(['renderer/**/*.test.{ts,tsx}', '{teaching,web}/**/*.test.tsx']),
   },
   {
     ...inNode,
     ...asIntegration,
     name: 'integration:node',
-    ...testsIn(
-      '{shared,main,preload,teaching,scripts,web,e2e/setup,e2e/sim}/**/*.{integration,long}.test.ts',
-    ),
+    ...testsIn('{main,preload,teaching,scripts,web,e2e/setup}/**/*.{integration,long}.test.ts'),
   },
   {
     ...inDom,
@@ -345,14 +373,15 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     sequence: { groupOrder: 3 },
   },
   {
-    ...onPrograms,
-    name: 'year',
-    ...testsIn('e2e/year/**/*.test.ts'),
-    // Its processes get only the time that others leave, so the test limits their processor time instead.
-    testTimeout: 0,
-    maxConcurrency: availableParallelism(),
-    sequence: { groupOrder: 4 },
+    ...inBackground,
+    name: 'stories',
+    include: process.env['LOCKSTEP_SUITE'] === 'short' ? [] : [`{main,web,e2e}/${STORIES}`],
+    runner: `${root}e2e/host/story-runner.ts`,
+    setupFiles: [...common.setupFiles, `${root}e2e/host/story-waits.ts`],
+    restoreMocks: true,
   },
+  { ...inBackground, name: 'sim', ...testsIn('{shared,e2e}/sim/**/*.long.test.ts') },
+  { ...inBackground, name: 'year', ...testsIn('e2e/year/**/*.test.ts') },
 ];
 
 export default defineConfig({

@@ -1,12 +1,16 @@
 /**
  * `npm run check`: runs the type check (for the pinned and the oldest Electron), lint, format and dead code checks in
  * parallel. Only the source is type-checked; the other checks also cover tests. Prints the failures, and one summary
- * line per check.
+ * line per check. With `--set-up-tests` it meanwhile installs and builds what the test suites need.
  */
 import { delimiter, join } from 'node:path';
+import { targets } from './lib/freshness.mjs';
+import { readOptions } from './lib/options.mjs';
 import { nodeModules, projectNode } from './lib/paths.mjs';
 import { capture } from './lib/processes.mjs';
 import { runScript, say, secondsSince } from './lib/terminal.mjs';
+import { wantedBy } from './lib/tiers.mjs';
+import { buildIfStale } from './build.mjs';
 import { setUp } from './set-up.mjs';
 
 /** The TypeScript projects of the source. tsconfig.json lists the tests as well, for editors and the linter. */
@@ -25,10 +29,11 @@ const checks = /** @type {const} */ ([
 ]);
 
 runScript(async () => {
+  const { values } = readOptions({ options: { 'set-up-tests': { type: 'boolean' } } });
   await setUp({});
   const bin = join(nodeModules, '.bin');
   const env = { PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}` };
-  const results = await Promise.all(
+  const checking = Promise.all(
     checks.map(async ([name, program, args]) => {
       const begin = performance.now();
       const whole = [join(nodeModules, program), ...args];
@@ -38,5 +43,7 @@ runScript(async () => {
       return code === 0;
     }),
   );
-  return results.every(Boolean) ? 0 : 1;
+  if (values['set-up-tests'])
+    await setUp({ ...wantedBy('long'), meanwhile: () => buildIfStale(targets) });
+  return (await checking).every(Boolean) ? 0 : 1;
 });

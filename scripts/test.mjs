@@ -1,38 +1,36 @@
 /**
- * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's stages in order, continuing
+ * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers, continuing
  * after a failed tier. Finally prints the slowest files, each skipped, flaky or failed test, each tier's duration, and the total
- * `N passed, N failed`. `--tier NAME` runs only that tier, and with `--forbid-skips` a skipped test is a failure.
+ * `N passed, N failed`. `--tier NAME`, once or several times, runs only those tiers. `--all` runs all the volume
+ * instead of the commit's sample, and with `--forbid-skips` a skipped test is a failure.
  */
 import { describeSlowest } from './lib/file-times.mjs';
 import { targets } from './lib/freshness.mjs';
 import { oneOf, readOptions } from './lib/options.mjs';
+import { capture } from './lib/processes.mjs';
 import { describeFailure } from './lib/report.mjs';
 import { describeSkipped } from './lib/skipped-tests.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
-import { backgroundOf, stagesOf, tiers, tiersOf } from './lib/tiers.mjs';
+import { lanesOf, tiers, wantedBy } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
-import { hasDisplay, setUp } from './set-up.mjs';
+import { setUp } from './set-up.mjs';
 
 runScript(async () => {
   const { values } = readOptions({
     options: {
       long: { type: 'boolean', default: false },
-      tier: { type: 'string' },
+      all: { type: 'boolean', default: false },
+      tier: { type: 'string', multiple: true },
       'forbid-skips': { type: 'boolean', default: false },
     },
   });
   const suite = values.long ? 'long' : 'short';
-  const stages =
-    values.tier === undefined ? stagesOf[suite] : [[oneOf('tier', values.tier, tiersOf[suite])]];
-  const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
-  const ofLongSuite = values.long && { internet: true, webKit: true, wine: true, workerd: true };
-  await setUp({
-    ...wanted,
-    ...ofLongSuite,
-    namespaces: true,
-    tmux: values.long,
-    meanwhile: () => buildIfStale(targets),
-  });
+  const wanted = values.tier?.map((name) => oneOf('tier', name, lanesOf[suite].flat()));
+  const lanes = lanesOf[suite].map((lane) => lane.filter((name) => wanted?.includes(name) ?? true));
+  await setUp({ ...wantedBy(suite), meanwhile: () => buildIfStale(targets) });
+  process.env['LOCKSTEP_SAMPLE'] = values.all
+    ? ''
+    : process.env['LOCKSTEP_SAMPLE'] || (await commitHash());
   /** @type {string[]} */
   const lines = [];
   /** @type {string[]} */
@@ -59,12 +57,11 @@ runScript(async () => {
     );
     console.log(`━━ ${name}: ${result} ━━`);
   };
-  const background = values.tier === undefined ? backgroundOf[suite].map(run) : [];
-  for (const stage of stages) {
-    console.log(`\n━━ ${stage.join(', ')} ━━`);
-    await Promise.all(stage.map(run));
-  }
-  await Promise.all(background);
+  await Promise.all(
+    lanes.map(async (lane) => {
+      for (const name of lane) await run(name);
+    }),
+  );
   console.log(`\n${describeSlowest(times)}`);
   if (skipped.length > 0) console.log(`\n${describeSkipped(skipped)}`);
   if (skipped.length > 0 && values['forbid-skips']) failures.push('No test may be skipped here.');
@@ -72,6 +69,8 @@ runScript(async () => {
     console.log(`\nFlaky (failed, then passed alone):\n\n${flaky.join('\n\n')}`);
   if (failures.length > 0) console.log(`\nFailed:\n\n${failures.join('\n\n')}`);
   console.log(`\n${lines.join('\n')}\n`);
+  if (values.long && !values.all)
+    console.log(`Sample: LOCKSTEP_SAMPLE=${process.env['LOCKSTEP_SAMPLE']}`);
   if (skipped.length > 0) console.log(`${skipped.length} tests were skipped.`);
   if (process.env['CI']) console.log(`Flaky tests: ${flaky.length}`);
   // Often only the end of a log is shown.
@@ -79,3 +78,9 @@ runScript(async () => {
   console.log(`${passed} passed, ${failures.length} failed`);
   return failures.length === 0 ? 0 : 1;
 });
+
+/** A copy without git always runs the same sample. */
+async function commitHash() {
+  const { code, stdout } = await capture('git', ['rev-parse', '--short=9', 'HEAD']);
+  return code === 0 ? stdout.trim() : '0';
+}

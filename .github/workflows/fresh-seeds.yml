@@ -23,7 +23,7 @@ jobs:
           - name: fuzzers
             command: npm run fuzz -- --runs=20000 --keep
           - name: property tests
-            command: LOCKSTEP_SEED=$RANDOM$RANDOM npx vitest run --project=unit:* --project=integration:*
+            command: LOCKSTEP_SEED=$RANDOM$RANDOM npx vitest run --project=unit:* --project=integration:* --project=stories
           - name: nemesis
             command: for run in {1..10}; do npx node e2e/processes/trials/nemesis.ts --minutes 1 || exit; done
     runs-on: ubuntu-24.04

@@ -45,8 +45,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # `tiersOf.long` in scripts/lib/tiers.mjs.
-        tier: [integration, sim, fuzz, processes, app, year]
+        # `lanesOf.long` in scripts/lib/tiers.mjs.
+        tier: [integration, sim, fuzz, processes, app, stories, year]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

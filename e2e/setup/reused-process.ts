@@ -1,6 +1,6 @@
 /**
- * Most unit test files take less time than the start of a process, so they share one. Each file still gets fresh
- * modules, and hands back real timers and globals.
+ * Most unit test files take less time than the start of a process, so they share one. On Vite's module runner each
+ * file still gets fresh modules. It hands back real timers and globals.
  */
 import { afterAll, vi } from 'vitest';
 

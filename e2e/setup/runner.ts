@@ -1,7 +1,7 @@
 /**
  * Vitest's runner, with two more reasons to fail. A test fails if a timer, socket, process or worker that it opened
- * outlives its file, where it would disturb the next file of the same process. A unit test fails if it opens any of
- * them but a timer.
+ * outlives its file, where it would disturb the next file of the same process. A unit test or a story fails if it opens
+ * any of them but a timer.
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import {
@@ -15,7 +15,7 @@ import { omitLargeDiff } from './large-diffs.ts';
 import { isLibraryTimer, type Resource, watchResources } from './resources.ts';
 
 /** How long resources may take to close after the last hook. Only a file that leaks waits that long. */
-const CLOSING_MS = 3_000;
+export const CLOSING_MS = 3_000;
 /** Closed timers are forgotten whenever this many more have been recorded. */
 const SWEEP_EVERY = 2_000;
 
@@ -75,11 +75,11 @@ export default class LeakCheckingRunner extends TestRunner {
       const task = openers.get(resource) as RunnerTask;
       if (!faults.has(task)) faults.set(task, at(resource, message));
     };
-    for (const resource of this.config.name?.startsWith('unit') ? openers.keys() : []) {
+    for (const resource of /^(?:unit|stories)/.test(this.config.name ?? '') ? openers.keys() : []) {
       if (resource.kind === 'timer') continue;
       blame(
         resource,
-        `A unit test opens no ${resource.kind}: name its file *.integration.test.ts.`,
+        `A unit test or story opens no ${resource.kind}: name its file *.integration.test.ts.`,
       );
     }
     for (const resource of leaks()) {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { nodeModules, root } from '../../scripts/lib/paths.mjs';
-import { tiersOf } from '../../scripts/lib/tiers.mjs';
+import { lanesOf } from '../../scripts/lib/tiers.mjs';
 import { repositoryFiles } from '../repository-files.ts';
 
 async function linesOf(program: string, args: string[], env = {}): Promise<string[]> {
@@ -17,7 +17,7 @@ async function filesOf(suite: 'short' | 'long'): Promise<string[]> {
   const lines = await linesOf(process.execPath, args, { LOCKSTEP_SUITE: suite, NO_COLOR: '1' });
   return lines.flatMap((line) => {
     const [, tier, file] = /^\[(\w+).*?\] (.+)$/.exec(line) ?? [];
-    return tiersOf[suite].includes(tier) ? [file] : [];
+    return lanesOf[suite].flat().includes(tier) ? [file] : [];
   });
 }
 
@@ -25,5 +25,7 @@ test('every test file runs in exactly one of the two suites', async () => {
   const tests = repositoryFiles().filter((file) => /\.test\.(?!json$)/.test(file));
   const [short, long] = await Promise.all([filesOf('short'), filesOf('long')]);
   expect([...short, ...long].toSorted()).toEqual(tests.toSorted());
-  expect(long.toSorted()).toEqual(tests.filter((file) => file.includes('.long.')).toSorted());
+  expect(long.toSorted()).toEqual(
+    tests.filter((file) => /\.(?:long|story)\./.test(file)).toSorted(),
+  );
 });

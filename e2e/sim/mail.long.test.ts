@@ -1,6 +1,7 @@
 /** The mail simulation passes with the mailbox's state machine, and fails without any one of its rules. */
 import { expect, test } from 'vitest';
 import { MAIL_MUTANTS } from '../../shared/sim/mail/mutants.ts';
+import { sampleOf } from '../setup/sample.ts';
 import { loadEdited } from './mutants.ts';
 
 const SCHEDULES = 1_000;
@@ -12,23 +13,29 @@ const FIRST_SEEDS = {
   'letters-of-the-removed-count': 456,
 };
 
-async function firstFailure(edits, firstSeed = 1) {
+async function firstFailure(edits, firstSeed = 1, count = SCHEDULES) {
   const { runMailSchedule } = await loadEdited(
     `export { runMailSchedule } from '../sim/mail/schedule.ts';`,
     edits,
   );
-  for (let seed = firstSeed; seed < firstSeed + SCHEDULES; seed++) {
+  for (let seed = firstSeed; seed < firstSeed + count; seed++) {
     const { failure } = runMailSchedule(seed);
     if (failure !== null) return `${failure} (seed ${seed})`;
   }
   return null;
 }
 
-test('mail that is claimed to be left arrives', async () => {
-  expect(await firstFailure([])).toBeNull();
-});
+test.for(sampleOf([1, 201, 401, 601, 801], 1))(
+  'mail that is claimed to be left arrives, from seed %i',
+  async (first) => {
+    expect(await firstFailure([], first, 200)).toBeNull();
+  },
+);
 
-test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', async ([name, edit]) => {
-  // A checker's verdict, and no crash of the edited code.
-  expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(/^[a-z-]+: /);
-});
+test.for(sampleOf(Object.entries(MAIL_MUTANTS), 4))(
+  'the simulation kills %s',
+  async ([name, edit]) => {
+    // A checker's verdict, and no crash of the edited code.
+    expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(/^[a-z-]+: /);
+  },
+);

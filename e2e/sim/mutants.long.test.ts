@@ -1,7 +1,11 @@
 /** Mutation tests of the protocol scripts: each mutant must make its script fail. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { MAIL_MUTANTS } from '../../shared/sim/mail/mutants.ts';
+import { PERSON_MUTANTS } from '../../shared/sim/persons/mutants.ts';
+import { RECOVERY_MUTANTS } from '../../shared/sim/recovery/mutants.ts';
 import { mutants } from '../../shared/sim/mutants/index.ts';
+import { sampleOf } from '../setup/sample.ts';
 import { applyEdits, scriptFailure } from './mutants.ts';
 
 const protocol = new URL('../../shared/protocol/', import.meta.url);
@@ -11,7 +15,13 @@ test('without an edit a script does not fail', async () => {
 });
 
 describe('every mutant', () => {
-  test.each(mutants)('$name still matches the source that it edits', ({ edits }) => {
+  test.each([
+    ...mutants,
+    ...Object.entries(RECOVERY_MUTANTS).map(([name, { edits }]) => ({ name, edits })),
+    ...[MAIL_MUTANTS, PERSON_MUTANTS]
+      .flatMap(Object.entries)
+      .map(([name, edit]) => ({ name, edits: [edit] })),
+  ])('$name still matches the source that it edits', ({ edits }) => {
     for (const file of new Set(edits.map((edit) => edit.file))) {
       const source = readFileSync(new URL(file, protocol), 'utf8');
       expect(applyEdits(file, source, edits)).not.toBe(source);
@@ -25,7 +35,7 @@ describe('every mutant', () => {
   const scripted = mutants.flatMap(({ name, edits, script }) =>
     script === null ? [] : [{ name, edits, script }],
   );
-  test.each(scripted)('$name makes its script fail', async ({ edits, script }) => {
+  test.each(sampleOf(scripted, 25))('$name makes its script fail', async ({ edits, script }) => {
     expect(await scriptFailure(edits, script)).not.toBeNull();
   });
 });

@@ -4,19 +4,16 @@
  */
 import { expect, test } from 'vitest';
 import { mutants } from '../../shared/sim/mutants/index.ts';
+import { sampleOf } from '../setup/sample.ts';
 import { runUntilKilled } from './mutants.ts';
 
 const hunted = mutants.flatMap((each) =>
   each.scheduleBudget === null ? [] : [[each.name, each.scheduleBudget, each] as const],
 );
 
-/** Milliseconds; a thousand schedules take seconds, and more on a machine that is busy with other tests. */
-const HUNT_MS = 120_000;
-
-test.each(hunted)(
+test.each(sampleOf(hunted, 8))(
   'the simulator catches %s within %i schedules',
   async (_, within, variant) => {
     expect(await runUntilKilled(variant, within, variant.seed)).not.toBeNull();
   },
-  HUNT_MS,
 );

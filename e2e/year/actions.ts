@@ -10,8 +10,8 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device, Person } from './club.ts';
 import type { Action, Crash } from './events.ts';
-import type { App } from './host/app.ts';
-import { advance, drive } from './host/clock.ts';
+import type { App } from './app.ts';
+import { advance, drive } from '../host/clock.ts';
 import { leave, showsRemoval } from './people.ts';
 import { isVoter, textsOf } from './screen.ts';
 import {

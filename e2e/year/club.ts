@@ -5,14 +5,15 @@ import type { Logger } from '../../main/util/logger.ts';
 import type { ChatState } from '../../renderer/store/chat-state.ts';
 import type { NewRecoveryFile } from '../../shared/ipc/recovery.ts';
 import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import { p256 } from '@noble/curves/nist.js';
 import type { PushTarget } from '../../shared/push/subscription.ts';
 import { RETENTION_MS } from '../../shared/mailbox/state.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import type { DeviceName } from './events.ts';
-import type { App, Machine } from './host/app.ts';
-import { elapsedMs, fastForward, skip } from './host/clock.ts';
-import { relayAt, RELAYS, SERVER_RELAY } from './host/relays.ts';
-import { Server, SERVER_NAME } from './host/server.ts';
+import type { App, Machine } from './app.ts';
+import { elapsedMs, fastForward, skip } from '../host/clock.ts';
+import { relayAt, RELAYS, SERVER_RELAY } from './services.ts';
+import { Server, SERVER_NAME } from './server.ts';
 import { Restores } from './restores.ts';
 
 /** The days until a takeover is offered to an admin, and to any member if no admin is active. */
@@ -264,7 +265,7 @@ function pushTargetOf(name: string): PushTarget {
   const key = (bytes: number): string => Buffer.alloc(bytes, 4).toString('base64url');
   return {
     endpoint: `https://push.test/${name}`,
-    p256dh: key(65),
+    p256dh: Buffer.from(p256.getPublicKey(Buffer.alloc(32, 4), false)).toString('base64url'),
     auth: key(16),
     vapidKey: key(32),
   };

@@ -3,7 +3,7 @@ import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { must } from '../../shared/util/assert.ts';
 import { accepted, groupOf, trackRetirementByOther, write } from './actions.ts';
 import { type Club, COMMITTEE, type Device, type Person } from './club.ts';
-import type { App } from './host/app.ts';
+import type { App } from './app.ts';
 import { textsOf } from './screen.ts';
 import { closeAll, open, stay } from './visits.ts';
 

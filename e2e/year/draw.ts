@@ -3,7 +3,7 @@ import { DAY_MS } from '../../shared/util/durations.ts';
 import { Random } from '../../shared/util/random.ts';
 import type { Club, Device } from './club.ts';
 import { type Action, type DeviceName, founding, SETTLE, type YearEvent } from './events.ts';
-import { elapsedMs } from './host/clock.ts';
+import { elapsedMs } from '../host/clock.ts';
 import { isVoter, namesOf, textsOf } from './screen.ts';
 
 const NAMES = [

@@ -10,8 +10,8 @@ import { assertNever, must } from '../../shared/util/assert.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { CopyEvent, RelayEvent, ServerEvent } from './events.ts';
-import { replaceFolder } from './host/folders.ts';
-import { relayAt, RELAYS, SERVER_RELAY } from './host/relays.ts';
+import { replaceFolder } from '../host/folders.ts';
+import { relayAt, RELAYS, SERVER_RELAY } from './services.ts';
 
 export async function applyToFolder(
   club: Club,

@@ -6,8 +6,7 @@ import { must } from '../../shared/util/assert.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 import { act } from './actions.ts';
 import type { Club, Device } from './club.ts';
-import { SERVER_ORIGIN } from './host/file-servers.ts';
-import { RELAYS, SERVER_RELAY } from './host/relays.ts';
+import { RELAYS, SERVER_ORIGIN, SERVER_RELAY } from './services.ts';
 import { closeAll, open, stay, waitFor } from './visits.ts';
 
 function cardAt({ screen }: Device): GroupCard {

@@ -1,6 +1,5 @@
 /** `npm run year`: runs seeded years of a club, or stories. A failure prints its events and the replay command, and the exit code is 1. */
 import { randomInt } from 'node:crypto';
-import { enableCompileCache, registerHooks } from 'node:module';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { GROUPS, MUTANT_NAMES } from './claims/plans.ts';
 import { STORIES } from './stories.ts';
@@ -14,14 +13,6 @@ const USAGE = `npm run year -- [options]
   --claims A,B   runs faults on groups of e2e/year/claims/plans.ts, or "all", and checks their ticks and status panels
   --mutant NAME  with --claims: adds a bug that the checker must find: ${MUTANT_NAMES.join(', ')}
   --log          prints the peers' logs, and each device's status after each visit`;
-
-/** The modules whose exports can't be replaced once they are loaded. */
-const STAND_INS: Readonly<Record<string, string>> = {
-  '#platform/http': import.meta.resolve('./host/file-servers.ts'),
-  '@noble/curves/ed25519.js': import.meta.resolve('./host/curves.ts'),
-  '@noble/curves/nist.js': import.meta.resolve('./host/curves.ts'),
-  '@noble/curves/secp256k1.js': import.meta.resolve('./host/curves.ts'),
-};
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
@@ -59,16 +50,7 @@ const years = wholeNumber('years', values.years ?? '1');
 const seconds =
   values.minutes === undefined ? null : 60 * positiveNumber('minutes', values.minutes);
 
-enableCompileCache();
-registerHooks({
-  resolve(specifier, context, next) {
-    const standIn = STAND_INS[specifier];
-    return next(
-      standIn === undefined || standIn === context.parentURL ? specifier : standIn,
-      context,
-    );
-  },
-});
+await import('../host/register.ts');
 const { runYear } = await import('./year.ts');
 const { drawYear } = await import('./draw.ts');
 const { runFaults } = await import('./claims/faults.ts');

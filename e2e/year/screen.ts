@@ -10,7 +10,7 @@ import {
 } from '../../renderer/store/conversation/rows.ts';
 import { authorName, peopleOf, shownStall } from '../../renderer/store/selectors.ts';
 import type { Device } from './club.ts';
-import { SERVER_NAME } from './host/server.ts';
+import { SERVER_NAME } from './server.ts';
 
 export function rowsOf(screen: ChatState | null): readonly (ShownMessage | ShownSystemRow)[] {
   if (screen === null) return [];

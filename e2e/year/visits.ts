@@ -5,9 +5,9 @@ import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { checkAlways, checkVisit } from './checkers.ts';
 import { type Club, COMMITTEE, type Device } from './club.ts';
-import { App } from './host/app.ts';
-import { advance } from './host/clock.ts';
-import { crash } from './host/folders.ts';
+import { App } from './app.ts';
+import { advance } from '../host/clock.ts';
+import { crash } from '../host/folders.ts';
 import { react, warningsOf } from './people.ts';
 import { statusLineOf, textsOf } from './screen.ts';
 

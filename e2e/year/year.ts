@@ -1,5 +1,5 @@
 /** Runs the events of a story or a seed. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
@@ -11,9 +11,10 @@ import { Club, type Device, STALL_DAYS, today } from './club.ts';
 import { addToCommittee, bringBack } from './contacts.ts';
 import type { YearEvent } from './events.ts';
 import { applyToFolder, applyToRelay, applyToServer, endOutages } from './faults.ts';
-import { installPlatform } from './host/platform.ts';
+import { installPlatform } from '../host/platform.ts';
 import { RESTORE_WAIT_MS } from './restores.ts';
 import { isVoter } from './screen.ts';
+import { startServices } from './services.ts';
 import { closeAll, MEETING_SECONDS, open, stay, VISIT_SECONDS } from './visits.ts';
 import { failMove, moveClub } from './move.ts';
 
@@ -52,9 +53,8 @@ export async function runClub(
   play: (club: Club, random: Random, track: (event: object) => void) => Promise<void>,
 ): Promise<Outcome> {
   installPlatform(~seed);
-  const folder = mkdtempSync(
-    join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'lockstep-year-'),
-  );
+  startServices();
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-year-'));
   const [club, random] = [new Club(folder, isLogged), new Random(seed)];
   const lines: string[] = [];
   const onError = (error: unknown): void => {

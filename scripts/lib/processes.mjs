@@ -4,8 +4,10 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { constants } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { dirname, delimiter } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { isWindows, machineNode, root } from './paths.mjs';
 import { UserError } from './terminal.mjs';
 
@@ -92,7 +94,7 @@ export function passThrough(command, args, options = {}) {
  * signalled. Returns the exit code, or 124 on timeout.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {RunOptions & { limitMs: number }} options
+ * @param {RunOptions & { limitMs: number, isBackground?: boolean }} options
  * @returns {Promise<number>}
  */
 export async function runGroup(command, args, options) {
@@ -101,6 +103,7 @@ export async function runGroup(command, args, options) {
     stdio: ['ignore', 'inherit', 'inherit'],
     detached: !isWindows,
   });
+  if (options.isBackground && child.pid !== undefined) void yieldToAllOthers(child.pid);
   let timeIsUp = false;
   const stop = () => endGroup(child, 'SIGTERM');
   const timer = setTimeout(() => {
@@ -118,6 +121,22 @@ export async function runGroup(command, args, options) {
     process.off('SIGINT', stop).off('SIGTERM', stop);
     // Kill any process that a test left behind.
     endGroup(child, 'SIGKILL');
+  }
+}
+
+/** Linux shares the cores among sessions first, so the process must lead a session of its own. @param {number} pid */
+async function yieldToAllOthers(pid) {
+  const lowest = constants.priority.PRIORITY_LOW;
+  setPriority(pid, lowest);
+  const session = `/proc/${pid}/autogroup`;
+  for (let tries = 0; tries < 10 && existsSync(session); tries++) {
+    try {
+      writeFileSync(session, String(lowest));
+      return;
+    } catch {
+      // Without root, the kernel takes only one such write in 100 ms.
+      await wait(100);
+    }
   }
 }
 

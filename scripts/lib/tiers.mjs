@@ -1,22 +1,26 @@
 /**
- * The tiers of the test suite in running order, with their commands and timeouts. Each tier reports how many tests
+ * The tiers of the test suite with their commands, timeouts and order. Each tier reports how many tests
  * passed and failed; a tier without counts is counted as one test.
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { hasDisplay } from '../set-up.mjs';
 import { nodeModules, projectNode, root } from './paths.mjs';
 import { runGroup } from './processes.mjs';
 import { readReport } from './report.mjs';
 import { retryFailed } from './retry.mjs';
 
 /** @typedef {import('./report.mjs').Outcome} Outcome */
-/** @typedef {'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app' | 'year'} TierName */
-/** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*`, `short` all others. */
+/** @typedef {'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app' | 'stories' | 'year'} TierName */
+/** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*` or `*.story.test.ts`, `short` all others. */
 
 const minuteMs = 60_000;
 /** A fixed seed makes a commit's result reproducible. `npm run sim` and `npm run fuzz` use fresh seeds. */
 const SEED = '--seed=1';
+
+/** A tier in the background may have to wait for all the others. */
+const BACKGROUND = { isBackground: true, limitMs: 80 * minuteMs };
 
 /** @type {Readonly<Record<TierName, (suite: Suite, args: readonly string[]) => Promise<Outcome>>>} */
 export const tiers = {
@@ -24,43 +28,41 @@ export const tiers = {
   integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
   sim: async (suite, args) => {
     if (args.length > 0) return await runTool('sim', args);
-    const size = suite === 'short' ? ['--runs=30', '--skip-kept'] : ['--quick'];
-    const modes = [[], ['--liars'], ...(suite === 'short' ? [] : [['--mail', '--learners']])];
-    const quick = modes.map((mode) => runTool('sim', [...size, SEED, ...mode]));
-    return (await Promise.all(quick)).reduce(sumOf);
+    const outcomes = [];
+    for (const mode of [[], ['--liars'], ['--mail', '--learners']])
+      outcomes.push(await runTool('sim', ['--quick', SEED, ...mode], BACKGROUND));
+    return outcomes.reduce(sumOf, await runVitest(suite, ['--project=sim'], BACKGROUND));
   },
-  fuzz: (suite, args) => {
-    if (args.length > 0) return runTool('fuzz', args);
-    return runTool('fuzz', suite === 'short' ? ['--quick', SEED] : [SEED]);
-  },
+  fuzz: (_, args) => runTool('fuzz', args.length > 0 ? args : [SEED]),
   processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
   app: async (suite, args) => {
     const first = await runVitest(suite, ['--project=app', ...args]);
     if (!process.env['CI']) return first;
     return retryFailed(first, (file) => runVitest(suite, ['--project=app', file]));
   },
-  year: (suite, args) => runVitest(suite, ['--project=year', ...args], 180 * minuteMs),
+  stories: (suite, args) => runVitest(suite, ['--project=stories', ...args], BACKGROUND),
+  year: (suite, args) => runVitest(suite, ['--project=year', ...args], BACKGROUND),
 };
 
 /**
- * The tiers of one stage run at the same time. The fuzzer uses only one core, and real peers often wait for a timeout.
+ * The lanes of a suite run side by side, and the tiers of a lane one after the other. Real peers and windows often wait, and
+ * the other lanes use the cores meanwhile: in the long suite, at the lowest priority.
  * @type {Readonly<Record<'short' | 'long', readonly (readonly TierName[])[]>>}
  */
-export const stagesOf = {
-  short: [['unit'], ['integration'], ['sim', 'fuzz', 'processes'], ['app']],
-  long: [['integration'], ['sim', 'fuzz'], ['processes'], ['app']],
+export const lanesOf = {
+  short: [
+    ['unit', 'integration'],
+    ['processes', 'app'],
+  ],
+  long: [['fuzz', 'integration', 'processes'], ['app'], ['stories', 'sim'], ['year']],
 };
 
-/**
- * These tiers run beside all stages at the lowest priority, and so use the cores while real peers and windows wait.
- * @type {Readonly<Record<'short' | 'long', readonly TierName[]>>}
- */
-export const backgroundOf = { short: [], long: ['year'] };
-
-export const tiersOf = {
-  short: [...stagesOf.short.flat(), ...backgroundOf.short],
-  long: [...stagesOf.long.flat(), ...backgroundOf.long],
-};
+/** What a suite needs of the machine. @param {'short' | 'long'} suite @returns {import('../set-up.mjs').Wanted} */
+export function wantedBy(suite) {
+  const ofLong = { internet: true, tmux: true, webKit: true, wine: true, workerd: true };
+  const ofBoth = { electron: true, namespaces: true, sleep: true, systemNode: true };
+  return { ...ofBoth, displayServer: !hasDisplay(), ...(suite === 'long' && ofLong) };
+}
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
 function sumOf(a, b) {
@@ -84,10 +86,10 @@ function outcomeOfPrograms(passed, failed, code) {
 }
 
 /** @param {'sim' | 'fuzz'} name @param {readonly string[]} args @returns {Promise<Outcome>} */
-async function runTool(name, args) {
+async function runTool(name, args, options = { limitMs: 10 * minuteMs }) {
   const code = await runGroup(projectNode, [join(root, 'e2e', name, 'run.ts'), ...args], {
     env: pathWithProjectTools(),
-    limitMs: 10 * minuteMs,
+    ...options,
   });
   return code === 0
     ? outcomeOfPrograms(1, [], 0)
@@ -97,10 +99,9 @@ async function runTool(name, args) {
 /**
  * @param {Suite} suite
  * @param {readonly string[]} args
- * @param {number} limitMs
  * @returns {Promise<Outcome>}
  */
-async function runVitest(suite, args, limitMs = 70 * minuteMs) {
+async function runVitest(suite, args, options = { limitMs: 70 * minuteMs }) {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-tests-'));
   try {
     const report = join(folder, 'report.json');
@@ -123,7 +124,7 @@ async function runVitest(suite, args, limitMs = 70 * minuteMs) {
         LOCKSTEP_FILE_TIMES: times,
         LOCKSTEP_SKIPPED_TESTS: skipped,
       },
-      limitMs,
+      ...options,
     });
     return await readOutcome({ report, times, skipped }, code);
   } finally {

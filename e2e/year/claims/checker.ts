@@ -11,7 +11,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import type { Club, Device } from '../club.ts';
-import { reaches } from '../host/outages.ts';
+import { reaches } from '../../host/outages.ts';
 import { textsOf } from '../screen.ts';
 import type { Readings } from './readings.ts';
 

@@ -2,7 +2,7 @@
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import { applyEvent, type ChatEvent, INITIAL_STATE } from '../../../renderer/store/reducer.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { App } from '../host/app.ts';
+import type { App } from '../app.ts';
 
 /** Calls `onChange` with every state. Returns the function that closes the window. */
 export function openWindow(app: App, onChange: (screen: ChatState) => void): () => void {

@@ -8,7 +8,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { setTimeout as delay } from 'node:timers/promises';
+import { sleep } from '../../util/clock.ts';
 import { hasValidSignature, tagValue } from './relay-core.ts';
 
 const HOST = '127.0.0.1';
@@ -126,7 +126,8 @@ class FileServerCore {
     for await (const chunk of chunks) {
       dueAt += (1_000 * chunk.length) / (this.faults.bytesPerSecond ?? Infinity);
       const waitMs = dueAt - performance.now();
-      if (waitMs > 0) await delay(waitMs, undefined, { signal });
+      if (waitMs > 0) await sleep(waitMs);
+      signal.throwIfAborted();
       yield chunk;
     }
   }

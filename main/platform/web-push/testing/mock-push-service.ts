@@ -2,7 +2,14 @@
  * A mock Web Push service on loopback that also plays the receiving browser: it verifies VAPID and decrypts the payload. It shares no
  * code with the client. Its paths and its throttle are those of Google's service.
  */
-import { webcrypto } from 'node:crypto';
+import {
+  createDecipheriv,
+  createECDH,
+  type ECDH,
+  hkdfSync,
+  randomBytes,
+  verify,
+} from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -10,14 +17,11 @@ import { buffer } from 'node:stream/consumers';
 import { onTestFinished, vi } from 'vitest';
 import type { PushTarget } from '../../../../shared/push/subscription.ts';
 
-const { subtle } = webcrypto;
-const ECDH = { name: 'ECDH', namedCurve: 'P-256' };
-const ECDSA = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 /** Further pushes with a topic are accepted, but held back for longer than a test lasts. */
 const TOPIC_BURST = 20;
 
 const bytes = (text: string) => Buffer.from(text, 'base64url');
-const textOf = (data: ArrayBuffer) => Buffer.from(data).toString('base64url');
+const textOf = (data: Buffer) => data.toString('base64url');
 
 export interface ReceivedPush {
   readonly endpoint: string;
@@ -28,7 +32,7 @@ export interface ReceivedPush {
 
 interface Subscriber {
   readonly serverKey: string;
-  readonly keys: webcrypto.CryptoKeyPair;
+  readonly keys: ECDH;
   readonly p256dh: string;
   readonly auth: string;
 }
@@ -66,13 +70,12 @@ export class MockPushService {
   }
 
   /** As `PushManager.subscribe`. `serverKey` is the public VAPID key. */
-  async subscribe(serverKey: string): Promise<Omit<PushTarget, 'vapidKey'>> {
-    const keys = await subtle.generateKey(ECDH, true, ['deriveBits']);
-    const p256dh = textOf(await subtle.exportKey('raw', keys.publicKey));
-    const auth = textOf(webcrypto.getRandomValues(new Uint8Array(16)).buffer);
+  subscribe(serverKey: string): Promise<Omit<PushTarget, 'vapidKey'>> {
+    const keys = newKeys();
+    const [p256dh, auth] = [textOf(keys.getPublicKey()), textOf(randomBytes(16))];
     const endpoint = `${this.origin}/fcm/send/${this.#subscribers.size}`;
     this.#subscribers.set(endpoint, { serverKey, keys, p256dh, auth });
-    return { endpoint, p256dh, auth };
+    return Promise.resolve({ endpoint, p256dh, auth });
   }
 
   /** As `PushSubscription.unsubscribe`: later pushes get 410 Gone. */
@@ -82,20 +85,19 @@ export class MockPushService {
 
   /** Subscribes with a new VAPID key. */
   async newTarget(): Promise<PushTarget> {
-    const { privateKey, publicKey } = await subtle.generateKey(ECDSA, true, ['sign']);
-    const { d = '' } = await subtle.exportKey('jwk', privateKey);
-    const serverKey = textOf(await subtle.exportKey('raw', publicKey));
-    return { ...(await this.subscribe(serverKey)), vapidKey: d };
+    const keys = newKeys();
+    const vapidKey = textOf(keys.getPrivateKey());
+    return { ...(await this.subscribe(textOf(keys.getPublicKey()))), vapidKey };
   }
 
-  async #handlePush(endpoint: string, headers: IncomingHttpHeaders, body: Buffer): Promise<number> {
+  #handlePush(endpoint: string, headers: IncomingHttpHeaders, body: Buffer): number {
     const subscriber = this.#subscribers.get(endpoint);
     if (subscriber === undefined) return 404;
     if (this.#ended.has(endpoint)) return 410;
     if (body.length > 4_096) return 413;
-    if (!(await this.#isAuthorised(headers.authorization ?? '', subscriber))) return 403;
+    if (!this.#isAuthorised(headers.authorization ?? '', subscriber)) return 403;
     if (headers['content-encoding'] !== 'aes128gcm' || headers['ttl'] === undefined) return 400;
-    const text = await decrypt(body, subscriber);
+    const text = decrypt(body, subscriber);
     const withTopic = this.received.filter(
       (push) => push.endpoint === endpoint && 'topic' in push.headers,
     );
@@ -104,7 +106,7 @@ export class MockPushService {
     return this.status;
   }
 
-  async #isAuthorised(header: string, { serverKey }: Subscriber): Promise<boolean> {
+  #isAuthorised(header: string, { serverKey }: Subscriber): boolean {
     const [, head, claims = '', signature = '', k] =
       /^vapid t=([\w-]+)\.([\w-]+)\.([\w-]+), k=([\w-]+)$/.exec(header) ?? [];
     if (k !== serverKey) return false;
@@ -112,31 +114,34 @@ export class MockPushService {
     const left = Number(exp) - Date.now() / 1_000;
     if (aud !== this.origin || !(left > 0 && left <= 86_400) || typeof sub !== 'string')
       return false;
-    const key = await subtle.importKey('raw', bytes(serverKey), ECDSA, false, ['verify']);
-    return subtle.verify(ECDSA, key, bytes(signature), Buffer.from(`${head}.${claims}`));
+    const [x, y] = [1, 33].map((at) => textOf(bytes(serverKey).subarray(at, at + 32)));
+    const key = {
+      key: { kty: 'EC', crv: 'P-256', x, y },
+      format: 'jwk',
+      dsaEncoding: 'ieee-p1363',
+    };
+    return verify('sha256', Buffer.from(`${head}.${claims}`), key, bytes(signature));
   }
 }
 
-async function derive(
-  secret: webcrypto.BufferSource,
-  salt: Buffer,
-  info: Buffer,
-  bits: number,
-): Promise<ArrayBuffer> {
-  const key = await subtle.importKey('raw', secret, 'HKDF', false, ['deriveBits']);
-  const options = { name: 'HKDF', hash: 'SHA-256', salt, info };
-  return subtle.deriveBits(options, key, bits);
+function newKeys(): ECDH {
+  const keys = createECDH('prime256v1');
+  // A first byte that is neither 0 nor 255 keeps the key valid, and 32 bytes long.
+  keys.setPrivateKey(randomBytes(32).fill(1, 0, 1));
+  return keys;
 }
 
-async function decrypt(body: Buffer, { auth, keys, p256dh }: Subscriber): Promise<string> {
-  const [salt, sender] = [body.subarray(0, 16), Buffer.from(body.subarray(21, 86))];
-  const theirs = await subtle.importKey('raw', sender, ECDH, false, []);
-  const shared = await subtle.deriveBits({ name: 'ECDH', public: theirs }, keys.privateKey, 256);
+function derive(secret: Buffer, salt: Buffer, info: Buffer | string, length: number): Buffer {
+  return Buffer.from(hkdfSync('sha256', secret, salt, info, length));
+}
+
+function decrypt(body: Buffer, { auth, keys, p256dh }: Subscriber): string {
+  const [salt, sender] = [body.subarray(0, 16), body.subarray(21, 86)];
   const info = Buffer.concat([Buffer.from('WebPush: info\0'), bytes(p256dh), sender]);
-  const secret = await derive(shared, bytes(auth), info, 256);
-  const raw = await derive(secret, salt, Buffer.from('Content-Encoding: aes128gcm\0'), 128);
-  const iv = await derive(secret, salt, Buffer.from('Content-Encoding: nonce\0'), 96);
-  const key = await subtle.importKey('raw', raw, 'AES-GCM', false, ['decrypt']);
-  const padded = await subtle.decrypt({ name: 'AES-GCM', iv }, key, Buffer.from(body.subarray(86)));
-  return Buffer.from(padded).subarray(0, -1).toString();
+  const secret = derive(keys.computeSecret(sender), bytes(auth), info, 32);
+  const key = derive(secret, salt, 'Content-Encoding: aes128gcm\0', 16);
+  const nonce = derive(secret, salt, 'Content-Encoding: nonce\0', 12);
+  const cipher = createDecipheriv('aes-128-gcm', key, nonce).setAuthTag(body.subarray(-16));
+  const padded = Buffer.concat([cipher.update(body.subarray(86, -16)), cipher.final()]);
+  return padded.subarray(0, -1).toString();
 }

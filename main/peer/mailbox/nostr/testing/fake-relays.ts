@@ -1,6 +1,10 @@
-/** Test relays behind in-memory sockets, for tests with fake timers. */
+/** Test relays behind in-memory sockets, for tests with fake timers and for the virtual host. */
 import { RelayCore, type RelayFaults } from '../../../../server/testing/relay-core.ts';
-import type { WebSockets } from '../../../platform/websocket.ts';
+import type {
+  WebSocketClient,
+  WebSocketListener,
+  WebSockets,
+} from '../../../platform/websocket.ts';
 
 const LATENCY_MS = 10;
 
@@ -31,6 +35,40 @@ export class FakeRelay extends RelayCore {
     this.isGone = true;
     for (const cut of this.cuts) cut();
   }
+
+  reappear(): void {
+    this.isGone = false;
+  }
+
+  connect(listener: WebSocketListener): WebSocketClient {
+    let server: ReturnType<RelayCore['accept']> | undefined;
+    const close = () => {
+      this.cuts.delete(cut);
+      server?.close();
+    };
+    const cut = () => {
+      close();
+      listener.ended('lost');
+    };
+    const whileOpen = (task: () => void) => () =>
+      this.cuts.has(cut) && !this.forgotten.has(cut) && task();
+    const later = (task: () => void) => void setTimeout(whileOpen(task), LATENCY_MS);
+    this.dials.push(Date.now());
+    this.cuts.add(cut);
+    later(() => {
+      if (this.isGone) {
+        cut();
+        return;
+      }
+      server = this.accept((text) => queueMicrotask(whileOpen(() => listener.message(text))));
+      listener.opened();
+    });
+    const send = (text: string) => {
+      this.sent.push({ at: Date.now(), message: JSON.parse(text) });
+      later(() => server?.receive(text));
+    };
+    return { send, close };
+  }
 }
 
 export function fakeRelays(faults: readonly (RelayFaults & { url?: string })[]) {
@@ -39,36 +77,8 @@ export function fakeRelays(faults: readonly (RelayFaults & { url?: string })[]) 
   );
   const webSockets: WebSockets = {
     hasKeepalive: true,
-    connect: (url, _options, listener) => {
-      const relay = relays.find((candidate) => url.startsWith(candidate.url)) as FakeRelay;
-      let server: ReturnType<RelayCore['accept']> | undefined;
-      const close = () => {
-        relay.cuts.delete(cut);
-        server?.close();
-      };
-      const cut = () => {
-        close();
-        listener.ended('lost');
-      };
-      const whileOpen = (task: () => void) => () =>
-        relay.cuts.has(cut) && !relay.forgotten.has(cut) && task();
-      const later = (task: () => void) => void setTimeout(whileOpen(task), LATENCY_MS);
-      relay.dials.push(Date.now());
-      relay.cuts.add(cut);
-      later(() => {
-        if (relay.isGone) {
-          cut();
-          return;
-        }
-        server = relay.accept((text) => queueMicrotask(whileOpen(() => listener.message(text))));
-        listener.opened();
-      });
-      const send = (text: string) => {
-        relay.sent.push({ at: Date.now(), message: JSON.parse(text) });
-        later(() => server?.receive(text));
-      };
-      return { send, close };
-    },
+    connect: (url, _options, listener) =>
+      (relays.find((relay) => url.startsWith(relay.url)) as FakeRelay).connect(listener),
   };
   return { relays, urls: relays.map(({ url }) => url), webSockets };
 }

@@ -1,30 +1,35 @@
 /** A club server, wired as main/cli.ts does for `--serve`. Its relay and file server are the ones in memory. */
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { copyGroup } from '../../../main/backup/snapshot.ts';
-import { HeadlessPeer } from '../../../main/cli/headless-peer.ts';
-import { parseCommandLine } from '../../../main/cli/options.ts';
-import { BufferedStdout } from '../../../main/cli/output.ts';
-import { createClub } from '../../../main/cli/serve.ts';
-import type { PeerEvent } from '../../../main/peer/peer-event.ts';
-import { pinDatabase } from '../../../main/peer/storage/sqlite-log-store.ts';
-import { SERVER_FOLDER } from '../../../main/platform/server-folder.ts';
-import { newServerState, saveServerState } from '../../../main/server/server-state.ts';
-import type { Logger } from '../../../main/util/logger.ts';
-import { LIMITATION, OWN_FEATURES } from '../../../shared/features.ts';
-import { PASS_BYTES, MOVE_PATH, type MoveRequest } from '../../../shared/mailbox/club-server.ts';
-import type { MessageId } from '../../../shared/model.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { must } from '../../../shared/util/assert.ts';
-import { advance, drive } from './clock.ts';
-import { blobs, downOrigins, SERVER_ORIGIN, routes } from './file-servers.ts';
-import { crash, replaceFolder } from './folders.ts';
-import { fakeServices } from './platform.ts';
-import { relayAt, SERVER_RELAY, serverRelay } from './relays.ts';
-import { memoryTransport, SERVER_HOST } from './transport.ts';
-import { MOVE_STATUS } from '../../../main/server/move-route.ts';
-import { ok } from '../../../shared/util/result.ts';
+import { copyGroup } from '../../main/backup/snapshot.ts';
+import { HeadlessPeer } from '../../main/cli/headless-peer.ts';
+import { parseCommandLine } from '../../main/cli/options.ts';
+import { BufferedStdout } from '../../main/cli/output.ts';
+import { createClub } from '../../main/cli/serve.ts';
+import type { PeerEvent } from '../../main/peer/peer-event.ts';
+import { pinDatabase } from '../../main/peer/storage/sqlite-log-store.ts';
+import type { Logger } from '../../main/util/logger.ts';
+import { LIMITATION, OWN_FEATURES } from '../../shared/features.ts';
+import { MOVE_PATH, type MoveRequest } from '../../shared/mailbox/club-server.ts';
+import type { MessageId } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import { must } from '../../shared/util/assert.ts';
+import { advance, drive } from '../host/clock.ts';
+import { crash, replaceFolder } from '../host/folders.ts';
+import { memoryTransport } from '../host/transport.ts';
+import {
+  blobs,
+  downOrigins,
+  fakeServices,
+  relayAt,
+  routes,
+  SERVER_HOST,
+  SERVER_ORIGIN,
+  SERVER_RELAY,
+  setServerPass,
+} from './services.ts';
+import { MOVE_STATUS } from '../../main/server/move-route.ts';
+import { ok } from '../../shared/util/result.ts';
 
 export const SERVER_NAME = 'Server';
 const START_MS = 5_000;
@@ -43,19 +48,11 @@ export class Server {
   #run: { readonly headless: HeadlessPeer; readonly exited: Promise<void> } | null = null;
   #origin: string | null = null;
   #isKilled = false;
-  #passCount = 0;
   #restoreStores: (() => void) | null = null;
 
   constructor(folder: string, logger: Logger) {
     this.#folder = folder;
     this.#logger = logger;
-    this.#choosePass();
-  }
-
-  /** The server's own choice is not seeded. */
-  #choosePass(): void {
-    const pass = String(this.#passCount++).padStart(2 * PASS_BYTES, '0');
-    saveServerState(join(this.#folder, SERVER_FOLDER), { ...newServerState(), pass });
   }
 
   get isUp(): boolean {
@@ -86,7 +83,7 @@ export class Server {
       (body) => MOVE_STATUS[host.decideMove(JSON.parse(body) as MoveRequest)],
     );
     host.openStores = () => Promise.resolve(ok(null));
-    serverRelay.url = host.relayUrl;
+    setServerPass(host.relayUrl);
     const isKilled = (): boolean => this.#isKilled;
     const headless: HeadlessPeer = new HeadlessPeer({
       options,
@@ -167,7 +164,6 @@ export class Server {
     rmSync(this.#folder, { recursive: true });
     relayAt(SERVER_RELAY).lose();
     blobs.clear();
-    this.#choosePass();
     await this.start();
   }
 

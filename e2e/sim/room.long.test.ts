@@ -1,7 +1,13 @@
 /** A crowded room slows down, and never collapses. */
 import { expect, test } from 'vitest';
-import { must } from '../../util/assert.ts';
-import { type RoomOptions, type RoomPhase, drawRoom, runRoom } from './room.ts';
+import { must } from '../../shared/util/assert.ts';
+import {
+  type RoomOptions,
+  type RoomPhase,
+  drawRoom,
+  runRoom,
+} from '../../shared/sim/rooms/room.ts';
+import { sampleOf } from '../setup/sample.ts';
 
 const ROOM: RoomOptions = {
   seed: 1,
@@ -44,16 +50,18 @@ test.for<[string, Partial<RoomOptions>]>([
   expect(leaderChanges).toBe(0);
 });
 
-test.for([1, 2, 3, 4])('the room of seed %i passes', (seed) => {
+test.for(sampleOf([1, 2, 3, 4], 1))('the room of seed %i passes', (seed) => {
   expect(runRoom(drawRoom(seed)).problems).toEqual([]);
 });
 
-test("a failover's frames grow at most with the square of the group", () => {
-  const [small, medium, large] = [32, 64, 128].map(
-    (peers) =>
-      phaseOf('failover', { peers, capacity: { mediumMbits: 50 }, isFormed: true, isBrief: true })
-        .traffic.frames,
-  );
-  expect(medium / small).toBeLessThanOrEqual(4.5);
-  expect(large / medium).toBeLessThanOrEqual(4.5);
-});
+test.for(sampleOf([16, 32, 64], 1))(
+  "a failover's frames grow at most with the square of the group, from %i peers",
+  (size) => {
+    const [small, large] = [size, 2 * size].map(
+      (peers) =>
+        phaseOf('failover', { peers, capacity: { mediumMbits: 50 }, isFormed: true, isBrief: true })
+          .traffic.frames,
+    );
+    expect(large / small).toBeLessThanOrEqual(4.5);
+  },
+);

@@ -1,26 +1,26 @@
-/** Connections in memory. Any two laptops that are open reach each other, and a phone reaches its server or an open laptop. */
+/** Connections in memory, and the peers' transports on them. */
 import { Duplex } from 'node:stream';
 import {
   BINDING_BYTES,
   type Channel,
   type Transport,
   type TransportOwner,
-} from '../../../main/peer/network/transport.ts';
-import { crypto } from '../../../main/platform/crypto.ts';
-import { sleep } from '../../../main/util/clock.ts';
-import { err, ok } from '../../../shared/util/result.ts';
-import { mailOnlyTransport } from '../../../web/peer/worker/mail-only-transport.ts';
+} from '../../main/peer/network/transport.ts';
+import { crypto } from '../../main/platform/crypto.ts';
+import { sleep } from '../../main/util/clock.ts';
+import { err, ok } from '../../shared/util/result.ts';
+import { mailOnlyTransport } from '../../web/peer/worker/mail-only-transport.ts';
 import { reaches, whenReachable } from './outages.ts';
 
 const LATENCY_MS = 5;
-
-export const SERVER_HOST = '192.0.2.200';
 
 interface Endpoint {
   readonly host: string;
   /** A killed process sends nothing more. */
   readonly isKilled: () => boolean;
 }
+
+export const LOOPBACK: Endpoint = { host: '127.0.0.1', isKilled: () => false };
 
 interface Listener extends Endpoint {
   readonly owner: TransportOwner;
@@ -30,6 +30,17 @@ interface Listener extends Endpoint {
 
 /** By `host:port`. */
 const listeners = new Map<string, Listener>();
+
+export function resetListeners(): void {
+  listeners.clear();
+}
+
+/** The two ends of a connection. */
+export function connectedStreams(from: Endpoint, to: Endpoint): readonly [Duplex, Duplex] {
+  const near: Duplex = streamTo(() => far, from, to);
+  const far: Duplex = streamTo(() => near, to, from);
+  return [near, far];
+}
 
 function streamTo(other: () => Duplex, from: Endpoint, to: Endpoint): Duplex {
   const onArrival = (action: () => void): void =>
@@ -56,10 +67,12 @@ function connect(
   address: string,
 ): Awaited<ReturnType<Transport['dial']>> {
   const to = listeners.get(address);
+  // Only the own machine is sure to answer for a closed port.
+  if (to === undefined && address.startsWith(`${from.host}:`))
+    return err({ kind: 'refused', why: 'ECONNREFUSED' });
   if (to === undefined || ownAddress === '') return err({ kind: 'silent', why: 'it is closed' });
   if (!reaches(from.host, to.host)) return err({ kind: 'silent', why: 'it is cut off' });
-  const near: Duplex = streamTo(() => far, from, to);
-  const far: Duplex = streamTo(() => near, to, from);
+  const [near, far] = connectedStreams(from, to);
   const slot = to.owner.enter(from.host, () => far.destroy());
   if (slot === null) return err({ kind: 'cut', why: 'no slot' });
   far.once('close', () => slot.release());

@@ -1,23 +1,26 @@
 /** Virtual time for the whole process. Tasks run one at a time in the order of their deadlines, so a run doesn't depend on the machine's load. */
 import { setImmediate as drainMicrotasks } from 'node:timers/promises';
-import { DAY_MS } from '../../../shared/util/durations.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 
 const START = Date.UTC(2027, 0, 4, 9);
-/** A promise that takes longer than this in virtual time is taken to hang. */
 const HANG_MS = 10 * 60_000;
 const BETWEEN_JUMPS_MS = 3_000;
 
 interface Task {
   readonly at: number;
   readonly run: () => Promise<void> | void;
+  /** The callback, if this is a timer. */
+  readonly action: (() => void) | null;
 }
+
+const RealDate = Date;
 
 let now = START;
 /** The next task first. */
 let tasks: Task[] = [];
 
-function schedule(ms: number, run: Task['run']): Task {
-  const task = { at: now + ms, run };
+function schedule(ms: number, run: Task['run'], action: Task['action'] = null): Task {
+  const task = { at: now + ms, run, action };
   tasks.splice(tasks.findLastIndex(({ at }) => at <= task.at) + 1, 0, task);
   return task;
 }
@@ -25,10 +28,10 @@ function schedule(ms: number, run: Task['run']): Task {
 function startTimer(action: () => void, ms: number, repeats: boolean): { cancel: () => void } {
   const delay = Math.max(1, Math.ceil(ms));
   const fire = (): void => {
-    if (repeats) task = schedule(delay, fire);
+    if (repeats) task = schedule(delay, fire, action);
     action();
   };
-  let task = schedule(delay, fire);
+  let task = schedule(delay, fire, action);
   const timer = {
     cancel: () => void (tasks = tasks.filter((other) => other !== task)),
     unref: () => timer,
@@ -36,22 +39,36 @@ function startTimer(action: () => void, ms: number, repeats: boolean): { cancel:
   return timer;
 }
 
-/** Replaces the global clocks and timers, and sets the time to the start of the year. */
+/** Replaces the global clocks and timers, and sets the time to the start. */
 export function installClock(): void {
   [now, tasks] = [START, []];
   const clear = (timer?: { cancel: () => void } | null): void => timer?.cancel();
   Object.assign(globalThis, {
     setTimeout: (action: () => void, ms = 0) => startTimer(action, ms, false),
     setInterval: (action: () => void, ms: number) => startTimer(action, ms, true),
-    setImmediate: (action: () => void) => schedule(0, action),
+    setImmediate: (action: (value: unknown) => unknown, value?: unknown) =>
+      schedule(0, () => void action(value)),
     clearTimeout: clear,
     clearInterval: clear,
     performance: { timeOrigin: START, now: () => now - START },
+    Date: new Proxy(RealDate, {
+      construct: (real, args) => Reflect.construct(real, args.length > 0 ? args : [Date.now()]),
+    }),
   });
   Date.now = () => now;
+  AbortSignal.timeout = (ms) => {
+    const controller = new AbortController();
+    schedule(ms, () => controller.abort(new DOMException('timed out', 'TimeoutError')));
+    return controller.signal;
+  };
 }
 
-/** Milliseconds since the start of the year. */
+/** The source of the callback of each timer that is set. */
+export function openTimers(): readonly string[] {
+  return tasks.flatMap(({ action }) => (action === null ? [] : [String(action)]));
+}
+
+/** Milliseconds since the start. */
 export function elapsedMs(): number {
   return now - START;
 }
@@ -61,20 +78,26 @@ export function asTask<Value>(io: () => Promise<Value>): Promise<Value> {
   return new Promise((resolve, reject) => void schedule(0, () => io().then(resolve, reject)));
 }
 
-/** Runs tasks until the promise settles. */
-export async function drive<Value>(promise: Promise<Value>): Promise<Value> {
-  const deadline = now + HANG_MS;
+/** Runs tasks until the promise settles. If that takes longer than `hangMs` of virtual time, it is taken to hang. */
+export async function drive<Value>(promise: Promise<Value>, hangMs = HANG_MS): Promise<Value> {
+  const deadline = now + hangMs;
   const progress = { isDone: false };
   void Promise.allSettled([promise]).then(() => (progress.isDone = true));
-  await drainMicrotasks();
+  await settle();
   while (!progress.isDone) {
     const task = tasks.shift();
     if (task === undefined || task.at > deadline) throw new Error('a call has not returned');
     now = Math.max(now, task.at);
     await task.run();
-    await drainMicrotasks();
+    await settle();
   }
   return promise;
+}
+
+/** The time also stands still for code that uses `node:fs/promises` directly, as a backup does. */
+async function settle(): Promise<void> {
+  do await drainMicrotasks();
+  while (process.getActiveResourcesInfo().some((name) => /^FSReq|CloseReq$/.test(name)));
 }
 
 export function advance(ms: number): Promise<void> {

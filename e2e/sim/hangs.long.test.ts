@@ -1,6 +1,7 @@
 /** A hung leader is replaced in seconds, whatever came before. */
 import { expect, test } from 'vitest';
-import { type Hang, PROMPT_BOUND_MS, drawHangs, runHangs } from './hangs.ts';
+import { type Hang, PROMPT_BOUND_MS, drawHangs, runHangs } from '../../shared/sim/rooms/hangs.ts';
+import { sampleOf } from '../setup/sample.ts';
 
 const AT_ONCE = { afterMs: 60, fault: 'pause', returnsAfterMs: 1_000 } as const;
 
@@ -23,6 +24,8 @@ test.for<[string, readonly Hang[]]>([
   }
 });
 
-test.for(Array.from({ length: 20 }, (_, i) => i + 1))('the hangs of seed %i pass', (seed) => {
+const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
+
+test.for(sampleOf(SEEDS, 4))('the hangs of seed %i pass', (seed) => {
   expect(runHangs(drawHangs(seed)).problems).toEqual([]);
 });

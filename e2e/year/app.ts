@@ -1,39 +1,37 @@
 /** One run of the app, wired as main/index.ts does on a laptop and web/peer/worker/browser-host.ts on a phone. */
-import { assembleGroups, type AssembledGroups } from '../../../main/groups/assemble.ts';
-import { MailServerProvider } from '../../../main/groups/mailbox/mail-server-provider.ts';
-import { Notifier } from '../../../main/groups/notifier.ts';
-import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
+import { assembleGroups, type AssembledGroups } from '../../main/groups/assemble.ts';
+import { MailServerProvider } from '../../main/groups/mailbox/mail-server-provider.ts';
+import { Notifier } from '../../main/groups/notifier.ts';
+import { SuspendablePeers } from '../../main/groups/peer-handle/suspendable-peer.ts';
 import {
   openSettingsStore,
   type SettingsStore,
-} from '../../../main/groups/settings/settings-store.ts';
-import { localViews } from '../../../main/groups/testing/local-views.ts';
-import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
-import { WindowController } from '../../../main/groups/window/window-controller.ts';
-import { openPeer, type Peer, type PeerOptions } from '../../../main/peer/assembly/peer.ts';
-import { servedGroupHashOf } from '../../../main/peer/network/pages/served-group.ts';
-import { bytesOfHex } from '../../../main/util/bytes.ts';
-import type { Logger } from '../../../main/util/logger.ts';
-import type { ChatState } from '../../../renderer/store/chat-state.ts';
-import { applyEvent, INITIAL_STATE } from '../../../renderer/store/reducer.ts';
+} from '../../main/groups/settings/settings-store.ts';
+import { localViews } from '../../main/groups/testing/local-views.ts';
+import { answerRequest, type RequestHandlers } from '../../main/groups/window/request-router.ts';
+import { WindowController } from '../../main/groups/window/window-controller.ts';
+import { openPeer, type Peer, type PeerOptions } from '../../main/peer/assembly/peer.ts';
+import { servedGroupHashOf } from '../../main/peer/network/pages/served-group.ts';
+import { bytesOfHex } from '../../main/util/bytes.ts';
+import type { Logger } from '../../main/util/logger.ts';
+import type { ChatState } from '../../renderer/store/chat-state.ts';
+import { applyEvent, INITIAL_STATE } from '../../renderer/store/reducer.ts';
 import {
   BROWSER_CAPABILITIES,
   type Capabilities,
   DESKTOP_CAPABILITIES,
-} from '../../../shared/ipc/capabilities.ts';
-import { type GroupRef, NOBODY_NEARBY, type RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { Args, RequestName, ResponseTo } from '../../../shared/ipc/requests.ts';
-import type { Features, PeerError } from '../../../shared/model.ts';
-import type { PushTarget } from '../../../shared/push/subscription.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { err } from '../../../shared/util/result.ts';
-import { isServedGroup, ownClubRelays, ownServersOf } from '../../../web/peer/worker/own-server.ts';
-import { PushSubscriptions } from '../../../web/peer/worker/push-subscriptions.ts';
-import { drive } from './clock.ts';
-import { FILE_SERVERS, SERVER_ORIGIN } from './file-servers.ts';
-import { fakeServices } from './platform.ts';
-import { RELAYS } from './relays.ts';
-import { memoryTransport, pageTransport, SERVER_HOST } from './transport.ts';
+} from '../../shared/ipc/capabilities.ts';
+import { type GroupRef, NOBODY_NEARBY, type RendererEvent } from '../../shared/ipc/contract.ts';
+import type { Args, RequestName, ResponseTo } from '../../shared/ipc/requests.ts';
+import type { Features, PeerError } from '../../shared/model.ts';
+import type { PushTarget } from '../../shared/push/subscription.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import { err } from '../../shared/util/result.ts';
+import { isServedGroup, ownClubRelays, ownServersOf } from '../../web/peer/worker/own-server.ts';
+import { PushSubscriptions } from '../../web/peer/worker/push-subscriptions.ts';
+import { drive } from '../host/clock.ts';
+import { memoryTransport, pageTransport } from '../host/transport.ts';
+import { fakeServices, FILE_SERVERS, RELAYS, SERVER_HOST, SERVER_ORIGIN } from './services.ts';
 
 const SITE = 'https://site.test/';
 const PHONE_CAPABILITIES: Capabilities = {

@@ -35,6 +35,6 @@ test.each([
   expect(await send(1, 'The score', pressedAt)).toBe(first);
   await send(1, 'Again', pressedAt);
   await send(3, 'The score', pressedAt);
-  await send(2, 'The programme', Date.now());
+  await send(2, 'The programme', Date.now() + 1);
   await until(() => expect(texts().slice(2)).toEqual(['Again', 'The score', 'The programme']));
 });

@@ -1,0 +1,52 @@
+/** Stands in for noble's curves, which would take most of the time. Records keep their real signatures, and letters their encryption. */
+import { createECDH, createPrivateKey, type ECDH, hash, randomBytes, sign } from 'node:crypto';
+import { x25519 as realX25519 } from '@noble/curves/ed25519.js';
+import { schnorr as realSchnorr } from '@noble/curves/secp256k1.js';
+import { memoised } from './memoised.ts';
+
+export { ed25519 } from '@noble/curves/ed25519.js';
+
+export const x25519: object = {
+  ...realX25519,
+  getPublicKey: memoised(realX25519.getPublicKey),
+  getSharedSecret: memoised(realX25519.getSharedSecret),
+};
+
+const getPublicKey = memoised(realSchnorr.getPublicKey);
+
+function checksum(message: Uint8Array, publicKey: Uint8Array): Buffer {
+  return hash('sha512', Buffer.concat([message, publicKey]), 'buffer');
+}
+
+/** A checksum serves as a Nostr event's signature: it shows damage, and nobody here computes another's. */
+export const schnorr: object = {
+  ...realSchnorr,
+  getPublicKey,
+  sign: (message: Uint8Array, secret: Uint8Array) => checksum(message, getPublicKey(secret)),
+  verify: (signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array) =>
+    checksum(message, publicKey).equals(signature),
+};
+
+function p256Key(secret: Uint8Array): ECDH {
+  const key = createECDH('prime256v1');
+  key.setPrivateKey(secret);
+  return key;
+}
+
+/** For Web Push, on OpenSSL. Public keys are uncompressed, and a shared secret has no valid first byte. */
+export const p256: object = {
+  utils: { randomSecretKey: () => randomBytes(32) },
+  getPublicKey: (secret: Uint8Array) => p256Key(secret).getPublicKey(),
+  getSharedSecret: (secret: Uint8Array, publicKey: Uint8Array) =>
+    Buffer.concat([Buffer.alloc(1), p256Key(secret).computeSecret(publicKey)]),
+  sign: (message: Uint8Array, secret: Uint8Array) =>
+    sign('sha256', message, { key: p256SigningKey(secret), dsaEncoding: 'ieee-p1363' }),
+};
+
+const p256SigningKey = memoised((secret) => {
+  const point = p256Key(secret).getPublicKey();
+  const [d, x, y] = [secret, point.subarray(1, 33), point.subarray(33)].map((part) =>
+    Buffer.from(part).toString('base64url'),
+  );
+  return createPrivateKey({ key: { kty: 'EC', crv: 'P-256', d, x, y }, format: 'jwk' });
+});
