@@ -10,7 +10,6 @@ import { fileURLToPath } from 'node:url';
 import { processorMsOf, residentMbOf } from '../usage.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const nodePath = `${root}node_modules/.bin/node`;
 export const cliPath = `${root}dist/main/cli.js`;
 
 /** Default deadline for a condition. It lies well above the longest patience: just after an outage, a suspicion may take 20 s. */
@@ -187,8 +186,8 @@ export class PeerProcess {
   constructor(options: SpawnOptions) {
     const program = options.program ?? cliPath;
     const words = [program, ...options.args];
-    const [command, ...args] = [...(options.wrap ?? []), nodePath, ...words];
-    this.child = spawn(command ?? nodePath, args, {
+    const [command, ...args] = [...(options.wrap ?? []), process.execPath, ...words];
+    this.child = spawn(command ?? process.execPath, args, {
       cwd: options.home,
       env: { ...process.env, LOCKSTEP_HOME: options.home, LOCKSTEP_STUN: 'off', ...options.env },
       stdio: ['pipe', 'pipe', 'pipe'],
