@@ -1,4 +1,4 @@
-/** The part of make-fixtures.ts that freezes a restore, a repair, a moved club and weekly backups. It runs under Vitest. */
+/** The part of make-fixtures.ts that freezes a restore, a conflict, a repair, a moved club and weekly backups. It runs under Vitest. */
 import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -50,20 +50,34 @@ test('a restored folder that has one answer, and waits for another', async () =>
   await freezeGroup('waiting', group);
 });
 
-test('a folder in repair, after the first of several cuts', async () => {
-  const group = await restoredWithout(numbered('lost', 50));
+/** After a day a restored voter stops waiting for the missing answers. */
+const GIVEN_UP_MS = DAY_MS + HOUR_MS;
+
+/** Ada and Ben have made `kept` final in the place of `lost`, so Cleo has stopped. Only she still runs. */
+async function stoppedWith(lost: readonly string[], kept: readonly string[]): Promise<Cluster> {
+  const group = await restoredWithout(lost);
   await Promise.all(group.running().map((peer) => peer.quit()));
-  // After a day Ada stops waiting for Cleo.
-  const aheadMs = DAY_MS + HOUR_MS;
-  const later = { joinBy: [], env: clockAhead(aheadMs) };
+  const later = { joinBy: [], env: clockAhead(GIVEN_UP_MS) };
   for (const id of [ADA, BEN]) await group.startPeer(id, [], later);
-  await commit(group, BEN, numbered('kept', 60));
+  await commit(group, BEN, kept);
   const cleo = await group.startPeer(CLEO, [], later);
   await cleo.statusWhere('it has stopped', ({ diverged }) => diverged);
   await Promise.all([ADA, BEN].map((id) => group.peer(id).quit()));
+  return group;
+}
+
+test('a folder with a conflict, and a text that was written since', async () => {
+  const group = await stoppedWith(['lost'], ['kept']);
+  await group.peer(CLEO).say({ cmd: 'send', text: 'while stopped' });
+  await freezeGroup('conflict', group, Date.now() + GIVEN_UP_MS);
+});
+
+test('a folder in repair, after the first of several cuts', async () => {
+  const group = await stoppedWith(numbered('lost', 50), numbered('kept', 60));
+  const cleo = group.peer(CLEO);
   cleo.send({ cmd: 'use-group-order' });
   await cleo.statusWhere('its log is cut', ({ isRepaired }) => isRepaired === true);
-  await freezeGroup('repair', group, Date.now() + aheadMs);
+  await freezeGroup('repair', group, Date.now() + GIVEN_UP_MS);
 });
 
 test('a moved club: its new server, the admin’s app, and one that has not followed yet', async () => {

@@ -52,4 +52,15 @@ describe.each(releasesSince('36bebdaa5'))('of %s', (release) => {
     await cleo.until('it has the group’s order', () => cleo.texts().includes('kept 0'));
     expect(await agreedTexts(group)).toEqual([...numbered('kept', 60), ...numbered('lost', 50)]);
   });
+
+  if (releasesSince('cff1efbd2').includes(release))
+    test('a peer whose history differs still says so when it is alone, and one command repairs it', async () => {
+      const { group, start } = await frozenGroup('conflict');
+      const cleo = await start(CLEO);
+      expect(await cleo.status()).toMatchObject({ diverged: true, pending: 1 });
+      await Promise.all([start(ADA), start(BEN, released(release))]);
+      cleo.send({ cmd: 'use-group-order' });
+      await cleo.until('it has the group’s order', () => cleo.texts().includes('kept'));
+      expect(await agreedTexts(group)).toEqual(['kept', 'lost', 'while stopped']);
+    });
 });

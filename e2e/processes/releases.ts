@@ -10,6 +10,7 @@ export const RELEASES = [
   '93946768',
   '28ed89e6',
   '36bebdaa5',
+  'cff1efbd2',
 ] as const;
 
 export type Release = (typeof RELEASES)[number];
@@ -28,4 +29,9 @@ export function releasesBefore(first: Release): readonly Release[] {
 export function released(release: Release): { readonly program: string } {
   const folder = unpacked(new URL(`testdata/${release}.tar.gz`, import.meta.url));
   return { program: join(folder, 'cli.js') };
+}
+
+/** The folder with what that version has stored (testdata/README.md). All tests share it, so one that writes makes a copy. */
+export function frozenData(release: Release, kind: string): string {
+  return unpacked(new URL(`testdata/${release}-${kind}.tar.gz`, import.meta.url));
 }
