@@ -14,6 +14,8 @@ import { TlsTransport } from './tls-transport.ts';
 const FIRST_DIALS_MAX = 4;
 const FIRST_DIALS_MS = 15_000;
 const REDIAL_MS = 500;
+/** How long refused redials may take in all. With one more pause and dial, it stays within the 30 s that programs are promised. */
+const REFUSED_MS = 25_000;
 /** Each request gives a man in the middle another chance at the number, and can be cut before the guest sees one. */
 const REQUESTS_MAX = 5;
 
@@ -76,15 +78,23 @@ class RequestDialler {
     return null;
   }
 
-  /** Waits for a member that restarts or wakes up. A visible group never returns to a port that it has closed. */
+  /**
+   * Silence may be a bad network or a sleeping computer, and is waited out for as long as a request lasts. A refusal shows that the
+   * member's app has ended, so it gets only the time of a restart. A visible group never returns to a port that it has closed.
+   */
   async dialAgain(isVisibleGroup: boolean): Promise<Channel<TLSSocket> | null> {
     this.#channel?.stream.destroy();
     const until = performance.now() + INVITE_REQUEST_MS;
+    let refusedMs = 0;
     for (let pauseMs = REDIAL_MS; performance.now() < until; pauseMs = REDIAL_MAX_MS) {
+      const since = performance.now();
       await this.#pause(pauseMs);
       const outcome = await this.#dialOnce();
       if (typeof outcome !== 'string') return outcome;
-      if (this.#signal.aborted || (outcome === 'closed' && isVisibleGroup)) break;
+      if (this.#signal.aborted) break;
+      if (outcome === 'silent') continue;
+      refusedMs += performance.now() - since;
+      if (isVisibleGroup || refusedMs >= REFUSED_MS) break;
     }
     return null;
   }

@@ -242,7 +242,7 @@ describe('an invite request', () => {
     startMember();
     const guest = await askAndWait();
     quitMember();
-    await pass(60_000);
+    await pass(20_000);
     const list = startMember();
     await pass(3_000);
     expect(list.pending).toMatchObject([{ number: guest.number }]);
@@ -251,13 +251,30 @@ describe('an invite request', () => {
     expect([guest.answer, list.pending]).toEqual([err('declined'), []]);
   });
 
+  test('is sent again after minutes of silence, also between refused dials', async () => {
+    startMember();
+    const guest = await askAndWait();
+    quitMember();
+    await pass(10_000);
+    net.isDown = true;
+    await pass(180_000);
+    net.isDown = false;
+    await pass(8_000);
+    const list = startMember();
+    await pass(30_000, () => guest.number !== null);
+    expect([guest.answer, list.pending]).toMatchObject([null, [{ number: guest.number }]]);
+  });
+
   test.each([
-    ['a member that stays away', false, 305_000],
-    ['a visible group that has closed its port', true, 1_000],
-  ])('to %s is given up', async (_whom, isVisibleGroup, ms) => {
+    ['a member that has quit', 30_000, {}],
+    ['a member that has quit, on a slow network,', 30_000, { roundTripMs: 2_000 }],
+    ['a member that stays silent', 330_000, { isDown: true }],
+    ['a visible group that has closed its port', 1_000, {}, true],
+  ])('to %s is given up within %i ms', async (_whom, ms, network, isVisibleGroup = false) => {
     startMember();
     const guest = await askAndWait(isVisibleGroup);
     quitMember();
+    Object.assign(net, network);
     await pass(ms);
     expect(guest.answer).toEqual(err('unreachable'));
   });
