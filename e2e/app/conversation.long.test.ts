@@ -1,6 +1,6 @@
 /**
  * Conversation behaviour that needs real layout: scrolling, selection, folding and text direction. The tests share one
- * window, whose peer is the only voter.
+ * window, whose peer is the only voter, and some continue from the previous one.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,6 @@ async function beginAnew(): Promise<void> {
   // A test that failed may have left larger text.
   await app.page.keyboard.press('Control+0');
   await resize(1280, 820);
-  await expect.poll(() => app.statusLine()).toContain(t.health.established.onlyYou);
 }
 
 async function resize(width: number, height: number): Promise<void> {
@@ -40,7 +39,7 @@ async function resize(width: number, height: number): Promise<void> {
 }
 
 test('the empty-conversation hint overlaps nothing in a small window', async () => {
-  await beginAnew();
+  await expect.poll(() => app.statusLine()).toContain(t.health.established.onlyYou);
   await resize(640, 480);
   const note = app.page.getByRole('note').last();
   const words = app.page.getByRole('button', { name: t.invite.title });
@@ -99,35 +98,6 @@ test('larger text widens a narrow window, and keeps the newest message visible, 
   await expect.poll(seen).toBe('800 px at 100');
 });
 
-test('undo reverts an insertion in the composer and preserves the text typed before it', async () => {
-  await beginAnew();
-  const { keyboard } = app.page;
-  const composer = app.composer;
-  const undone = async (): Promise<string> => {
-    await keyboard.press('Control+z');
-    return composer.inputValue();
-  };
-  await composer.click();
-  await keyboard.type('at eight :tada');
-  await app.page.getByRole('option', { name: 'party popper' }).waitFor();
-  await keyboard.press('Enter');
-  expect([await composer.inputValue(), await undone()]).toEqual(['at eight 🎉', 'at eight :tada']);
-  await app.electron.evaluate(({ clipboard }) => clipboard.writeText('Ada\t12\nBen\t7\n'));
-  // The browser selects the text that it restores.
-  await keyboard.press('End');
-  await keyboard.press('Control+v');
-  expect(await composer.inputValue()).toBe('at eight :tadaAda\t12\nBen\t7');
-  expect(await undone()).toBe('at eight :tada');
-  await composer.fill('');
-  await keyboard.type('/invite');
-  await keyboard.press('Enter');
-  await app.page.getByRole('dialog', { name: t.invite.title }).waitFor();
-  await keyboard.press('Escape');
-  await composer.click();
-  expect([await composer.inputValue(), await undone()]).toEqual(['', '/invite']);
-  await composer.fill('');
-});
-
 test('copying several messages includes names and times; copying code gives only the code', async () => {
   await beginAnew();
   await app.say('one **two**');
@@ -148,9 +118,7 @@ function copied(): Promise<string> {
 }
 
 test.runIf(has('Linux'))('the English UI formats times by the regional settings', async () => {
-  await beginAnew();
-  await app.say('Is it late?');
-  const time = app.conversation.locator('article time');
+  const time = app.conversation.locator('article time').first();
   await expect.poll(() => time.innerText()).toMatch(/^\d\d:\d\d$/);
   const about = await time.getAttribute('title');
   expect(about).toMatch(/^[A-Z][a-z]+day, \d+ [A-Z][a-z]+ \d{4} at \d\d:\d\d:\d\d$/);
@@ -374,6 +342,15 @@ function quietRow(rowIndex) {
   return app.conversation.getByText(`message ${rowIndex}`, { exact: true });
 }
 
+/** Returns to the end of that history, with nothing selected. */
+async function showQuietEnd(): Promise<void> {
+  await app.page.evaluate(() => getSelection().removeAllRanges());
+  await app.conversation.press('End');
+  await expect
+    .poll(async () => (await onScreen(app.conversation)).seqs.at(-1))
+    .toBe(300 * QUIET_ROWS);
+}
+
 async function expectToCopy(texts) {
   await app.electron.evaluate(({ clipboard }) => clipboard.clear());
   await app.page.keyboard.press('Control+c');
@@ -381,7 +358,7 @@ async function expectToCopy(texts) {
 }
 
 test('copying a long selection includes rows that are not rendered', async () => {
-  await showQuiet(0);
+  await showQuietEnd();
   await quietRow(QUIET_ROWS).click();
   await app.conversation.hover();
   const scrolled = async (): Promise<number> => {
@@ -397,7 +374,7 @@ test.each([420, 1280])(
   'Select All takes the whole conversation and nothing else, at %i px',
   async (width) => {
     await resize(width, 820);
-    await showQuiet(0);
+    await showQuietEnd();
     await quietRow(QUIET_ROWS).click();
     expect(await quietRow(1).count()).toBe(0);
     await app.page.keyboard.press('Control+a');
@@ -414,7 +391,7 @@ test.each([420, 1280])(
 );
 
 test('a selection that leaves the list takes every row on that side', async () => {
-  await showQuiet(0);
+  await showQuietEnd();
   await quietRow(QUIET_ROWS - 2).evaluate((text) =>
     getSelection().setBaseAndExtent(text, 1, document.body, 0),
   );

@@ -20,7 +20,7 @@ export async function pastePicture(
   { composer }: AppDriver,
   { told = [], type, words = '' }: Drawn,
 ): Promise<Uint8Array> {
-  const bytes = await composer.evaluate(
+  const base64 = await composer.evaluate(
     async (element, drawn) => {
       const canvas = new OffscreenCanvas(1200, 800);
       const context = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
@@ -38,11 +38,13 @@ export async function pastePicture(
       if (drawn.words !== '') clipboard.setData('text/plain', drawn.words);
       const paste = { clipboardData: clipboard, bubbles: true, cancelable: true };
       element.dispatchEvent(new ClipboardEvent('paste', paste));
-      return [...new Uint8Array(await file.arrayBuffer())];
+      // Playwright would serialise an array of bytes number by number.
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
     },
     { type, told, words },
   );
-  return Uint8Array.from(bytes);
+  return new Uint8Array(Buffer.from(base64, 'base64'));
 }
 
 /** Pixel dimensions of the conversation's pictures, from top to bottom. */
@@ -54,6 +56,13 @@ export function pictureSizes({ conversation }: AppDriver): Promise<readonly stri
       return `${naturalWidth} × ${naturalHeight}`;
     }),
   );
+}
+
+/** A test cannot operate the native dialog. */
+export async function answerSaveDialog({ electron }: AppDriver, path: string): Promise<void> {
+  await electron.evaluate(({ dialog }, filePath) => {
+    dialog.showSaveDialog = async () => ({ canceled: false, filePath });
+  }, path);
 }
 
 /** Null while there is no file. */

@@ -1,27 +1,39 @@
 /**
- * Runs axe on the main states in both themes, and checks that joining and writing work by keyboard. The tests share one
- * window; accessibility.long.test.ts covers the rarer states.
+ * The keyboard in one window: starting a group, the focus, undo and formatting; then the import of an old chat. axe audits the main states,
+ * and accessibility.long.test.ts the rarer ones. Each test continues from the previous one.
  */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { sampleMessages, whatsAppExport, zipOf } from '../../shared/archive/testing/exports.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { axeViolations } from './axe.ts';
+import { asSpoiler, CONCEALED } from '../../shared/markup/spoilers.ts';
 import { freePort } from '../free-port.ts';
+import { Cluster } from '../processes/cluster.ts';
+import type { PeerProcess } from '../processes/peer-process.ts';
+import { released } from '../processes/releases.ts';
+import { sampleOf } from '../setup/sample.ts';
+import { axeViolations } from './axe.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
+import { ANY, like } from './text-patterns.ts';
 
+const cluster = new Cluster();
 let app: AppDriver;
+/** Has a released version. */
+let cy: PeerProcess;
 
 beforeAll(async () => {
   app = await launcher.open({ args: ['--host', '127.0.0.1', '--port', String(await freePort())] });
   await app.page.getByRole('button', { name: t.start.invite.door }).waitFor();
 });
 
-/** An empty conversation with all overlays closed. */
-async function beginAnew(groupName: string): Promise<void> {
-  await app.page.reload();
-  await app.enterNewGroup(groupName);
-}
+afterEach(() => expect(app.complaints.splice(0)).toEqual([]));
+
+afterAll(() => cluster.close());
+
+const button = (name: string) => app.page.getByRole('button', { name, exact: true });
 
 /** Waits until the focus is in this element. A popup takes it a frame after it appears. */
 async function untilIn(place: Locator): Promise<void> {
@@ -76,7 +88,7 @@ test('a group can be started and written to with the keyboard alone', async () =
 });
 
 test('axe finds nothing in a conversation, empty and not, with its menu and the invitation', async () => {
-  await beginAnew('Lake weekend');
+  await app.enterNewGroup('Lake weekend');
   await expect.poll(() => app.statusLine()).toContain(t.health.established.onlyYou);
   await app.saveScreenshots('empty');
   expect(await axeViolations(app)).toEqual([]);
@@ -92,13 +104,12 @@ test('axe finds nothing in a conversation, empty and not, with its menu and the 
   await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   await app.page.getByRole('dialog').waitFor();
   expect(await axeViolations(app)).toEqual([]);
+  await app.page.keyboard.press('Escape');
+  await app.page.getByRole('tab', { name: t.people.title }).click();
 });
 
 test('closing a menu or a dialog restores the focus', async () => {
-  await beginAnew('Dialogs');
   const { keyboard } = app.page;
-  await app.say('with a menu');
-  await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   const dialog = app.page.getByRole('dialog');
 
   const message = app.page.getByRole('article');
@@ -130,4 +141,155 @@ test('closing a menu or a dialog restores the focus', async () => {
   await person.press('Enter');
   await dialog.getByRole('button', { name: t.common.close }).press('Enter');
   await untilIn(person);
+});
+
+test('undo reverts an insertion in the composer and preserves the text typed before it', async () => {
+  const { keyboard } = app.page;
+  const composer = app.composer;
+  const undone = async (): Promise<string> => {
+    await keyboard.press('Control+z');
+    return composer.inputValue();
+  };
+  await composer.click();
+  await keyboard.type('at eight :tada');
+  await app.page.getByRole('option', { name: 'party popper' }).waitFor();
+  await keyboard.press('Enter');
+  expect([await composer.inputValue(), await undone()]).toEqual(['at eight 🎉', 'at eight :tada']);
+  await app.electron.evaluate(({ clipboard }) => clipboard.writeText('Ada\t12\nBen\t7\n'));
+  // The browser selects the text that it restores.
+  await keyboard.press('End');
+  await keyboard.press('Control+v');
+  expect(await composer.inputValue()).toBe('at eight :tadaAda\t12\nBen\t7');
+  expect(await undone()).toBe('at eight :tada');
+  await composer.fill('');
+  await keyboard.type('/invite');
+  await keyboard.press('Enter');
+  await app.page.getByRole('dialog', { name: t.invite.title }).waitFor();
+  await keyboard.press('Escape');
+  await composer.click();
+  expect([await composer.inputValue(), await undone()]).toEqual(['', '/invite']);
+  await composer.fill('');
+});
+
+function select(words: string): Promise<void> {
+  return app.composer.evaluate((field: HTMLTextAreaElement, wanted) => {
+    const at = field.value.indexOf(wanted);
+    field.setSelectionRange(at, at + wanted.length);
+  }, words);
+}
+
+test('keys and the bar format a text, and its spoiler stays hidden until it is revealed', async () => {
+  const { keyboard } = app.page;
+  await app.composer.fill('The film: it was the butler\npopcorn\ntea');
+  await app.page.getByText(t.formatting.help).waitFor();
+  await select('film');
+  await keyboard.press('Control+i');
+  expect(await app.composer.inputValue()).toContain('The _film_:');
+  await keyboard.press('Control+z');
+  expect(await app.composer.inputValue()).toContain('The film:');
+  await select('film');
+  await keyboard.press('Control+b');
+  await select('popcorn\ntea');
+  await button(t.formatting.styles.list).click();
+  await select('the butler');
+  await button(t.formatting.styles.spoiler).click();
+  await app.page.getByText(t.formatting.help).waitFor();
+  await keyboard.press('Enter');
+  await button(t.formatting.reveal).waitFor();
+  await app.conversation.getByText('• popcorn').waitFor();
+  await app.group('Lake weekend').getByText(CONCEALED).waitFor();
+  expect(await app.page.content()).not.toContain('butler');
+  await button(t.formatting.reveal).click();
+  await app.conversation.getByText('the butler').waitFor();
+
+  // An edit covers the spoiler again.
+  await expect.poll(() => app.messages('final')).toHaveLength(2);
+  await app.composer.press('ArrowUp');
+  await expect.poll(() => app.composer.inputValue()).toContain('||the butler||');
+  await app.composer.fill('Culprit: ||the cook||');
+  await keyboard.press('Enter');
+  await app.conversation.getByText('Culprit:', { exact: true }).waitFor();
+  expect(await axeViolations(app)).toEqual([]);
+  await button(t.formatting.reveal).press('Enter');
+  await app.conversation.getByText('the cook').waitFor();
+});
+
+test('a released peer reads a spoiler between bars, and its own bars and dashes stay plain', async () => {
+  const made = await app.page.evaluate(async () => {
+    const { selected } = await window.lockstep.getApp({});
+    return window.lockstep.makeInvite({ group: selected ?? '', until: 0, uses: 1 });
+  });
+  const invite = made.value.link;
+  cy = await cluster.startPeer(1, ['--name', 'Cy'], {
+    ...released('5cbec3fa'),
+    joinBy: ['--invite', invite],
+  });
+  cy.send({ cmd: 'send', text: '- a ||b|| c\n- d' });
+  await app.conversation.getByText('- a ||b|| c').waitFor();
+  await app.composer.fill('||No||');
+  await app.page.getByText(t.formatting.uncovered(1)).waitFor();
+  await app.composer.press('Enter');
+  await cy.until('the spoiler', () => cy.texts().includes(asSpoiler('No')));
+});
+
+function importZip(name: string, content: string | Uint8Array): Promise<void> {
+  const buffer = Buffer.from(zipOf([{ name: '_chat.txt', content }]));
+  const input = app.page.getByRole('dialog').getByLabel(t.importing.choose);
+  return input.setInputFiles({ name, mimeType: 'application/zip', buffer });
+}
+
+test('a long chat from an iPhone becomes one file, which is read, searched and saved', async () => {
+  const { page } = app;
+  const [count] = sampleOf([100_000, 10_000, 11_000, 12_000, 13_000], 1);
+  const messages = sampleMessages(count, 7);
+  await app.chooseInGroupMenu(t.commands.import);
+  await importZip('bomb.zip', new Uint8Array(9_000_000));
+  await page
+    .getByRole('alert')
+    .getByText(like(t.archive.refusals['too-large'](ANY, ANY)))
+    .waitFor();
+  const chat = whatsAppExport(messages, { locale: 'en-US', system: 'iphone' });
+  await importZip('WhatsApp Chat - Lake.zip', chat);
+  const attachments = messages.filter(({ hadAttachment }) => hadAttachment).length;
+  await page.getByText(t.importing.leftOut(attachments)).waitFor();
+  await button(t.importing.share).click();
+
+  const card = page.getByRole('group', { name: t.archive.named('Lake') });
+  await card.getByRole('button', { name: t.archive.read }).click();
+  await page.getByText(t.archive.broughtBy('Ada', 'WhatsApp')).waitFor();
+  const list = page.getByRole('region', { name: t.archive.messages });
+  const further = async (): Promise<number> => {
+    await list.evaluate((element) => element.scrollBy(0, 4_000));
+    return Number(await list.locator('li').first().getAttribute('data-index'));
+  };
+  await expect.poll(further).toBeGreaterThan(300);
+  await list.press('End');
+  await list.locator(`[data-index="${count - 1}"]`).waitFor();
+  const last = messages.findLastIndex(({ text }) => text.includes('canoe'));
+  await page.getByRole('searchbox', { name: t.archive.search }).fill(`canoe ${last}`);
+  await page.getByText(t.archive.hit(1, 1)).waitFor();
+  const marks = () => page.locator('[aria-current=true] mark').allTextContents();
+  await expect.poll(marks).toEqual(['canoe', String(last)]);
+  expect(await axeViolations(app)).toEqual([]);
+  await page.getByRole('dialog').getByRole('button', { name: t.common.close, exact: true }).click();
+
+  await cy.until('the file', () =>
+    cy.events.some((event) => event.event === 'file' && event.here === event.size),
+  );
+  const { message } = await cy.until('its message', () =>
+    cy.final.find(({ file }) => file !== undefined),
+  );
+  const to = join(launcher.folder, 'saved.txt');
+  await cy.ask({ cmd: 'save', message, to });
+  expect(readFileSync(to, 'utf8')).toContain('2023-12-09 00:00\tAda:\tWho brings the tent? 0\n');
+});
+
+test('a broken archive from a member is refused, and can be saved', async () => {
+  const file = join(launcher.folder, 'Fake.chat-archive.txt');
+  writeFileSync(file, 'Lockstep chat archive 1\nFrom: WhatsApp\n\nSigned by Ada');
+  await cy.ask({ cmd: 'send', file });
+  const card = app.page.getByRole('group', { name: t.archive.named('Fake') });
+  await card.getByRole('button', { name: t.archive.read }).click();
+  await app.page.getByRole('alert').getByText(t.archive.refusals['bad-line'](4)).waitFor();
+  await button(t.files.save).waitFor();
 });

@@ -1,7 +1,8 @@
 /** The message list on a phone: its scroll position in Chromium and in WebKit, and the work that a new row causes. */
 import type { Page } from '@playwright/test';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { needs } from '../../main/platform/testing/needs.ts';
 import { freePort } from '../free-port.ts';
 import { openHistory, PEOPLE } from '../long-history.ts';
@@ -18,20 +19,6 @@ const NAME = '//form//input';
 
 /** Runs a function in the page. */
 type Run = <Arg, Value>(work: (arg: Arg) => Value, arg?: Arg) => Promise<Awaited<Value>>;
-
-async function joinInChromium(url: string): Promise<Run> {
-  const { page } = (await Phone.open(launcher, url)).app;
-  await page.locator(NAME).fill('Mia');
-  await page.keyboard.press('Enter');
-  return page.evaluate.bind(page) as Run;
-}
-
-async function joinInWebKit(url: string): Promise<Run> {
-  const phone = await WebKit.open(launcher, url);
-  await phone.type(NAME, 'Mia');
-  await phone.type(NAME, '\uE007');
-  return phone.evaluate.bind(phone) as Run;
-}
 
 /** The loaded rows in the viewport of a list at rest. */
 function onScreen() {
@@ -148,76 +135,78 @@ async function groupWithHistory() {
   return groupAtPageServer('plain.test', { data, dial });
 }
 
-describe.each([
-  { engine: 'Chromium', joinAt: joinInChromium, isInstalled: true },
-  {
-    engine: 'WebKit',
-    joinAt: joinInWebKit,
-    isInstalled: needs('WebKitGTK', WEBKIT_DRIVER !== null),
-  },
-])('in $engine', ({ isInstalled, joinAt }) => {
-  test.runIf(isInstalled)('the list follows its end, jumps, and otherwise stays put', async () => {
-    const { ada, url } = await groupWithHistory();
-    const run = await joinAt(url);
-    const seqs = async () => (await run(onScreen)).map(({ seq }) => seq);
-    const texts = async () => (await run(onScreen)).map(({ text }) => text);
-    const say = async (word: string): Promise<void> => {
-      for (let n = 1; n <= 25; n++) await ada.messages.sendText({ text: `${word} ${n}` });
-    };
-    await expect.poll(async () => Math.max(...(await seqs()))).toBeGreaterThan(MESSAGES);
-    // WebKit's window has no focus of its own.
-    await run(returnAfter, 0);
-    await say('new');
-    await ada.messages.sendText({ text: 'See #333' });
-    await expect.poll(texts).toContain('See #333');
+async function expectListToFollowJumpAndStay(run: Run, ada: Peer): Promise<void> {
+  const seqs = async () => (await run(onScreen)).map(({ seq }) => seq);
+  const texts = async () => (await run(onScreen)).map(({ text }) => text);
+  const say = async (word: string): Promise<void> => {
+    for (let n = 1; n <= 25; n++) await ada.messages.sendText({ text: `${word} ${n}` });
+  };
+  await expect.poll(async () => Math.max(...(await seqs()))).toBeGreaterThan(MESSAGES);
+  // WebKit's window has no focus of its own.
+  await run(returnAfter, 0);
+  await say('new');
+  await ada.messages.sendText({ text: 'See #333' });
+  await expect.poll(texts).toContain('See #333');
 
-    await run(turn);
-    await expect.poll(texts).toContain('See #333');
+  await run(turn);
+  await expect.poll(texts).toContain('See #333');
 
-    await run(() => document.querySelector<HTMLElement>('.number-link')?.click());
-    await expect.poll(seqs).toContain(333);
-    for (const step of [-240, 240]) {
-      const { blanks, mounted, slip } = await run(drag, step);
-      expect(blanks).toBe(0);
-      expect(slip).toBeLessThanOrEqual(1);
-      expect(mounted).toBeLessThan(MOUNTED_MAX);
-    }
-    await expect.poll(seqs).toContain(333);
-    const before = await run(onScreen);
-    expect(await run(growAbove)).toBe(0);
-    expect(await run(onScreen)).toEqual(before);
+  await run(() => document.querySelector<HTMLElement>('.number-link')?.click());
+  await expect.poll(seqs).toContain(333);
+  for (const step of [-240, 240]) {
+    const { blanks, mounted, slip } = await run(drag, step);
+    expect(blanks).toBe(0);
+    expect(slip).toBeLessThanOrEqual(1);
+    expect(mounted).toBeLessThan(MOUNTED_MAX);
+  }
+  await expect.poll(seqs).toContain(333);
+  const before = await run(onScreen);
+  expect(await run(growAbove)).toBe(0);
+  expect(await run(onScreen)).toEqual(before);
 
-    await run(moveThumb, 0.6);
-    await expect.poll(async () => ((await seqs())[0] ?? 0) / MESSAGES).toBeCloseTo(0.6, 1);
-    await run(moveThumb, 1);
-    await expect.poll(texts).toContain('See #333');
-    await run(press, 'Home');
-    await expect.poll(seqs).toContain(1);
-    await run(press, 'End');
-    await expect.poll(texts).toContain('See #333');
+  await run(moveThumb, 0.6);
+  await expect.poll(async () => ((await seqs())[0] ?? 0) / MESSAGES).toBeCloseTo(0.6, 1);
+  await run(moveThumb, 1);
+  await expect.poll(texts).toContain('See #333');
+  await run(press, 'Home');
+  await expect.poll(seqs).toContain(1);
+  await run(press, 'End');
+  await expect.poll(texts).toContain('See #333');
 
-    await run(returnAfter, 3_600_000);
-    await say('missed');
-    await expect.poll(() => run(() => document.body.textContent)).toContain('missed 25');
-    await expect.poll(async () => (await texts()).slice(0, 2)).toContain('missed 1');
+  await run(returnAfter, 3_600_000);
+  await say('missed');
+  await expect.poll(() => run(() => document.body.textContent)).toContain('missed 25');
+  await expect.poll(async () => (await texts()).slice(0, 2)).toContain('missed 1');
 
-    await run(press, 'End');
-    await expect.poll(texts).toContain('missed 25');
-    await run(leave);
-    await say('unread');
-    await expect.poll(() => run(() => document.body.textContent)).toContain('unread 25');
-    await run(reopenChat);
-    await expect.poll(async () => (await texts()).slice(0, 2)).toContain('unread 1');
-  });
-});
+  await run(press, 'End');
+  await expect.poll(texts).toContain('missed 25');
+  await run(leave);
+  await say('unread');
+  await expect.poll(() => run(() => document.body.textContent)).toContain('unread 25');
+  await run(reopenChat);
+  await expect.poll(async () => (await texts()).slice(0, 2)).toContain('unread 1');
+}
 
-// A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
-test('neither a new row nor the button to the end restyles the whole list', async () => {
-  const { page } = (await Phone.open(launcher, (await groupWithHistory()).url)).app;
+test('in Chromium the list follows its end, jumps, otherwise stays put, and is not restyled for a new row', async () => {
+  const { ada, url } = await groupWithHistory();
+  const { page } = (await Phone.open(launcher, url)).app;
   await page.locator(NAME).fill('Mia');
   await page.keyboard.press('Enter');
   await page.locator('.list[data-still="true"] article').nth(ROWS_MIN).waitFor();
   const elements = await page.locator('.list *').count();
+  // A selector can cause this from afar: `A:has(B) > :not(C)` on an ancestor of the list, or `tag + *` anywhere.
   for (const before of ['.list-slot:first-child', '.list'])
     expect.soft(await restyledAfter(page, before), before).toBeLessThan(elements / 3);
+  await expectListToFollowJumpAndStay(page.evaluate.bind(page) as Run, ada);
 });
+
+test.runIf(needs('WebKitGTK', WEBKIT_DRIVER !== null))(
+  'in WebKit the list follows its end, jumps, and otherwise stays put',
+  async () => {
+    const { ada, url } = await groupWithHistory();
+    const phone = await WebKit.open(launcher, url);
+    await phone.type(NAME, 'Mia');
+    await phone.type(NAME, '\uE007');
+    await expectListToFollowJumpAndStay(phone.evaluate.bind(phone) as Run, ada);
+  },
+);

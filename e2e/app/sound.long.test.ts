@@ -1,49 +1,49 @@
 /**
- * Audio, voice messages and video. The tests share two windows: Ada's has Chromium's fake microphone, which beeps;
- * Ben's has none.
+ * Voice messages, songs and videos, and drafts across a restart. Each test continues from the previous one. Until the restart the window
+ * has Chromium's fake microphone, which beeps.
  */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { freePort } from '../free-port.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-file.ts';
-import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
+import { enterBensGroup, fileAt, sendFile } from './window-peers.ts';
+
+const [WIDTH, HEIGHT] = [6000, 900];
 
 let ada: AppDriver;
-let ben: AppDriver;
 
 beforeAll(async () => {
-  const port = await freePort();
-  const group = ['--start-group', '--group-name', 'Lake weekend'];
-  const self = ['--id', '1', '--name', 'Ada', '--host', '127.0.0.1', '--port', String(port)];
-  const microphone = '--use-fake-device-for-media-stream';
-  [ada, ben] = await Promise.all([
-    launcher.open({ args: [...group, ...self, microphone] }),
-    launcher.open(),
-  ]);
-  await ada.untilOpen();
-  await ben.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, `127.0.0.1:${port}`);
-  await ben.untilOpen();
-  await settled([ada, ben], { leader: 2 });
+  ada = await launcher.open({ args: ['--use-fake-device-for-media-stream'] });
 });
 
-function startRecording({ page }: AppDriver): Promise<void> {
-  return page.getByRole('button', { name: t.voice.record }).click();
-}
+afterEach(() => expect(ada.complaints.splice(0)).toEqual([]));
+
+const button = (name: string) => ada.page.getByRole('button', { name, exact: true });
+const cards = () => ada.page.getByRole('list', { name: t.files.toSend }).getByRole('listitem');
+const recording = () => ada.page.getByRole('group', { name: t.voice.recording });
+const photo = { name: t.files.named(t.files.media.picture, 'hills.png') };
 
 /** Waits until the recording is at least this many seconds long. A busy machine may skip any one timer reading. */
-async function untilRecorded({ page }: AppDriver, seconds: number): Promise<void> {
-  const timer = page.getByRole('group', { name: t.voice.recording }).getByText(/^\d+:\d\d$/);
+async function untilRecorded(seconds: number): Promise<void> {
+  const timer = recording().getByText(/^\d+:\d\d$/);
   const shown = async (): Promise<number> => Number((await timer.innerText()).replace(':', ''));
   await expect.poll(shown).toBeGreaterThanOrEqual(seconds);
 }
 
+async function record(): Promise<void> {
+  await button(t.voice.record).click();
+  await untilRecorded(1);
+}
+
 /** Toggles looping of audio and video, so that no test races the end of a short clip. */
-async function loopPlayback({ page }: AppDriver, isOn: boolean): Promise<void> {
-  await page.evaluate((loop) => {
+async function loopPlayback(isOn: boolean): Promise<void> {
+  await ada.page.evaluate((loop) => {
     const state = window as { looped?: Set<HTMLMediaElement>; loop?: boolean };
     state.loop = loop;
     for (const media of state.looped ?? []) media.loop = loop;
@@ -64,79 +64,93 @@ async function loopPlayback({ page }: AppDriver, isOn: boolean): Promise<void> {
   }, isOn);
 }
 
-test('Ada records and previews voice messages, and Ben plays them in sequence', async () => {
-  await startRecording(ada);
-  const recording = ada.page.getByRole('group', { name: t.voice.recording });
-  await untilRecorded(ada, 2);
-  await ada.saveScreenshots('recording');
+test('voice messages are recorded by a click or a hold, and those of another member play in sequence', async () => {
+  const { peer: reader } = await enterBensGroup(ada, 'Lake');
+  await button(t.voice.record).click();
+  await recording().waitFor();
   expect(await axeViolations(ada)).toEqual([]);
-  await recording.getByRole('button', { name: t.voice.stop }).click();
-  const card = ada.page.getByRole('list', { name: t.files.toSend });
-  const length = (await card.getByText(/^0:\d\d$/).textContent()) ?? '';
-  await loopPlayback(ada, true);
-  await card.getByRole('button', { name: t.sound.play }).click();
-  await card.getByRole('button', { name: t.sound.pause }).waitFor();
-  await loopPlayback(ada, false);
-  await ada.saveScreenshots('recorded');
-  await ada.page.getByRole('button', { name: t.composer.send, exact: true }).click();
-  // The second is sent as soon as she releases the button.
-  await ada.page.getByRole('button', { name: t.voice.record }).hover();
+  await untilRecorded(2);
+  await button(t.voice.stop).click();
+  const length =
+    (await cards()
+      .getByText(/^0:\d\d$/)
+      .textContent()) ?? '';
+  await loopPlayback(true);
+  await cards().getByRole('button', { name: t.sound.play }).click();
+  await cards().getByRole('button', { name: t.sound.pause }).waitFor();
+  await button(t.composer.send).click();
+  const clicked = await fileAt(reader, {});
+  await button(t.voice.record).hover();
   await ada.page.mouse.down();
   // The timer may be ahead of the sound that is recorded.
-  await untilRecorded(ada, 2);
+  await untilRecorded(2);
   await ada.page.mouse.up();
+  const held = await fileAt(reader, { id: expect.not.stringMatching(clicked.id) });
 
-  const messages = ben.conversation.getByRole('group', { name: t.voice.title });
+  const { peer: ben } = await enterBensGroup(ada, 'Voices');
+  for (const { bytes, file } of [clicked, held]) await sendFile(ben, bytes, file);
+  const messages = ada.conversation.getByRole('group', { name: t.voice.title });
   await messages.first().getByText(length, { exact: true }).waitFor();
   await messages
     .nth(1)
     .getByText(/^0:(?!00)\d\d$/)
     .waitFor();
-  const news = ben.conversation.getByRole('img', { name: t.voice.isNew });
+  const news = ada.conversation.getByRole('img', { name: t.voice.isNew });
   await expect.poll(() => news.count()).toBe(2);
-  await ben.saveScreenshots('voice-messages');
   const first = messages.first();
-  await loopPlayback(ben, true);
+  await loopPlayback(true);
   await first.getByRole('button', { name: t.sound.play }).click();
   await first.getByRole('button', { name: t.sound.speed(1) }).click();
   await first.getByRole('button', { name: t.sound.speed(1.5) }).click();
-  await ben.saveScreenshots('voice-message-plays');
-  expect(await axeViolations(ben)).toEqual([]);
+  await ada.saveScreenshots('voice-message-plays');
+  expect(await axeViolations(ada)).toEqual([]);
   const place = first.getByRole('slider', { name: t.sound.place });
   await place.press('ArrowLeft');
   await place.press('ArrowRight');
-  await loopPlayback(ben, false);
+  await loopPlayback(false);
   // The second one started without a click.
   await expect.poll(() => news.count()).toBe(0);
   await first.getByRole('button', { name: t.sound.play }).waitFor();
-  expect([...ada.complaints, ...ben.complaints]).toEqual([]);
+});
+
+test('a recording can be restored after Escape, and after its removal from the composer', async () => {
+  await ada.enterNewGroup('Club');
+  // A window that is busy at the release must not take the click for a hold, which would send.
+  await ada.page.evaluate(() => {
+    const stall = (): void => {
+      for (const end = performance.now() + 600; performance.now() < end;);
+    };
+    window.addEventListener('pointerup', stall, { capture: true, once: true });
+  });
+  await record();
+  await ada.page.keyboard.press('Escape');
+  await button(t.voice.undo).waitFor();
+  expect([await recording().count(), await cards().count()]).toEqual([0, 0]);
+  await button(t.voice.undo).click();
+  await cards().getByRole('button').last().click();
+  await button(t.voice.undo).click();
+  await cards().getByRole('button', { name: t.sound.play }).waitFor();
+  await cards().getByRole('button').last().click();
 });
 
 test("a voice message can be a reply, and an unsent one stays in its group's draft", async () => {
-  const recording = ada.page.getByRole('group', { name: t.voice.recording });
-  const files = ada.page.getByRole('list', { name: t.files.toSend });
-  await startRecording(ada);
-  await untilRecorded(ada, 1);
-  await ada.page.keyboard.press('Escape');
-  await recording.waitFor({ state: 'detached' });
-  expect(await files.count()).toBe(0);
-  await startRecording(ada);
-  await untilRecorded(ada, 1);
-  await ada.page.getByRole('button', { name: t.common.newGroup }).click();
-  await recording.waitFor({ state: 'detached' });
-  await ada.group('Lake').click();
-  await files.getByRole('button', { name: t.sound.play }).waitFor();
-  await files.getByRole('button', { name: like(t.files.takeOff(ANY)) }).click();
+  await record();
+  await button(t.common.newGroup).click();
+  await recording().waitFor({ state: 'detached' });
+  await ada.group('Club').click();
+  await cards().getByRole('button', { name: t.sound.play }).waitFor();
+  await cards()
+    .getByRole('button', { name: like(t.files.takeOff(ANY)) })
+    .click();
 
   await ada.say('When do we leave?');
-  await clickHoverButton(ada.conversation.getByRole('article').last(), t.message.reply);
-  await startRecording(ada);
-  await untilRecorded(ada, 1);
-  await recording.getByRole('button', { name: t.composer.send }).click();
-  const answer = ada.conversation.getByRole('article').last();
-  await answer.getByRole('group', { name: t.voice.title }).waitFor();
-  await answer.getByText('When do we leave?').waitFor();
-  await ada.saveScreenshots('voice-answer');
+  await expect.poll(() => ada.messages('final')).toHaveLength(1);
+  const last = ada.conversation.getByRole('article').last();
+  await clickHoverButton(last, t.message.reply);
+  await record();
+  await recording().getByRole('button', { name: t.composer.send }).click();
+  await last.getByRole('group', { name: t.voice.title }).waitFor();
+  await last.getByText('When do we leave?').waitFor();
 });
 
 test('a song is seekable, and keeps playing while its row is off screen', async () => {
@@ -150,8 +164,7 @@ test('a song is seekable, and keeps playing while its row is off screen', async 
     { name: 'Song.wav', mimeType: 'audio/wav', buffer: silence(600) },
   ];
   await page.locator('input[type=file]').setInputFiles(files);
-  await page.getByRole('list', { name: t.files.toSend }).getByText('10:00').waitFor();
-  await ada.saveScreenshots('song-card');
+  await cards().getByText('10:00').waitFor();
   await ada.say('Listen');
   // The window can't play this one, and offers to save it.
   const broken = conversation.getByRole('group', {
@@ -164,17 +177,15 @@ test('a song is seekable, and keeps playing while its row is off screen', async 
   await song.getByText('10:00').waitFor();
   await song.getByRole('slider').click();
   await song.getByText(/^5:\d\d \/ 10:00/).waitFor();
-  await ada.saveScreenshots('song');
-  expect(await axeViolations(ada)).toEqual([]);
   const playing = page.getByRole('region', { name: 'Song.wav' });
   expect(await playing.count()).toBe(0);
   for (const line of ['La', 'Li', 'Lo']) await ada.say(`${line}\n`.repeat(60));
   await playing.getByRole('button', { name: t.sound.pause }).click();
-  await ada.saveScreenshots('song-out-of-sight');
+  // The audit includes the rows above the screen.
+  expect([await broken.count(), await song.count()]).toEqual([1, 1]);
   expect(await axeViolations(ada)).toEqual([]);
   await playing.getByRole('button', { name: t.sound.end }).click();
   await playing.waitFor({ state: 'detached' });
-  expect(ada.complaints).toEqual([]);
 });
 
 /** A WAV file: 8,000 samples a second, with a byte each. */
@@ -194,23 +205,9 @@ function silence(seconds: number): Buffer {
   return Buffer.concat([head, samples]);
 }
 
-test('recording without a microphone shows an error', async () => {
-  await startRecording(ben);
-  await ben.page.getByText(t.voice.missing).waitFor();
-  await ben.saveScreenshots('no-microphone');
-  await ben.composer.waitFor();
-});
-
-/** Records a video of a counter and attaches it, with this many padding bytes between its segments (two a second). */
-interface Filmed {
-  readonly name: string;
-  readonly seconds: number;
-  readonly between: number;
-}
-
-async function attachVideo({ page }: AppDriver, filmed: Filmed): Promise<void> {
-  const input = page.locator('input[type=file]');
-  await input.evaluate(async (element, { between, name, seconds }) => {
+/** Records three seconds of a counter. Attaches them twice: as Waves.mp4 with 3 MB of padding before each of its six segments, and as Wind.mp4. */
+async function attachVideos(): Promise<void> {
+  await ada.page.locator('input[type=file]').evaluate(async (element) => {
     const canvas = document.createElement('canvas');
     Object.assign(canvas, { width: 320, height: 180 });
     const context = canvas.getContext('2d') as CanvasRenderingContext2D;
@@ -223,19 +220,19 @@ async function attachVideo({ page }: AppDriver, filmed: Filmed): Promise<void> {
     const begin = performance.now();
     const now = (): number => (performance.now() - begin) / 1_000;
     recorder.start();
-    while (now() < seconds) {
+    while (now() < 3) {
       context.fillStyle = `hsl(${200 + 20 * now()} 40% 40%)`;
       context.fillRect(0, 0, 320, 180);
       context.fillStyle = 'white';
       context.fillText(now().toFixed(1), 100, 120);
-      await new Promise((resolve) => requestAnimationFrame(resolve));
+      await new Promise((resolve) => setTimeout(resolve, 50));
     }
     recorder.stop();
     await ended;
 
     const bytes = new Uint8Array(await new Blob(parts).arrayBuffer());
     const view = new DataView(bytes.buffer);
-    const room = new Uint8Array(Math.max(8, between));
+    const room = new Uint8Array(3 * 2 ** 20);
     new DataView(room.buffer).setUint32(0, room.length);
     room.set(
       Array.from('free', (sign) => sign.charCodeAt(0)),
@@ -247,10 +244,11 @@ async function attachVideo({ page }: AppDriver, filmed: Filmed): Promise<void> {
       spread.push(...(isPart ? [room] : []), bytes.subarray(at, at + view.getUint32(at)));
     }
     const chosen = new DataTransfer();
-    chosen.items.add(new File(spread, name, { type: 'video/mp4' }));
+    chosen.items.add(new File(spread, 'Waves.mp4', { type: 'video/mp4' }));
+    chosen.items.add(new File(parts, 'Wind.mp4', { type: 'video/mp4' }));
     (element as HTMLInputElement).files = chosen.files;
     element.dispatchEvent(new Event('change', { bubbles: true }));
-  }, filmed);
+  });
 }
 
 /** A video's position in whole seconds, and whether it is playing. */
@@ -263,25 +261,24 @@ function stateOf(video: Locator): Promise<string> {
 }
 
 test('two videos in one conversation play one at a time, and are seekable', async () => {
-  await attachVideo(ada, { name: 'Waves.mp4', seconds: 3, between: 3 * 2 ** 20 });
-  await attachVideo(ada, { name: 'Wind.mp4', seconds: 2, between: 0 });
-  const cards = ada.page.getByRole('list', { name: t.files.toSend }).getByRole('img');
-  await expect.poll(() => cards.count()).toBe(2);
-  await ada.saveScreenshots('video-cards');
+  const { peer: ben } = await enterBensGroup(ada, 'Films');
+  await attachVideos();
+  await expect.poll(() => cards().getByRole('img').count()).toBe(2);
   await ada.say('At the lake');
+  await fileAt(ben, { text: 'At the lake' });
   const called = (name: string): Locator =>
-    ben.conversation.getByRole('figure', { name: t.files.named(t.files.media.video, name) });
+    ada.conversation.getByRole('figure', { name: t.files.named(t.files.media.video, name) });
   const [waves, wind] = [called('Waves.mp4'), called('Wind.mp4')];
   await wind.getByText(/^0:0\d$/).waitFor();
   await waves.getByText(/^0:0\d$/).waitFor();
-  await ben.saveScreenshots('videos');
+  await ada.saveScreenshots('videos');
 
-  await loopPlayback(ben, true);
+  await loopPlayback(true);
   // A video that is not yet downloaded plays as soon as it arrives.
-  const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
+  const row = ada.conversation.getByRole('article').filter({ hasText: 'At the lake' });
   await clickHoverButton(row, t.message.moreActions);
-  await ben.page.getByRole('menuitem', { name: t.common.more }).click();
-  await ben.page.getByRole('menuitem', { name: t.files.free }).click();
+  await ada.page.getByRole('menuitem', { name: t.common.more }).click();
+  await ada.page.getByRole('menuitem', { name: t.files.free }).click();
   await waves.locator('video').waitFor({ state: 'detached' });
   await waves.getByRole('button', { name: t.sound.play }).click();
   await expect.poll(() => stateOf(waves)).toMatch(/plays$/);
@@ -290,28 +287,135 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
   expect(await stateOf(waves)).toMatch(/paused$/);
   for (const second of [2, 0, 1]) {
     for (const video of [waves, wind]) {
-      const at = video === waves ? second : second % 2;
       await video.locator('video').evaluate((element, to) => {
         const player = element as HTMLVideoElement;
         player.pause();
         player.currentTime = to + 0.1;
-      }, at);
-      await expect.poll(() => stateOf(video)).toBe(`${at} paused`);
+      }, second);
+      await expect.poll(() => stateOf(video)).toBe(`${second} paused`);
     }
   }
-  await ben.saveScreenshots('videos-play');
 
   const isFull = (): Promise<boolean> =>
-    ben.page.evaluate(() => document.fullscreenElement?.tagName === 'VIDEO');
+    ada.page.evaluate(() => document.fullscreenElement?.tagName === 'VIDEO');
   await waves.locator('video').dblclick();
   await expect.poll(isFull).toBe(true);
-  await ben.page.evaluate(() => document.exitFullscreen());
+  await ada.page.evaluate(() => document.exitFullscreen());
   await waves.getByRole('button', { name: t.files.open }).click();
-  const viewer = ben.page.getByRole('dialog', { name: 'Ada' });
+  const viewer = ada.page.getByRole('dialog', { name: 'Ada' });
   await expect.poll(() => stateOf(viewer)).toMatch(/plays$/);
   expect(await stateOf(waves)).toMatch(/paused$/);
-  await ben.saveScreenshots('video-viewer');
   await viewer.getByRole('button', { name: t.files.after }).click();
   await expect.poll(() => stateOf(viewer)).toMatch(/plays$/);
-  expect([...ada.complaints, ...ben.complaints]).toEqual([]);
+  await ada.page.keyboard.press('Escape');
+});
+
+/** A picture that is much wider than the window. */
+async function panorama(): Promise<Buffer> {
+  const address = await ada.page.evaluate(
+    (size) => {
+      const canvas = Object.assign(document.createElement('canvas'), size);
+      canvas.getContext('2d')?.fillRect(0, 0, size.width, size.height);
+      return canvas.toDataURL();
+    },
+    { width: WIDTH, height: HEIGHT },
+  );
+  return Buffer.from(address.split(',')[1]!, 'base64');
+}
+
+test('a running recording and an attached photo survive quitting, and leave the drafts when sent', async () => {
+  await ada.enterNewGroup('Hills');
+  const buffer = await panorama();
+  await record();
+  const hills = { name: 'hills.png', mimeType: 'image/png', buffer };
+  await ada.page.locator('input[type=file]').setInputFiles(hills);
+  await ada.closeWindow();
+  ada = await launcher.open({ data: ada.data });
+  await ada.untilOpen();
+  await cards().getByRole('img', photo).waitFor();
+  await cards()
+    .getByText(/^0:\d\d$/)
+    .waitFor();
+  await ada.saveScreenshots('drafts-restored');
+  await button(t.composer.send).click();
+  await ada.conversation.getByRole('img', photo).waitFor();
+  await ada.conversation.getByRole('group', { name: t.voice.title }).waitFor();
+  const drafts = groupFoldersIn(ada.data)
+    .map((group) => join(group, 'drafts'))
+    .filter(existsSync);
+  expect(drafts).not.toEqual([]);
+  await expect.poll(() => drafts.flatMap((folder) => readdirSync(folder))).toEqual([]);
+});
+
+test('recording without a microphone shows an error', async () => {
+  await button(t.voice.record).click();
+  await ada.page.getByText(t.voice.missing).waitFor();
+  await ada.composer.waitFor();
+});
+
+test('dragging a photo or a sound hands a copy under its name to the system, and the seek bar seeks', async () => {
+  const dragged = await ada.electron.evaluateHandle(({ BrowserWindow }) => {
+    const paths: string[] = [];
+    BrowserWindow.getAllWindows()[0]!.webContents.startDrag = ({ file }) => void paths.push(file);
+    return paths;
+  });
+  const { mouse } = ada.page;
+  await ada.conversation.getByRole('img', photo).hover();
+  await mouse.down();
+  await mouse.move(0, 0, { steps: 4 });
+  await expect.poll(() => dragged.jsonValue()).toHaveLength(1);
+  await mouse.up();
+  const [path = ''] = await dragged.jsonValue();
+  expect([basename(path), readFileSync(path).readUInt32BE(16)]).toEqual(['hills.png', WIDTH]);
+
+  const voice = ada.conversation.getByRole('group', { name: t.voice.title });
+  const bar = voice.getByRole('slider');
+  const sought = await bar.evaluateHandle((input: HTMLInputElement) => {
+    const shares: number[] = [];
+    input.addEventListener('input', () => shares.push(input.valueAsNumber / Number(input.max)));
+    return shares;
+  });
+  await bar.hover({ position: { x: 2, y: 4 } });
+  await mouse.down();
+  const { width, x, y } = (await bar.boundingBox())!;
+  await mouse.move(x + 0.8 * width, y + 4, { steps: 4 });
+  await mouse.up();
+  await expect.poll(async () => Math.max(...(await sought.jsonValue()))).toBeGreaterThan(0.5);
+  await voice.getByRole('button').first().hover();
+  await mouse.down();
+  await mouse.move(0, 0, { steps: 4 });
+  await expect.poll(() => dragged.jsonValue()).toHaveLength(2);
+  await mouse.up();
+  expect((await dragged.jsonValue())[1]).toMatch(/\.m4a$/);
+});
+
+test('the viewer zooms by double click, keys, wheel and pinch, and pans', async () => {
+  const { keyboard, mouse } = ada.page;
+  await ada.conversation.getByRole('img', photo).click();
+  const picture = ada.page.getByRole('dialog').getByRole('img', photo);
+  await picture.evaluate((image: HTMLImageElement) => image.decode());
+  const box = async () => (await picture.boundingBox())!;
+  const times = (width: number) => expect.poll(async () => (await box()).width / width);
+  const fitted = await box();
+  const [x, y] = [fitted.x + fitted.width / 2, fitted.y + fitted.height / 2];
+  await mouse.dblclick(x, y);
+  await times(WIDTH).toBeCloseTo(1);
+  const before = await box();
+  await mouse.down();
+  await mouse.move(x - 120, y, { steps: 3 });
+  await mouse.up();
+  await keyboard.press('ArrowRight');
+  await expect.poll(async () => before.x - (await box()).x).toBeCloseTo(200, 0);
+  expect(await axeViolations(ada)).toEqual([]);
+  await keyboard.press('0');
+  await times(fitted.width).toBeCloseTo(1);
+  await mouse.move(x, y);
+  await mouse.wheel(0, -120);
+  await times(fitted.width).toBeCloseTo(Math.SQRT2);
+  const screen = await ada.page.context().newCDPSession(ada.page);
+  const fingers = (far: number) => [-far, far].map((by, id) => ({ id, x: x + by, y }));
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(50) });
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(150) });
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await times(fitted.width).toBeCloseTo(3 * Math.SQRT2, 1);
 });
