@@ -3,7 +3,7 @@
  * borrows the packages and most of the build, and runs only some test files.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -24,6 +24,19 @@ const AS_NOBODY = `
   done
   shift 2
   exec setpriv --reuid ${NOBODY} --regid ${NOBODY} --clear-groups "$@"`;
+
+/** Stands in for the window tests, which the suite has run already. */
+const WINDOW_TEST = `
+  import { expect, test } from 'vitest';
+  import { has } from '../../main/platform/testing/needs.ts';
+  import { launcher } from './launcher-per-test.ts';
+  test('window', async () => {
+    const app = await launcher.open();
+    await app.enterNewGroup('Lake');
+    await app.say('Hello');
+    await expect.poll(() => app.messages('final')).toEqual(['Hello']);
+  });
+  test.runIf(has('root on Linux'))('skipped', () => {});`;
 
 describe.runIf(has('root, ip and network namespaces'))('in an unpacked archive', () => {
   let home: string;
@@ -75,30 +88,35 @@ describe.runIf(has('root, ip and network namespaces'))('in an unpacked archive',
     expect(output).toContain('peer 1 listens at 127.0.0.1');
   });
 
-  test.runIf(needs('g++', findInPath('g++') !== null))('the SQLite addon compiles', () => {
-    const program = `import('./scripts/set-up/native-addon.mjs').then(({ compile }) => compile('addon.node', '-O0'))`;
-    // SQLite itself would take a minute, and this is the include guard of its source.
-    outputOf(['node', '-e', program], { CC: 'cc -DSQLITE_AMALGAMATION' });
-    expect(existsSync(join(cwd, 'addon.node'))).toBe(true);
-  });
+  test.runIf(needs('g++', findInPath('g++') !== null))(
+    'the SQLite addon’s build finds every header',
+    () => {
+      // Set-up compiles it for real. Here the sources are only preprocessed, and linked as data.
+      const program = `import('./scripts/set-up/native-addon.mjs').then(({ compile }) => compile('addon.node', '-E'))`;
+      outputOf(['node', '-e', program], {
+        LINK: 'c++ -nostdlib -nostartfiles -Wl,--format=binary',
+      });
+      expect(existsSync(join(cwd, 'addon.node'))).toBe(true);
+    },
+  );
 
   test('the tests that read the repository’s files pass', () => {
     const files = ['e2e/tidy', 'e2e/default-relays', 'service-worker.test'];
     expect(outputOf(['npm', 'run', 'unit', '--', ...files])).toMatch(/Test Files +3 passed/);
   });
 
-  test('`npm test` passes the first use in real windows', () => {
-    keepOnly('e2e/app/', /first-use\.test/);
-    expect(outputOf(['npm', 'test', '--', '--tier=app'])).toMatch(/^[1-9]\d* passed, 0 failed$/m);
+  test('`npm test` opens a window, and counts a test that needs root as skipped', () => {
+    keepOnly('e2e/app/', /^$/);
+    writeFileSync(join(cwd, 'e2e', 'app', 'window.test.ts'), WINDOW_TEST);
+    const output = outputOf(['npm', 'test', '--', '--tier=app']);
+    expect(output).toMatch(/^1 tests were skipped\.\n1 passed, 0 failed$/m);
   });
 
-  test('a test that needs root says so and counts as skipped, which CI forbids', () => {
+  test('the summary names what a skipped test needs, and CI forbids the skip', () => {
     keepOnly('e2e/processes/', /nearby\.test/);
-    const command = ['npm', 'test', '--', '--tier=processes'];
-    expect(outputOf(command)).toMatch(/nearby\.test\.ts needs root[^]*^1 tests were skipped\.$/m);
-    expect(run([...command, '--forbid-skips'])).toEqual({
+    expect(run(['npm', 'test', '--', '--tier=processes', '--forbid-skips'])).toEqual({
       status: 1,
-      output: expect.stringContaining('No test may be skipped'),
+      output: expect.stringMatching(/nearby\.test\.ts needs root[^]*No test may be skipped/),
     });
   });
 });
