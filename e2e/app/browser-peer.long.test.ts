@@ -1,49 +1,255 @@
-/** A browser loses nothing that it has accepted: to a reload, a kill, a second tab, a lost database, a full quota or an update. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+/**
+ * A browser at a member's page server loses nothing that it has accepted: to a reload, a kill, a second tab, a lost database, closed
+ * files or a full quota. Each kind of storage has one phone, and each test continues from the previous one.
+ */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
+import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { english } from '../../web/peer/i18n/en.ts';
-import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
+import { OLD_BROWSER } from '../../web/peer/i18n/old-browser.ts';
+import { GRACE_MS } from '../../web/peer/worker/page-suspender.ts';
+import { finalTexts, groupAtPageServer, shownTexts } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
-import { launcher } from './launcher-per-test.ts';
-import { Phone } from './phone.ts';
+import { launcher } from './launcher-per-file.ts';
+import type { Phone } from './phone.ts';
+import { closePhone, lasting, openPhone, openTab } from './phones-per-file.ts';
+import { closeHandles, dropDatabase, failAtRecord, fillQuota } from './storage-faults.ts';
+
+declare const lockstep: LockstepBridge;
 
 const otherTab = english.obstacles['other-tab'];
 
-async function sayAndSee(phone: Phone, text: string): Promise<void> {
+let group: Awaited<ReturnType<typeof groupAtPageServer>>;
+let phone: Phone;
+/** The group's texts so far. */
+let said: string[];
+
+/** Opens a new group's invitation on a new phone. */
+async function invite(host: string, query = ''): Promise<void> {
+  if (phone !== undefined) await closePhone(phone);
+  const { data, onEnd } = lasting();
+  group = await groupAtPageServer(host, { data }, onEnd);
+  phone = await openPhone('about:blank', { stays: true });
+  said = [];
+  await phone.app.page.addInitScript(() => {
+    if (location.search === '?old') Reflect.deleteProperty(Intl, 'Segmenter');
+  });
+  await phone.app.page.goto(group.url.replace('#', `${query}#`));
+}
+
+async function sayAndSee(text: string): Promise<void> {
   await phone.say(text);
+  said.push(text);
   await expect.poll(() => shownTexts(phone)).toContain(text);
 }
 
-describe.each([
-  ['with OPFS', 'localhost'],
-  ['on plain http', 'plain.test'],
-])('%s', (_, host) => {
-  test('unsent messages and a photo survive a reload, a second tab and a kill', async () => {
-    const { ada, origin, restart, url } = await groupAtPageServer(host);
-    const profile = [`--user-data-dir=${join(launcher.folder, 'profile')}`];
-    let phone = await Phone.open(launcher, url, profile);
-    const { electron, page } = phone.app;
-    await page.getByLabel(t.start.name).waitFor();
-    expect(await page.getByText(english.keepsLittle).isVisible()).toBe(host !== 'localhost');
-    await phone.join('Ben');
-    await phone.say('final');
-    await expect.poll(() => finalTexts(ada)).toEqual(['final']);
-    await ada.close();
+const worker = () => phone.app.page.workers()[0]!;
 
-    await page.workers()[0]!.evaluate(dropDatabase, 'between');
-    await sayAndSee(phone, 'before the reload');
-    await page.workers()[0]!.evaluate(dropDatabase, 'during');
+describe('on plain http', () => {
+  test('the page says that it keeps little, and offers no notifications', async () => {
+    await invite('plain.test');
+    const { page } = phone.app;
+    await page.getByText(english.keepsLittle).waitFor();
+    await phone.join('Ben');
+    expect(await page.getByText(english.notifications.offer).count()).toBe(0);
+    await sayAndSee('final');
+    await expect.poll(() => phone.app.messages('final')).toEqual(said);
+  });
+
+  test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {
+    const ada = await group.restart();
+    const endGrace = await worker().evaluateHandle(watchTimers, GRACE_MS);
+    await sayAndSee('Back soon');
+    await phone.hide(true);
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+    const connectedAfterGrace = async () => {
+      await endGrace.evaluate((fire) => fire());
+      return ada.status().peers.filter(({ connected }) => connected);
+    };
+    await expect.poll(connectedAfterGrace).toEqual([]);
+    await ada.messages.sendText({ text: 'Take your time' });
+    said.push('Take your time');
+    await phone.hide(false);
+    await sayAndSee('Here I am');
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+    await expect.poll(() => phone.app.messages('final')).toEqual(said);
+    expect(phone.app.complaints).toEqual([]);
+  });
+
+  losesNothing('indexed-db');
+});
+
+/** Runs in the worker. The result fires the pending timers that were set to `ms` since. */
+function watchTimers(ms: number): () => void {
+  const [set, clear, pending] = [setTimeout, clearTimeout, new Map<unknown, () => void>()];
+  Object.assign(globalThis, {
+    setTimeout(run: () => void, delay: number) {
+      const id = set(() => (pending.delete(id), run()), delay);
+      if (delay === ms) pending.set(id, run);
+      return id;
+    },
+    clearTimeout: (id: number) => (pending.delete(id), clear(id)),
+  });
+  return () => {
+    for (const [id, run] of new Map(pending)) {
+      clearTimeout(id as number);
+      run();
+    }
+  };
+}
+
+describe('with OPFS', () => {
+  test('an old browser is told so, and a newer one joins without a warning about its storage', async () => {
+    await invite('localhost', '?old');
+    const { page } = phone.app;
+    await page.getByText(OLD_BROWSER.en.text).waitFor();
+    await phone.app.saveScreenshots('phone-old-browser');
+    expect(page.workers()).toEqual([]);
+    await page.goto(group.url);
+    await page.getByLabel(t.start.name).waitFor();
+    expect(await page.getByText(english.keepsLittle).isVisible()).toBe(false);
+    await phone.join('Ben');
+  });
+
+  test('a share waits in the draft or the import until it is sent', async () => {
+    const [ada, { origin }, { composer, page }] = [await group.restart(), group, phone.app];
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
+    await composer.fill('Look');
+    const hasDraft = () =>
+      page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.hasDraft);
+    await expect.poll(hasDraft).toBe(true);
+    // Ben goes to the other app. The worker answers again once the draft is on disk.
+    await phone.hide(true);
+    await hasDraft();
+    const choice = page.getByRole('dialog').getByRole('button', { name: 'Lake weekend' });
+
+    const exported = join(launcher.folder, 'WhatsApp Chat with Ada.txt');
+    writeFileSync(exported, '15/03/2024, 14:01 - Ada: Bread?\n15/03/2024, 14:02 - Ben: Yes\n');
+    await phone.share(origin, { text: 'The chat is attached' }, exported);
+    await phone.tap(page.getByText(t.sharing.imports));
+    await phone.app.saveScreenshots('phone-share-export');
+    await phone.tap(choice);
+    await button(t.importing.share).waitFor();
+    await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.common.close }));
+
+    await phone.share(origin, { url: 'https://lake.invalid/' }, 'build/icons/64x64.png');
+    await choice.waitFor();
+    await phone.app.saveScreenshots('phone-share');
+    await phone.tap(choice);
+    await expect.poll(() => composer.inputValue()).toBe('Look\nhttps://lake.invalid/');
+    await page.locator('.file-card').waitFor();
+    await phone.app.saveScreenshots('phone-shared');
+
+    // This is the first message: had a share been sent, it would come before.
+    await phone.tap(button(t.composer.send));
+    await phone.app.conversation.getByRole('img', { name: /64x64/ }).waitFor();
+    said.push('Look\nhttps://lake.invalid/');
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+  });
+
+  test('a page whose files were closed restarts, on its return or at a write, and keeps what was typed', async () => {
+    const [ada, { composer, page }] = [await group.restart(), phone.app];
+    launcher.console.provokes(/InvalidStateError/, /"code":"DISK"/, /SQLITE_IOERR|disk I\/O/);
+    await page.getByText(t.health.members(2, 2)).first().waitFor();
+    const question = 'Who brings **crêpes**?';
+    for (const [draft, notice] of [
+      ['draft 0', () => phone.hide(false)],
+      ['draft 1', () => ada.messages.sendText({ text: question })],
+    ] as const) {
+      await composer.fill(draft);
+      const restarted = page.waitForEvent('load');
+      await worker().evaluate(closeHandles);
+      await notice();
+      await restarted;
+      await expect.poll(() => composer.inputValue()).toBe(draft);
+      await phone.say(draft);
+      await expect.poll(() => phone.app.messages('final')).toContain(draft);
+    }
+    said.push('draft 0', question, 'draft 1');
+    expect(await finalTexts(ada)).toEqual(said);
+  });
+
+  losesNothing('opfs');
+
+  test('a chat goes to the share sheet or is downloaded, also after its peer has stopped', async () => {
+    const { data, electron, page } = phone.app;
+    await sayAndSee('I do');
+    await electron.evaluate(
+      ({ session }, [profile, folder]) => {
+        session
+          .fromPath(profile)
+          .on('will-download', (_, item) => item.setSavePath(`${folder}/${item.getFilename()}`));
+      },
+      [data, launcher.folder] as const,
+    );
+    const tap = (role: 'button' | 'menuitem' | 'radio', name: string) =>
+      phone.tap(page.getByRole(role, { name }).last());
+    const expectDownload = async (name: string, content: RegExp): Promise<void> => {
+      const path = join(launcher.folder, name);
+      await tap('button', t.export.save);
+      await expect
+        .poll(() => (existsSync(path) ? readFileSync(path, 'utf8') : ''))
+        .toMatch(content);
+      rmSync(path);
+    };
+    const asPage = /<strong>crêpes<\/strong>.*I do.*<\/html>/s;
+    const asText = /Ada: Who brings .*crêpes.*Ben \(not final\): I do/s;
+
+    await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
+    await tap('menuitem', t.group.manage);
+    await tap('menuitem', t.group.export);
+    await expect.poll(() => page.getByRole('radio').count()).toBe(2);
+    await phone.app.saveScreenshots('browser-export');
+    await expectDownload('Lake weekend.html', asPage);
+
+    // A share sheet that opens once, and then refuses, as it does when the tap is too long ago.
+    const shared = await page.evaluateHandle(() => {
+      const texts: string[] = [];
+      const share = async ({ files }): Promise<void> => {
+        if (texts.length > 0) throw new DOMException('No activation', 'NotAllowedError');
+        texts.push(await files[0].text());
+      };
+      Object.assign(navigator, { share, canShare: () => true });
+      return texts;
+    });
+    await tap('radio', t.export.forms.text.name);
+    await tap('button', t.export.save);
+    await expect.poll(() => shared.jsonValue()).toEqual([expect.stringMatching(asText)]);
+    await expectDownload('Lake weekend.txt', asText);
+    await tap('button', t.common.close);
+
+    launcher.console.provokes(/QuotaExceededError/, /"code":"DISK"/);
+    await worker().evaluate(failAtRecord);
+    await phone.say('last straw');
+    await page.getByText(t.endings.DISK.body).waitFor();
+    await tap('button', t.groups.title);
+    await phone.app.group('Lake weekend').click({ button: 'right' });
+    await tap('menuitem', t.group.export);
+    await expectDownload('Lake weekend.html', asPage);
+    await tap('button', t.common.close);
+    await phone.tap(phone.app.group('Lake weekend'));
+    await tap('button', t.cards.openAgain);
+    await phone.app.untilOpen();
+  });
+});
+
+/** These tests begin while Ada is away, and everything is final. */
+function losesNothing(kind: 'indexed-db' | 'opfs'): void {
+  test('unsent messages and a photo survive a reload, a second tab and a kill', async () => {
+    const { data: profile, page } = phone.app;
+    await worker().evaluate(dropDatabase, 'between');
+    await sayAndSee('before the reload');
+    await worker().evaluate(dropDatabase, 'during');
     await pastePicture(phone.app, { type: 'image/png' });
     await phone.say('');
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
     await page.reload();
     await expect.poll(() => shownTexts(phone)).toContain('before the reload');
 
-    const opening = electron.waitForEvent('window');
-    await electron.evaluate(({ BrowserWindow }, to) => new BrowserWindow().loadURL(to), origin);
-    const second = await opening;
+    const second = await openTab(phone, group.origin);
     await second.getByRole('button', { name: otherTab.action }).click();
     await second.getByText('before the reload').last().waitFor();
     await page.getByRole('heading', { name: otherTab.title }).waitFor();
@@ -51,39 +257,30 @@ describe.each([
     await second.close();
     await page.getByRole('button', { name: otherTab.action }).click();
 
-    await sayAndSee(phone, 'before the kill');
+    await sayAndSee('before the kill');
     // SQLite's pool drops a file that the kill has caught while it was being created or deleted.
     launcher.console.provokes(/Disassociating file with bad digest/);
     await phone.app.kill();
-    const back = await restart();
-    phone = await Phone.open(launcher, origin, profile);
-    const all = ['final', 'before the reload', 'before the kill'];
-    await expect.poll(() => finalTexts(back)).toEqual(all);
-    await expect.poll(() => shownTexts(phone)).toEqual(all);
+    const ada = await group.restart();
+    phone = await openPhone(group.origin, { profile, stays: true });
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
+    await expect
+      .poll(() => shownTexts(phone))
+      .toEqual(said.map((text) => text.replaceAll('*', '')));
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
-    expect(
-      back
-        .status()
-        .members.map(({ name }) => name)
-        .toSorted(),
-    ).toEqual(['Ada', 'Ben']);
+    const names = ada.status().members.map(({ name }) => name);
+    expect(names.toSorted()).toEqual(['Ada', 'Ben']);
 
     // Nobody else can serve the photo now, so it is this browser's own copy.
-    await back.close();
+    await ada.close();
     await phone.app.page.reload();
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);
   });
 
   test('a lost database stops the page, a full quota refuses a message, and neither loses one', async () => {
-    const { ada, restart, url } = await groupAtPageServer(host);
-    const phone = await Phone.open(launcher, url);
     const { page } = phone.app;
-    await phone.join('Ben');
-    await phone.say('final');
-    await expect.poll(() => finalTexts(ada)).toEqual(['final']);
-    await ada.close();
-    await sayAndSee(phone, 'accepted');
-    await page.workers()[0]!.evaluate(dropDatabase, 'for good');
+    await sayAndSee('accepted');
+    await worker().evaluate(dropDatabase, 'for good');
     await phone.app.composer.fill('a draft');
     await phone.tap(page.getByRole('button', { name: english.obstacles.crashed.action }));
     await expect.poll(() => shownTexts(phone)).toContain('accepted');
@@ -94,8 +291,8 @@ describe.each([
       /SQLITE_IOERR/,
       /file with bad digest/,
     );
-    await page.workers()[0]!.evaluate(fillQuota);
-    if (host !== 'localhost') {
+    await worker().evaluate(fillQuota);
+    if (kind === 'indexed-db') {
       await phone.app.composer.fill('another draft');
       await page.getByText(t.errors.notSaved).waitFor();
       await phone.app.saveScreenshots('browser-not-saved');
@@ -104,148 +301,11 @@ describe.each([
     await page.getByText(t.endings.DISK.body).waitFor();
     await phone.app.saveScreenshots('browser-full');
 
-    const back = await restart();
+    const ada = await group.restart();
     await page.reload();
     // The refused text comes back with the open group, and must not arrive in the middle of the typing.
     await page.getByText(t.health.members(2, 2)).first().waitFor();
-    await phone.say('afterwards');
-    await expect.poll(() => finalTexts(back)).toEqual(['final', 'accepted', 'afterwards']);
+    await sayAndSee('afterwards');
+    await expect.poll(() => finalTexts(ada)).toEqual(said);
   });
-});
-
-/** Runs in the worker, and closes the connection of its next transaction, as iOS does in the background. */
-function dropDatabase(when: 'between' | 'during' | 'for good'): void {
-  const transaction = Reflect.get(IDBDatabase.prototype, 'transaction');
-  const error = new DOMException('Connection to Indexed Database server lost', 'UnknownError');
-  IDBDatabase.prototype.transaction = function (this: IDBDatabase, ...args) {
-    IDBDatabase.prototype.transaction = transaction;
-    if (when !== 'during') this.close();
-    const begun = transaction.apply(this, args);
-    this.close();
-    queueMicrotask(() => Object.defineProperty(begun, 'error', { value: error }).abort());
-    return begun;
-  };
-  if (when !== 'for good') return;
-  indexedDB.open = () => {
-    throw error;
-  };
 }
-
-/** Runs in the worker, and fails its writes as a full quota does. DevTools' own override has no effect on these. */
-function fillQuota(): void {
-  if (isSecureContext) {
-    const { prototype } = Reflect.get(globalThis, 'FileSystemSyncAccessHandle');
-    const { write } = prototype;
-    let isFull = false;
-    // The quota runs out at the record of “refused”, not at its draft. An earlier write in the background would end the page too soon.
-    prototype.write = function (this: object, bytes: Uint8Array, ...args: unknown[]) {
-      isFull ||= /(?<!")refused/.test(new TextDecoder().decode(bytes));
-      if (isFull) throw new DOMException('No space', 'QuotaExceededError');
-      return write.call(this, bytes, ...args);
-    };
-    return;
-  }
-  const put = Reflect.get(IDBObjectStore.prototype, 'put');
-  IDBObjectStore.prototype.put = function (this: IDBObjectStore, ...args) {
-    const request = put.apply(this, args);
-    request.addEventListener('success', () => this.transaction.abort());
-    return request;
-  };
-}
-
-test('a release leaves the open page whole, and its update keeps the unsent message and the draft', async () => {
-  const { ada, folder, relays, restart, url } = await groupOnSite(launcher);
-  const phone = await Phone.open(launcher, url.replace('/join/', '/app/'));
-  const { composer, page } = phone.app;
-  await phone.join('Ben');
-  const assets = readdirSync(join(folder, 'app', 'assets'));
-  const cached = () =>
-    page.evaluate(async () => {
-      const name = (await caches.keys()).find((key) => key.startsWith(location.origin));
-      const requests = name === undefined ? [] : await (await caches.open(name)).keys();
-      return requests.map((request) => request.url.replace(/.*\//, ''));
-    });
-  await expect.poll(cached).toEqual(expect.arrayContaining(assets));
-  for (const relay of relays) relay.disappear();
-  await sayAndSee(phone, 'unsent');
-
-  const release = (name: string, from: string, to: string): void => {
-    const file = join(folder, 'app', name);
-    writeFileSync(file, readFileSync(file, 'utf8').replace(from, to));
-  };
-  const dialogFile = `assets/${assets.find((name) => name.startsWith('group-info-dialog-'))}`;
-  const openDialog = async (): Promise<void> => {
-    await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
-    await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title }));
-    await phone.tap(page.getByRole('button', { name: t.groupInfo.settings }));
-  };
-  rmSync(join(folder, 'app', dialogFile));
-  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
-  release('index.html', '<body>', '<body data-build="next">');
-  release('service-worker.js', '"id":"', '"id":"next');
-  await page.reload();
-  await page.evaluate(() => dispatchEvent(new Event('visibilitychange')));
-  const take = page.getByRole('button', { name: english.update.take, exact: true });
-  await take.waitFor();
-  await phone.app.saveScreenshots('browser-update');
-  expect(await page.getAttribute('body', 'data-build')).toBeNull();
-  await openDialog();
-  await page.getByRole('dialog', { name: t.groupInfo.settings }).waitFor();
-  await page.keyboard.press('Escape');
-  await phone.tap(page.getByRole('button', { name: t.touch.back, exact: true }));
-  await composer.fill('half a thought');
-  await phone.tap(take);
-  await page.locator('[data-build=next]').waitFor();
-  await expect.poll(() => composer.inputValue()).toBe('half a thought');
-  // The server no longer has the dialog's file, so the update has taken it from the earlier cache.
-  await expect.poll(cached).toEqual(expect.arrayContaining(assets));
-
-  // A release that comes before the file was cached.
-  launcher.console.provokes(/group-info-dialog-/);
-  await page.evaluate(async (file) => {
-    for (const name of await caches.keys()) await (await caches.open(name)).delete(file);
-  }, dialogFile);
-  release('index.html', 'data-build="next"', 'data-build="third"');
-  release('service-worker.js', '"id":"', '"id":"third');
-  await openDialog();
-  const failure = page.getByRole('dialog', { name: t.cards.broken.title });
-  await failure.getByText(t.cards.notLoaded.body).waitFor();
-  await take.waitFor();
-  await phone.app.saveScreenshots('browser-not-loaded');
-  await phone.tap(failure.getByRole('button', { name: t.common.close }));
-  await phone.tap(page.getByRole('button', { name: t.touch.back, exact: true }));
-  await composer.fill('a whole thought');
-  await openDialog();
-  await phone.tap(failure.getByRole('button', { name: t.cards.notLoaded.again }));
-  await page.locator('[data-build=third]').waitFor();
-  await expect.poll(() => composer.inputValue()).toBe('a whole thought');
-  await ada.close();
-  for (const relay of relays) relay.reappear();
-  const back = await restart();
-  await expect.poll(() => finalTexts(back)).toEqual(['unsent']);
-});
-
-test('a private tab on the site gets the history from the mailbox again after a reload', async () => {
-  const { ada, site, url } = await groupOnSite(launcher);
-  const phone = await Phone.open(launcher, `${site.url}/`);
-  const { page } = phone.app;
-  // Chromium has OPFS in every secure context, so this stores the choice that a browser without it makes.
-  await page.evaluate(async () => {
-    const request = indexedDB.open('lockstep', 1);
-    request.addEventListener('upgradeneeded', () => {
-      for (const store of ['lease', 'blocks']) request.result.createObjectStore(store);
-      const choice = { kind: 'document', value: 'membership' };
-      request.result.createObjectStore('tree').put(choice, '/retention');
-    });
-    await new Promise((resolve) => request.addEventListener('success', resolve));
-  });
-  await page.goto(url.replace('/join/', '/app/'));
-  await page.getByText(english.keepsLittle).waitFor();
-  await phone.join('Ben');
-  await phone.say('before');
-  await phone.app.conversation.locator('[data-seq]').getByText('before').waitFor();
-  await page.reload();
-  await phone.say('after');
-  await expect.poll(() => finalTexts(ada)).toEqual(['before', 'after']);
-  await expect.poll(() => shownTexts(phone)).toEqual(['before', 'after']);
-});

@@ -8,7 +8,6 @@ import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { linkOf, SILENT, startPeer } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { startTestRelay } from '../../main/server/testing/test-relay.ts';
-import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
@@ -24,16 +23,22 @@ export const WEBRTC_ARGS = [
   '--host-resolver-rules=MAP * 127.0.0.1, EXCLUDE 45.0.*',
 ];
 
+/** Registers the end of a server. Ada's peer always ends with its test, so with a later end each further test restarts it. */
+type OnEnd = (end: () => Promise<void>) => void;
+
 /** Without `stunServers` the page has no WebRTC. */
 export async function serveSite(
   launcher: AppLauncher,
   stunServers: readonly string[] | null,
   forwarder: string | null = null,
+  onEnd: OnEnd = onTestFinished,
 ) {
   const folder = join(launcher.folder, 'site');
+  // It loads Vite, which the tests at a page server don't need.
+  const { buildSite } = await import('../../scripts/lib/build-site.mjs');
   await buildSite(folder, { site: null, releases: null, forwarder }, stunServers);
   const site = await serveFolder(folder, 0);
-  onTestFinished(() => site.close());
+  onEnd(async () => site.close());
   return { ...site, folder };
 }
 
@@ -51,9 +56,12 @@ export async function groupOnSite(
   {
     fileServers = [],
     forwarder = null,
+    onEnd = onTestFinished,
     stunServers = null,
     webRtc = null,
-  }: Pick<PeerOptions, 'webRtc'> & {
+    ...given
+  }: Partial<Pick<PeerOptions, 'data' | 'webRtc'>> & {
+    onEnd?: OnEnd;
     fileServers?: readonly string[];
     forwarder?: string | null;
     stunServers?: readonly string[] | null;
@@ -61,10 +69,10 @@ export async function groupOnSite(
 ) {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
-  const site = await serveSite(launcher, stunServers, forwarder);
+  const site = await serveSite(launcher, stunServers, forwarder, onEnd);
   // Each start of Ada gets a new pool, as in the app, and so neither a spent rate limit nor a backoff.
   const pools = [];
-  onTestFinished(async () => {
+  onEnd(async () => {
     for (const pool of pools) pool.close();
     await Promise.all(relays.map((relay) => relay.close()));
   });
@@ -77,7 +85,8 @@ export async function groupOnSite(
       ...(fileServers.length > 0 && { fileServers: { allowed: fileServers, choose: fileServers } }),
     };
   };
-  const { data, peer: ada } = await startPeer(1, { ...ADA, mailbox: newMailbox(), webRtc });
+  const options = { ...ADA, ...given, mailbox: newMailbox(), webRtc };
+  const { data, peer: ada } = await startPeer(1, options);
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return {
     ada,
@@ -92,13 +101,17 @@ export async function groupOnSite(
 }
 
 /** *Here with me*: the browser is connected to Ada. It has OPFS only if `host` is `localhost`. */
-export async function groupAtPageServer(host: string, given: Partial<PeerOptions> = {}) {
+export async function groupAtPageServer(
+  host: string,
+  given: Partial<PeerOptions> = {},
+  onEnd: OnEnd = onTestFinished,
+) {
   const port = await freePort();
   const origin = `http://${host}:${port}`;
   const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
   const pages = new PageHost({ folder, publicOrigin: origin, logger: SILENT });
   await pages.start({ host: '127.0.0.1', port });
-  onTestFinished(() => pages.close());
+  onEnd(() => pages.close());
   const options = { ...ADA, pages: pages.attach, ...given };
   const { data, peer: ada } = await startPeer(1, options);
   const restart = async (): Promise<Peer> => (await startPeer(1, { ...options, data })).peer;

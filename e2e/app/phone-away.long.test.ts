@@ -1,16 +1,21 @@
-/** A phone whose inviter is away, and a phone that is put away. */
-import { expect, test } from 'vitest';
+/** A phone on the site that reaches its group by mail alone. */
+import type { Locator, Page } from '@playwright/test';
+import { describe, expect, test } from 'vitest';
+import { sendPhoto } from '../../main/peer/mailbox/scenarios/testing/photos.ts';
+import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { linkOf, startVoter } from '../../main/peer/testing/peers.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
+import { payloadOf } from '../../shared/record/payload.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { axeViolations } from './axe.ts';
-import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
-import { launcher } from './launcher-per-test.ts';
+import { finalTexts, groupOnSite, shownTexts } from './browser-peer.ts';
+import { launcher } from './launcher-per-file.ts';
 import { mockPushManager } from './mock-push-manager.ts';
-import { Phone } from './phone.ts';
+import type { Phone } from './phone.ts';
+import { lasting, openPhone, openTab } from './phones-per-file.ts';
 import { REQUEST_POSTED, SENT_TICK } from './mailbox-steps.ts';
 
 test('with the laptop closed she writes, closes the page, and is notified when she is in', async () => {
@@ -18,7 +23,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const { ada, restart, site, url } = await groupOnSite(launcher);
   await ada.messages.sendText({ text: 'Who brings bread?' });
   await ada.stop();
-  const phone = await Phone.open(launcher, 'about:blank');
+  const phone = await openPhone('about:blank');
   const { page } = phone.app;
   const serverKeys = await mockPushManager(page, service);
   await page.goto(url);
@@ -78,7 +83,7 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   await startVoter(2, { inviteLink: await linkOf(ada), name: 'Ben' });
   const link = (await linkOf(ada)).replace('people=2', 'people=11');
   const url = invitationPageUrl(site.url, link);
-  const phone = await Phone.open(launcher, `${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
+  const phone = await openPhone(`${site.url}/app/?name=Eve#${link}&acceptedAs=Eve`);
   const { page } = phone.app;
   await page
     .getByRole('heading', { name: t.invitation.invitesTo('Ada', 'Lake weekend').join('') })
@@ -128,95 +133,139 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
       .toSorted(),
   ).toEqual(['Ada', 'Ben', 'Mia']);
 
-  const opened = phone.app.electron.waitForEvent('window');
-  await phone.app.electron.evaluate(
-    ({ BrowserWindow }, to) => void new BrowserWindow().loadURL(to).catch(() => undefined),
-    url,
-  );
-  await (await opened).getByRole('log').getByText('Hello').waitFor();
+  const tab = await openTab(phone, url);
+  await tab.getByRole('log').getByText('Hello').waitFor();
   await page.getByText(english.obstacles['other-tab'].title).waitFor();
+  await tab.close();
 });
 
-test('a link that was taken back says so, and the next one brings her in with her hello', async () => {
-  const { ada, restart, site, url } = await groupOnSite(launcher);
-  for (const { key } of ada.membership.invites())
-    await ada.membership.revokeInvite({ inviteKey: key });
-  await ada.stop();
-  const phone = await Phone.open(launcher, url);
-  const { page } = phone.app;
-  await phone.accept('Mia');
-  await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.next('Ada') }).waitFor();
-  await phone.say('Hello');
-  await page.locator(SENT_TICK).last().waitFor();
-  const back = await restart();
-  await page.getByRole('heading', { name: t.joining.needsInvitation }).waitFor();
-  await phone.app.saveScreenshots('phone-invitation-ended');
-  expect(await finalTexts(back)).toEqual([]);
+describe('one phone', () => {
+  let group: Awaited<ReturnType<typeof groupOnSite>>;
+  let phone: Phone;
 
-  await page.goto(invitationPageUrl(site.url, await linkOf(back)), { waitUntil: 'commit' });
-  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
-  await expect.poll(() => finalTexts(back)).toEqual(['Hello']);
-  await phone.app.conversation.getByText('Hello').waitFor();
-});
+  test('a link that was taken back says so, and the next one brings her in with her hello', async () => {
+    group = await groupOnSite(launcher, lasting());
+    const { ada, restart, site, url } = group;
+    for (const { key } of ada.membership.invites())
+      await ada.membership.revokeInvite({ inviteKey: key });
+    await ada.stop();
+    phone = await openPhone(url, { stays: true });
+    const { page } = phone.app;
+    await phone.accept('Mia');
+    await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.next('Ada') }).waitFor();
+    await phone.say('Hello');
+    await page.locator(SENT_TICK).last().waitFor();
+    const back = await restart();
+    await page.getByRole('heading', { name: t.joining.needsInvitation }).waitFor();
+    await phone.app.saveScreenshots('phone-invitation-ended');
+    expect(await finalTexts(back)).toEqual([]);
 
-test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {
-  const { ada, url } = await groupAtPageServer('plain.test');
-  const phone = await Phone.open(launcher, url);
-  await phone.join('Mia');
-  // Plain http has no push.
-  expect(await phone.app.page.getByText(english.notifications.offer).count()).toBe(0);
-  await phone.say('Back soon');
-  await phone.hide(true);
-  await expect.poll(() => finalTexts(ada)).toEqual(['Back soon']);
-  await expect.poll(() => ada.status().peers.filter(({ connected }) => connected)).toEqual([]);
-  await ada.messages.sendText({ text: 'Take your time' });
-  await phone.hide(false);
-  await phone.say('Here I am');
-  await expect.poll(() => finalTexts(ada)).toEqual(['Back soon', 'Take your time', 'Here I am']);
-  await expect.poll(() => shownTexts(phone)).toEqual(await finalTexts(ada));
-  expect(phone.app.complaints).toEqual([]);
-});
+    await page.goto(invitationPageUrl(site.url, await linkOf(back)), { waitUntil: 'commit' });
+    await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+    await expect.poll(() => finalTexts(back)).toEqual(['Hello']);
+    await phone.app.conversation.getByText('Hello').waitFor();
+  });
 
-test('the chat opens at its first unread message, also if a few long ones arrive by mail', async () => {
-  const { ada, url } = await groupOnSite(launcher);
-  const phone = await Phone.open(launcher, url);
-  const { page } = phone.app;
-  await phone.accept('Mia');
-  await phone.app.untilOpen();
-  await phone.say('Hello');
-  await expect.poll(() => finalTexts(ada)).toEqual(['Hello']);
-  const home = page.url();
-  const close = async () => {
-    await phone.hide(true);
-    // Hiding saves the read marks, and the worker answers only once they are durable.
-    await page.evaluate('lockstep.getApp({})');
-    await page.goto('about:blank');
-  };
-  for (const day of ['Monday', 'Tuesday']) {
-    await expect.poll(() => page.title()).not.toMatch(/\(\d/);
+  test('the chat opens at its first unread message, also if a few long ones arrive by mail', async () => {
+    const [ada, { page }] = [await group.restart(), phone.app];
+    const home = page.url();
+    const close = async () => {
+      await phone.hide(true);
+      // Hiding saves the read marks, and the worker answers only once they are durable.
+      await page.evaluate('lockstep.getApp({})');
+      await page.goto('about:blank');
+    };
+    for (const day of ['Monday', 'Tuesday']) {
+      await expect.poll(() => page.title()).not.toMatch(/\(\d/);
+      await close();
+      for (let item = 1; item <= 9; item++)
+        await ada.messages.sendText({ text: `${day} ${item}\nhas\nfour\nlines` });
+      await ada.mailbox.flush();
+      await page.goto(home);
+      const toLatest = page.getByRole('button', { name: t.conversation.toLatest });
+      await page.getByText(`${day} 9`).first().waitFor();
+      await toLatest.waitFor();
+      await page.locator('.list[data-still="true"]').waitFor();
+      const [list, first] = await Promise.all(
+        ['.list', '.divider-fresh'].map((one) => page.locator(one).boundingBox()),
+      );
+      expect(first.y - list.y).toBeGreaterThanOrEqual(0);
+      expect(first.y - list.y).toBeLessThan(100);
+      if (day === 'Monday') await phone.tap(toLatest);
+    }
+
+    // The next visit starts below the messages that were on screen.
+    const unread = async () => Number.parseInt(await page.locator('.list-jump-count').innerText());
+    await expect.poll(unread).toBeLessThan(9);
+    const next = 10 - (await unread());
     await close();
-    for (let item = 1; item <= 9; item++)
-      await ada.messages.sendText({ text: `${day} ${item}\nhas\nfour\nlines` });
-    await ada.mailbox.flush();
     await page.goto(home);
-    const toLatest = page.getByRole('button', { name: t.conversation.toLatest });
-    await page.getByText(`${day} 9`).first().waitFor();
-    await toLatest.waitFor();
-    await page.locator('.list[data-still="true"]').waitFor();
-    const [list, first] = await Promise.all(
-      ['.list', '.divider-fresh'].map((one) => page.locator(one).boundingBox()),
-    );
-    expect(first.y - list.y).toBeGreaterThanOrEqual(0);
-    expect(first.y - list.y).toBeLessThan(100);
-    if (day === 'Monday') await phone.tap(toLatest);
-  }
+    const below = page.locator('.divider-fresh').locator('xpath=following::article[1]');
+    await expect.poll(() => below.innerText()).toContain(`Tuesday ${next}`);
+  });
 
-  // The next visit starts below the messages that were on screen.
-  const unread = async () => Number.parseInt(await page.locator('.list-jump-count').innerText());
-  await expect.poll(unread).toBeLessThan(9);
-  const next = 10 - (await unread());
-  await close();
-  await page.goto(home);
-  const below = page.locator('.divider-fresh').locator('xpath=following::article[1]');
-  await expect.poll(() => below.innerText()).toContain(`Tuesday ${next}`);
+  test('a photo is readable on both sides by mail alone', async () => {
+    const { conversation, page } = phone.app;
+    const file = { name: 'bus.jpg', mimeType: 'image/jpeg', buffer: await photo(page) };
+    await page.locator('input[type=file]').first().setInputFiles(file);
+    await phone.say('The bus');
+    // A real encoder's thumbnail tells that the photo needs no checkerboard.
+    const sent = conversation.getByRole('img', { name: /bus\.jpg/ });
+    expect(await sent.getAttribute('data-opaque')).toBe('true');
+
+    const back = await group.restart();
+    const received = async () =>
+      (await back.history.entries(1, 100)).flatMap(({ body }) => {
+        const payload = payloadOf(body);
+        return payload.kind === 'reduced-picture' ? [payload.picture] : [];
+      });
+    await expect.poll(received).toHaveLength(1);
+    // A headless peer encodes no pictures, so Ada answers with the same one.
+    const [reduced] = await received();
+    await sendPhoto(back, 'Mine', reduced);
+    await quit(back);
+
+    const shown = conversation.locator('[data-own="false"] .picture-reduced');
+    await expect.poll(() => widthOf(shown)).toBeGreaterThan(0);
+    expect(await widthOf(shown)).toBeGreaterThanOrEqual(800);
+    const own = conversation.getByRole('article').filter({ hasText: 'The bus' });
+    await own.locator('[data-tick="delivered"]').waitFor();
+    await phone.app.saveScreenshots('phone-photo-by-mail');
+    await phone.tap(conversation.getByRole('button', { name: /Mine\.jpg/ }));
+    const viewer = page.getByRole('dialog');
+    await expect
+      .poll(() => widthOf(viewer.getByRole('img', { name: /Mine\.jpg/ })))
+      .toBe(await widthOf(shown));
+    // The note appears after a second.
+    await viewer
+      .getByText(t.delivery.download.needsConnection)
+      .evaluate((note) => note.getAnimations().forEach((one) => one.finish()));
+    await phone.app.saveScreenshots('phone-photo-viewer');
+    expect(await axeViolations(phone.app)).toEqual([]);
+  });
 });
+
+/** A grainy JPEG of a timetable, too large for any record. */
+async function photo(page: Page): Promise<Buffer> {
+  const url = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 3000, height: 2250 });
+    const context = canvas.getContext('2d') as CanvasRenderingContext2D;
+    for (let i = 0; i < 90_000; i++) {
+      context.fillStyle = `hsl(${60 + i / 900} 40% ${70 + ((i * i) % 7)}%)`;
+      context.fillRect((i % 300) * 10, Math.floor(i / 300) * 10, 10, 10);
+    }
+    Object.assign(context, { fillStyle: '#111', font: '110px sans-serif' });
+    for (let i = 0; i < 9; i++)
+      context.fillText(
+        `Bus ${41 + i} to Seeweg, ${7 + i}:${15 + 4 * i}, platform ${i + 1}`,
+        300,
+        300 + 210 * i,
+      );
+    return canvas.toDataURL('image/jpeg');
+  });
+  return Buffer.from(url.slice(url.indexOf(',') + 1), 'base64');
+}
+
+function widthOf(image: Locator): Promise<number> {
+  return image.evaluate((element: HTMLImageElement) => element.naturalWidth);
+}

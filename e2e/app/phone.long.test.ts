@@ -1,26 +1,25 @@
-/** Browser members: a class of thirty at a headless peer, a suspended page, a host that moves, shares, and an old browser. */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** “Here with me”: phones in the Wi-Fi of an app or a headless peer, with no site and no internet. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { finalAt } from '../../main/peer/testing/peers.ts';
 import { startBrowserPeer } from '../../main/platform/pages/testing/browser-peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import { seatedIn } from '../../shared/view/seats.ts';
-import { OLD_BROWSER } from '../../web/peer/i18n/old-browser.ts';
 import { freePort } from '../free-port.ts';
+import { Cluster } from '../processes/cluster.ts';
 import { released } from '../processes/releases.ts';
-import { finalTexts, groupAtPageServer } from './browser-peer.ts';
-import { cluster, launcher } from './launcher-per-test.ts';
-import { handOf, inviteClass, joinWifi, Phone, scanCode } from './phone.ts';
-
-declare const lockstep: LockstepBridge;
+import type { AppDriver } from './electron-app.ts';
+import { launcher } from './launcher-per-file.ts';
+import { handOf, inviteClass, joinWifi, type Phone, scanCode } from './phone.ts';
+import { openPhone } from './phones-per-file.ts';
 
 const CLASS = 30;
-/** The others are peers in this process, on the same transport. */
-const REAL_PAGES = ['Ann', 'Bob'];
+const WIFI = '192.0.2.7';
 
 test('thirty browsers raise their hands and see the same line, under a leader of 5cbec3fa', async () => {
+  const cluster = new Cluster();
+  onTestFinished(() => cluster.close());
   const server = { host: '127.0.0.1', port: await freePort() };
   const origin = `http://class.test:${server.port}`;
   const host = await cluster.startPeer(1, ['--pages', String(server.port), '--pages-url', origin]);
@@ -28,22 +27,17 @@ test('thirty browsers raise their hands and see the same line, under a leader of
   await cluster.settled();
   const invite = await host.invite();
 
-  const phones = await Promise.all(
-    REAL_PAGES.map(() => Phone.open(launcher, `${origin}/#${invite}`)),
+  const phone = await openPhone(`${origin}/#${invite}`);
+  // The others are peers in this process, on the same transport.
+  const others = Array.from({ length: CLASS - 1 }, (_, i) =>
+    startBrowserPeer(100 + i, invite, server),
   );
-  const [pupils] = await Promise.all([
-    Promise.all(
-      Array.from({ length: CLASS - phones.length }, (_, i) =>
-        startBrowserPeer(100 + i, invite, server),
-      ),
-    ),
-    ...phones.map((phone, i) => phone.join(REAL_PAGES[i]!)),
-  ]);
+  const [pupils] = await Promise.all([Promise.all(others), phone.join('Ann')]);
   const message = await leader.say({ cmd: 'list', look: 'queue', text: 'Who knows it?' });
   await Promise.all(pupils.map(({ peer }) => finalAt(peer, message)));
   const option = (await pupils[0]!.peer.lists.resultOf(message))!.list.options[0]!.number;
   await Promise.all([
-    ...phones.map((phone) => phone.tap(handOf(phone.app))),
+    phone.tap(handOf(phone.app)),
     ...pupils.map(({ peer }) => peer.lists.pick({ message, option, isOn: true })),
   ]);
 
@@ -60,95 +54,128 @@ test('thirty browsers raise their hands and see the same line, under a leader of
   }
   const { members } = pupils[0]!.peer.status();
   const names = line.map((key) => members.find((member) => member.key === key)?.name);
-  for (const phone of phones) {
-    await phone.app.page
-      .getByText(t.health.members(CLASS + 2, CLASS + 2))
-      .first()
-      .waitFor();
-    await phone.app.saveScreenshots('phone-thirty');
-    await phone.tap(phone.app.page.getByRole('button', { name: t.lists.showAll }));
-    const listed = phone.app.page.getByRole('dialog').getByRole('listitem').locator('bdi');
-    await expect.poll(() => listed.allInnerTexts()).toEqual(names);
-  }
+  await phone.app.page
+    .getByText(t.health.members(CLASS + 2, CLASS + 2))
+    .first()
+    .waitFor();
+  await phone.app.saveScreenshots('phone-thirty');
+  await phone.tap(phone.app.page.getByRole('button', { name: t.lists.showAll }));
+  const listed = phone.app.page.getByRole('dialog').getByRole('listitem').locator('bdi');
+  await expect.poll(() => listed.allInnerTexts()).toEqual(names);
   expect(await leader.status()).toMatchObject({ leader: 2, voters: [1, 2] });
 });
 
-test('a suspended page catches up, and learns when its host has another address', async () => {
-  const ada = await launcher.open();
-  await inviteClass(ada, '192.0.2.7');
-  await ada.page.getByRole('button', { name: t.phones.enlarge }).click();
-  const phone = await Phone.open(launcher, await scanCode(ada, t.phones.largeCode));
-  await ada.saveScreenshots('invite-large');
-  await ada.page.keyboard.press('Escape');
-  await ada.page.getByRole('dialog').getByRole('button', { name: t.common.close }).click();
-  await phone.join('Ben');
-  await expect.poll(() => phone.app.messages('final')).toEqual(['Good morning']);
+describe('a phone at an app', () => {
+  let ada: AppDriver;
+  let phone: Phone;
+  let ben: AppDriver;
 
-  const log = join(ada.data, 'logs', 'lockstep.log');
-  const drops = () => readFileSync(log, 'utf8').split('"link-down"').length;
-  async function whileSuspended(act: () => Promise<void>): Promise<void> {
-    const before = drops();
+  test('scans the code, writes, and has nothing unread after a reload', async () => {
+    ada = await launcher.open();
+    await inviteClass(ada, WIFI);
+    const url = await scanCode(ada);
+    expect(url).toMatch(/^http:\/\/192\.0\.2\.7:\d+\/#lockstep:\/\/join\?/);
+    await ada.saveScreenshots('invite-here');
+    await ada.page.getByRole('button', { name: t.phones.enlarge }).click();
+    expect(await scanCode(ada, t.phones.largeCode)).toBe(url);
+    await ada.saveScreenshots('invite-large');
+    await ada.page.keyboard.press('Escape');
+
+    phone = await openPhone(url, { stays: true });
+    ben = phone.app;
+    expect(await ben.page.evaluate(() => isSecureContext)).toBe(false);
+    await phone.join('Ben');
+    await ada.page.getByText(t.invite.newcomers(['Ben'])).waitFor();
+    await ada.page.keyboard.press('Escape');
+    await phone.say('Hello from the last row');
+    const said = ['Good morning', 'Hello from the last row'];
+    for (const app of [ada, ben]) await expect.poll(() => app.messages('final')).toEqual(said);
+
+    // The page saves its read mark when it is hidden, and fetches the log again after the reload.
+    for (const isHidden of [true, false]) await phone.hide(isHidden);
+    await ben.page.reload();
+    await expect.poll(() => ben.messages('final')).toEqual(said);
+    const divider = ben.page.getByRole('separator', { name: t.conversation.unreadDividerAloud });
+    expect(await divider.count()).toBe(0);
+  });
+
+  test('raises a hand', async () => {
+    await ada.composer.pressSequentially('/queue');
+    await ada.page.keyboard.press('Enter');
+    await ada.page.getByLabel(t.lists.form.question).fill('Who knows it?');
+    await ada.page.keyboard.press('Enter');
+    await phone.tap(handOf(ben));
+    await handOf(ada).getByText('Ben').waitFor();
+    await ben.saveScreenshots('phone-hand');
+    expect([...ada.complaints, ...ben.complaints]).toEqual([]);
+  });
+
+  test('sends a photo from its camera', async () => {
+    const buffer = await ben.page.screenshot({ type: 'jpeg', scale: 'css' });
+    const photo = { name: 'photo.jpg', mimeType: 'image/jpeg', buffer };
+    await ben.page.getByLabel(t.touch.sources.camera).setInputFiles(photo);
+    await ben.page.getByRole('button', { name: t.files.takeOff(photo.name) }).waitFor();
+    await ben.saveScreenshots('phone-draft');
+    await phone.say('My screen');
+    await ada.conversation.locator('.picture').waitFor();
+    await ben.saveScreenshots('phone-conversation');
+  });
+
+  test('invites another phone, and People marks both', async () => {
+    await phone.tap(ben.page.getByRole('button', { name: t.common.more, exact: true }));
+    await phone.tap(ben.page.getByRole('menuitem', { name: t.invite.title }));
+    const cleos = await openPhone(await scanCode(ben));
+    await ben.saveScreenshots('phone-invites');
+    await cleos.join('Cleo');
+    await ben.page.getByText(t.invite.newcomers(['Cleo'])).waitFor();
+    await ben.page.evaluate(() => history.back());
+    await ben.page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await expect.poll(() => ada.page.getByRole('img', { name: t.browser.mark }).count()).toBe(2);
+  });
+
+  test('learns after a suspension that the app has another address, and catches up at the old one', async () => {
+    const log = join(ada.data, 'logs', 'lockstep.log');
+    const silences = () => readFileSync(log, 'utf8').match(/"link-down".*silent/g)?.length ?? 0;
+    const before = silences();
     await phone.suspend(true);
     try {
-      await expect.poll(drops).toBeGreaterThan(before);
-      await act();
+      await expect.poll(silences).toBeGreaterThan(before);
+      await ada.say('Wake up');
+      await joinWifi(ada, '192.0.2.8');
     } finally {
       await phone.suspend(false);
     }
-  }
-  await whileSuspended(() => ada.say('Wake up'));
-  await expect.poll(() => phone.app.messages('final')).toContain('Wake up');
-
-  await whileSuspended(() => joinWifi(ada, '192.0.2.8'));
-  await phone.app.page.getByText(t.phones.gone).waitFor();
-  await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
-  await ada.page.getByRole('tab', { name: t.invite.ways.phones }).click();
-  expect(await scanCode(ada)).toMatch(/^http:\/\/192\.0\.2\.8:/);
-});
-
-test('an old browser is told so, and a share waits in the draft or the import until it is sent', async () => {
-  const { ada, origin, url } = await groupAtPageServer('localhost');
-  const phone = await Phone.open(launcher, 'about:blank');
-  const { composer, page } = phone.app;
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
-  await page.addInitScript(() => {
-    if (location.search === '?old') Reflect.deleteProperty(Intl, 'Segmenter');
+    await ada.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+    await ada.page.getByRole('tab', { name: t.invite.ways.phones }).click();
+    await ben.page.getByText(t.phones.gone).waitFor();
+    expect(await scanCode(ada)).toMatch(/^http:\/\/192\.0\.2\.8:/);
+    await joinWifi(ada, WIFI);
+    await expect.poll(() => ben.messages('final')).toContain('Wake up');
   });
-  await page.goto(url.replace('#', '?old#'));
-  await page.getByText(OLD_BROWSER.en.text).waitFor();
-  await phone.app.saveScreenshots('phone-old-browser');
-  expect(page.workers()).toEqual([]);
 
-  await page.goto(url);
-  await phone.join('Ben');
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
-  await composer.fill('Look');
-  const hasDraft = () => page.evaluate(async () => (await lockstep.getApp({})).groups[0]?.hasDraft);
-  await expect.poll(hasDraft).toBe(true);
-  // Ben goes to the other app. The worker answers again once the draft is on disk.
-  await phone.hide(true);
-  await hasDraft();
-  const group = page.getByRole('dialog').getByRole('button', { name: 'Lake weekend' });
+  test('outlasts a restart of the app, which offers a chat with it', async () => {
+    const gone = ben.page.getByText(t.phones.gone);
+    await gone.waitFor({ state: 'hidden' });
+    await ada.closeWindow();
+    await gone.waitFor();
+    await phone.say('Are you back?');
+    await ben.saveScreenshots('phone-host-gone');
+    ada = await launcher.open({ data: ada.data });
+    await joinWifi(ada, WIFI);
+    await expect.poll(() => ada.messages('final')).toContain('Are you back?');
+    await gone.waitFor({ state: 'hidden' });
+    await ada.page.getByRole('button', { name: 'Ben', exact: true }).last().click();
+    await ada.page.getByRole('button', { name: t.direct.write('Ben') }).waitFor();
+    await ada.page.keyboard.press('Escape');
+  });
 
-  const exported = join(launcher.folder, 'WhatsApp Chat with Ada.txt');
-  writeFileSync(exported, '15/03/2024, 14:01 - Ada: Bread?\n15/03/2024, 14:02 - Ben: Yes\n');
-  await phone.share(origin, { text: 'The chat is attached' }, exported);
-  await phone.tap(page.getByText(t.sharing.imports));
-  await phone.app.saveScreenshots('phone-share-export');
-  await phone.tap(group);
-  await button(t.importing.share).waitFor();
-  await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.common.close }));
-
-  await phone.share(origin, { url: 'https://lake.invalid/' }, 'build/icons/64x64.png');
-  await group.waitFor();
-  await phone.app.saveScreenshots('phone-share');
-  await phone.tap(group);
-  await expect.poll(() => composer.inputValue()).toBe('Look\nhttps://lake.invalid/');
-  await page.locator('.file-card').waitFor();
-  await phone.app.saveScreenshots('phone-shared');
-
-  // This is the first message: had a share been sent, it would come before.
-  await phone.tap(button(t.composer.send));
-  await phone.app.conversation.getByRole('img', { name: /64x64/ }).waitFor();
-  await expect.poll(() => finalTexts(ada)).toEqual(['Look\nhttps://lake.invalid/']);
+  test('is told when an admin forbids browsers', async () => {
+    launcher.console.provokes(/^connection-refused .*NOT_INVITED/);
+    await ada.chooseInGroupMenu(t.groupInfo.title);
+    const allowed = ada.page.getByRole('checkbox', { name: t.browser.allow });
+    await allowed.click();
+    await expect.poll(() => allowed.isChecked()).toBe(false);
+    await ben.page.getByText(t.browser.forbidden).waitFor();
+    await ben.saveScreenshots('phone-forbidden');
+  });
 });

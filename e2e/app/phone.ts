@@ -5,7 +5,7 @@
  */
 import decodeQR from 'qr/decode.js';
 import type { CDPSession, Locator } from '@playwright/test';
-import { must } from '../../shared/util/assert.ts';
+import type { BrowserWindow } from 'electron';
 import { t } from '../../shared/i18n/texts.ts';
 import manifest from '../../web/peer/manifest.json' with { type: 'json' };
 import { siteEnglish } from '../../web/site/i18n/en.ts';
@@ -16,6 +16,13 @@ const SCREEN = { width: 360, height: 740, deviceScaleFactor: 2, mobile: true };
 
 const USER_AGENT =
   'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Mobile Safari/537.36';
+
+/** The browser's arguments. */
+export const PHONE_ARGS = [
+  '--lang=en-US',
+  '--no-proxy-server',
+  '--host-resolver-rules=MAP * 127.0.0.1',
+];
 
 /** Replaces the app's network interfaces by one with this address. */
 export async function joinWifi(app: AppDriver, address: string): Promise<void> {
@@ -60,12 +67,11 @@ export class Phone {
     url: string,
     args: readonly string[] = [],
   ): Promise<Phone> {
-    const app = await launcher.browse('about:blank', [
-      '--lang=en-US',
-      '--no-proxy-server',
-      '--host-resolver-rules=MAP * 127.0.0.1',
-      ...args,
-    ]);
+    return Phone.emulate(await launcher.browse('about:blank', [...PHONE_ARGS, ...args]), url);
+  }
+
+  /** Turns a window of a browser with {@link PHONE_ARGS} into a phone. */
+  static async emulate(app: AppDriver, url: string): Promise<Phone> {
     const session = await app.page.context().newCDPSession(app.page);
     await session.send('Emulation.setDeviceMetricsOverride', SCREEN);
     await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
@@ -146,10 +152,9 @@ export class Phone {
 
   /** Freezes the page and its worker, as a phone does when its screen goes dark. */
   async suspend(isSuspended: boolean): Promise<void> {
-    const pid = await this.app.electron.evaluate(({ BrowserWindow }) =>
-      BrowserWindow.getAllWindows()[0]?.webContents.getOSProcessId(),
-    );
-    process.kill(must(pid, 'the page is open'), isSuspended ? 'SIGSTOP' : 'SIGCONT');
+    const window = await this.app.electron.browserWindow(this.app.page);
+    const pid = await window.evaluate((own: BrowserWindow) => own.webContents.getOSProcessId());
+    process.kill(pid, isSuspended ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** Tells the page that another app is in front, or no longer. */

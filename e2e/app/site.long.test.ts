@@ -203,7 +203,7 @@ test('the front page has a picture and the download, and the whole site is small
   expect(await picture.evaluate((image: HTMLImageElement) => image.decode())).toBeUndefined();
   expect([await beyond(), await axeViolations({ page })]).toEqual([0, []]);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    // The browser peer has its own limit, in browser-first-message.long.test.ts.
+    // The browser peer has its own limit, in browser-site.long.test.ts.
     .filter((file) => !/^(playground|app)/.test(file))
     .map((file) => statSync(join(folder, file)))
     .filter((file) => file.isFile());

@@ -11,19 +11,18 @@ const [PHONE, COMPUTER, STUN] = [1, 2, 3];
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 const canRoute = has('root on Linux');
-
-test.runIf(canRoute).each([
-  ['router', 'connects'],
-  ['random-router', 'falls back'],
-] as const)('a phone behind a %s %s', runBehind);
-
 const hasFirefox = needs('Firefox', FIREFOX !== undefined);
 
-test.runIf(canRoute && hasFirefox)('Firefox behind a router connects', async () => {
-  await runBehind('router', 'Firefox joins');
+test.runIf(canRoute && hasFirefox)('Chromium and Firefox behind a router connect', async () => {
+  expect(await runBehind('router', '(connects|Firefox joins)')).toMatch(/Tests +2 passed/);
 });
 
-async function runBehind(router: 'router' | 'random-router', outcome: string): Promise<void> {
+test.runIf(canRoute)('a phone behind a symmetric NAT falls back to the mailbox', async () => {
+  expect(await runBehind('random-router', 'falls back')).toMatch(/Tests +1 passed/);
+});
+
+/** Returns the output of the tests with this outcome. */
+async function runBehind(router: 'router' | 'random-router', outcome: string): Promise<string> {
   const homes = new Map([
     [PHONE, router],
     [COMPUTER, 'router'],
@@ -46,7 +45,7 @@ async function runBehind(router: 'router' | 'random-router', outcome: string): P
     '-t',
     `across routers.* ${outcome}`,
   ];
-  const output = await new Promise((resolve) => {
+  return new Promise((resolve) => {
     execFile(
       'ip',
       [...nodeIn(PHONE), ...vitest],
@@ -54,5 +53,4 @@ async function runBehind(router: 'router' | 'random-router', outcome: string): P
       (_, out, errors) => resolve(out + errors),
     );
   });
-  expect(output).toMatch(/Tests +1 passed/);
 }

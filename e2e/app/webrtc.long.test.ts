@@ -16,11 +16,13 @@ import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { twoRelays } from '../processes/fixtures/mailbox.ts';
 import { released } from '../processes/releases.ts';
-import { finalTexts, groupOnSite, joinOnSite, serveSite } from './browser-peer.ts';
+import { finalTexts, groupOnSite, serveSite, WEBRTC_ARGS } from './browser-peer.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { Firefox } from './firefox.ts';
-import { launcher } from './launcher-per-test.ts';
+import { launcher } from './launcher-per-file.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
+import type { Phone } from './phone.ts';
+import { openPhone } from './phones-per-file.ts';
 
 const FILE_BYTES = 3_000_000;
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
@@ -29,6 +31,13 @@ const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as 
   readonly stun: string;
 } | null;
 
+async function joinAsBen(url: string): Promise<Phone> {
+  const phone = await openPhone(url, { args: WEBRTC_ARGS });
+  await phone.accept('Ben');
+  await phone.app.untilOpen();
+  return phone;
+}
+
 test.runIf(has('a network interface'))(
   'from the link to the first message, with a file each way, also after a reload',
   async () => {
@@ -36,8 +45,9 @@ test.runIf(has('a network interface'))(
     const { ada, link } = await foundWithMailbox(
       await openMailWorld(launcher, 5, { LOCKSTEP_STUN: 'none' }),
     );
+    onTestFinished(() => ada.kill());
     await ada.page.keyboard.press('Escape');
-    const phone = await joinOnSite(launcher, invitationPageUrl(site.url, link));
+    const phone = await joinAsBen(invitationPageUrl(site.url, link));
     await phone.say('I am in');
     await ada.conversation.getByText('I am in').waitFor();
 
@@ -65,7 +75,7 @@ test.runIf(has('a network interface'))(
       'each commit needs the released peer',
       ({ voters }) => voters.length === 2,
     );
-    const phone = await joinOnSite(launcher, invitationPageUrl(site.url, await ada.invite()));
+    const phone = await joinAsBen(invitationPageUrl(site.url, await ada.invite()));
     await phone.say('I am in');
     await older.until('the phone’s text is final', () => older.texts().includes('I am in'));
 
@@ -118,7 +128,7 @@ function acrossRouters(): void {
 
   async function talk() {
     const { isConnected, url, welcome } = await openGroup();
-    const phone = await joinOnSite(launcher, url);
+    const phone = await joinAsBen(url);
     await phone.say('I am in');
     await welcome();
     return { isConnected, phone };
