@@ -1,8 +1,15 @@
 /**
- * Finds text and controls that a page does not show whole. Every function but {@link layoutFaults} runs in the page, and so may use
- * only the DOM and the others in {@link IN_PAGE}.
+ * Finds text and controls that a page does not show whole. The functions in {@link IN_PAGE} run in the page, and so may use only
+ * the DOM and each other.
  */
-import type { Page } from '@playwright/test';
+import type { Page, ViewportSize } from '@playwright/test';
+import { fileURLToPath } from 'node:url';
+import { sampleOf } from '../setup/sample.ts';
+import { resize, savePicture } from './gallery.ts';
+
+const PICTURES = fileURLToPath(new URL('../../test-results/layout', import.meta.url));
+
+type NamedSize = ViewportSize & { readonly name: string };
 
 export interface LayoutFault {
   /**
@@ -53,6 +60,34 @@ declare const styles: Map<Element, Style>;
 export function layoutFaults(page: Page): Promise<readonly LayoutFault[]> {
   const script = `const styles = new Map(); ${IN_PAGE.join('\n')}; return lastingFaults();`;
   return page.evaluate(`(() => { ${script} })()`);
+}
+
+/** Describes the faults of what the page shows, and keeps a picture of them in test-results/layout. */
+export async function faultsNow(page: Page, picture: string): Promise<readonly string[]> {
+  const faults = [...new Set((await layoutFaults(page)).map(describeFault))];
+  if (faults.length > 0) await savePicture(page, `${PICTURES}/${picture}.png`);
+  return faults;
+}
+
+/** Resizes the scene that is on screen. Names each fault once, with the sizes that have it. */
+export async function faultsAt(
+  sizes: readonly NamedSize[],
+  page: Page,
+  scene: string,
+): Promise<readonly string[]> {
+  const found = new Map<string, string[]>();
+  for (const { height, name, width } of sizes) {
+    await resize(page, { width, height });
+    for (const fault of await faultsNow(page, `${scene}-${name}`))
+      found.set(fault, [...(found.get(fault) ?? []), name]);
+  }
+  return [...found].map(([fault, names]) => `${fault} at ${names.join(', ')}`);
+}
+
+/** All sizes, or one in a sampled run. Consecutive scenes take turns, so what they share is still checked at every size. */
+export function sizesFor(sceneIndex: number, sizes: readonly NamedSize[]): readonly NamedSize[] {
+  const first = sceneIndex % sizes.length;
+  return sampleOf([...sizes.slice(first), ...sizes.slice(0, first)], 1);
 }
 
 export function describeFault({ by, kind, what }: LayoutFault): string {

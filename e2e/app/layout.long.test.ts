@@ -1,9 +1,8 @@
 /**
- * No text or control is cut, covered or squeezed (layout-faults.ts): in every scene of the gallery, and during a conversation.
- * `-t 'scene dialog-'` takes only the scenes that match. A picture of each fault is kept in test-results/layout.
+ * No text or control is cut, covered or squeezed in a window (layout-faults.ts): in every scene of the gallery, and during a
+ * conversation. axe audits the transient and rare states. `-t 'scene dialog-'` takes only the scenes that match.
  */
-import type { Page } from '@playwright/test';
-import { fileURLToPath } from 'node:url';
+import type { Page, ViewportSize } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   changeTo,
@@ -13,39 +12,37 @@ import {
   waitingMessage,
 } from '../../renderer/testing/samples.ts';
 import { german } from '../../shared/i18n/de.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { axeViolations } from './axe.ts';
 import {
   browseGallery,
   DESKTOP_SCENES,
   type Gallery,
+  loadScene,
   openGallery,
   resize,
-  savePicture,
   showScene,
 } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
-import { describeFault, layoutFaults } from './layout-faults.ts';
-import { PHONE_SCENES, PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
-
-const PICTURES = fileURLToPath(new URL('../../test-results/layout', import.meta.url));
+import { faultsAt, faultsNow, layoutFaults, sizesFor } from './layout-faults.ts';
+import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 /** The app's text size is the page's zoom, so 200 % halves a window's CSS pixels. Its window is then at least 800 px wide. */
 const WINDOWS = [
   ...[1280, 800, 420, 360].map((width) => ({ name: `${width}`, width, height: 800 })),
   ...[1280, 800].map((width) => ({ name: `${width}-200%`, width: width / 2, height: 400 })),
 ];
-const PHONES = [
-  { name: 'phone-420', width: 420, height: 900 },
-  { name: 'phone-360', ...SMALL_PHONE },
-];
+const WIDE = { width: 1280, height: 800 };
+/** The same window at 200 % zoom, which halves its CSS pixels. */
+const LARGE_TEXT = { width: 640, height: 400 };
+/** A window of 700 × 440 at that zoom. */
+const SMALLEST = { width: 350, height: 220 };
 
-/** One scene of each layout. axe takes too long for all of them. */
 const AUDITED =
-  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
+  /^(opening|newcomer|electing|elections|catching-up|no-quorum|diverged|club|groups|joining(-written)?|port-in-use|ended|left)$/;
 
 let gallery: Gallery;
 let page: Page;
-let phone: PhoneScenes | undefined;
 
 beforeAll(async () => {
   gallery = await openGallery();
@@ -54,21 +51,13 @@ beforeAll(async () => {
 
 afterAll(() => gallery.close());
 
-async function faultsNow(page: Page, picture: string): Promise<readonly string[]> {
-  const faults = [...new Set((await layoutFaults(page)).map(describeFault))];
-  if (faults.length > 0) await savePicture(page, `${PICTURES}/${picture}.png`);
-  return faults;
-}
+const show = (scene: string) => showScene(page, gallery.address, scene, 'de');
 
-/** Resizes the scene that is on screen. Names each fault once, with the sizes that have it. */
-async function faultsAt(sizes, page: Page, scene: string): Promise<readonly string[]> {
-  const found = new Map<string, string[]>();
-  for (const { height, name, width } of sizes) {
-    await resize(page, { width, height });
-    for (const fault of await faultsNow(page, `${scene}-${name}`))
-      found.set(fault, [...(found.get(fault) ?? []), name]);
-  }
-  return [...found].map(([fault, names]) => `${fault} at ${names.join(', ')}`);
+/** Shows a scene that starts at this size. */
+async function showAt(scene: string, size: ViewportSize, language = 'en'): Promise<void> {
+  await resize(page, size);
+  await loadScene(page, `${gallery.address}?language=${language}`, scene);
+  await page.getByRole('main').first().waitFor();
 }
 
 test('the checker finds each kind of fault, and none in what is deliberate', async () => {
@@ -101,16 +90,12 @@ test('the checker finds each kind of fault, and none in what is deliberate', asy
 });
 
 test.each(DESKTOP_SCENES)('the scene %s is whole in a window', async (scene) => {
-  await showScene(page, gallery.address, scene, 'de');
-  expect(await faultsAt(WINDOWS, page, scene)).toEqual([]);
-});
-
-test.each(PHONE_SCENES)('the scene %s is whole on a phone, with 44 px targets', async (scene) => {
-  phone ??= await PhoneScenes.open(launcher, gallery.address);
-  await phone.replace(scene, 'de');
-  const violations = AUDITED.test(scene) ? await axeViolations(phone) : [];
-  const faults = [...(await phone.poorTargets()), ...(await faultsAt(PHONES, phone.page, scene))];
-  expect([...faults, ...violations]).toEqual([]);
+  await show(scene);
+  const faults = await faultsAt(sizesFor(DESKTOP_SCENES.indexOf(scene), WINDOWS), page, scene);
+  expect(faults).toEqual([]);
+  if (!AUDITED.test(scene)) return;
+  await resize(page, WIDE);
+  expect(await axeViolations({ page })).toEqual([]);
 });
 
 test('a request to join is near by keyboard, and a second one moves neither the focus nor a button', async () => {
@@ -120,7 +105,7 @@ test('a request to join is near by keyboard, and a second one moves neither the 
       const { app } = window.fake.answers;
       window.fake.change({ ...app, nearby: { ...app.nearby, incomingRequests } });
     }, names);
-  await showScene(page, gallery.address, 'short', 'de');
+  await show('short');
   await ask('Edda');
   const letIn = page.getByRole('button', { name: german.nearby.letIn, exact: true });
   const hasFocus = () => letIn.evaluate((it) => it === document.activeElement);
@@ -142,7 +127,7 @@ test('a request to join is near by keyboard, and a second one moves neither the 
 });
 
 test('a conversation stays whole while messages are sent and read', async () => {
-  await showScene(page, gallery.address, 'short', 'de');
+  await show('short');
   await page.getByRole('article').first().waitFor();
   const found: string[] = [];
   const steps = ['stored', 'final', 'read'];
@@ -176,4 +161,58 @@ test('a conversation stays whole while messages are sent and read', async () => 
     for (const fault of await faultsNow(page, `turn-${turn}`)) found.push(`turn ${turn}: ${fault}`);
   }
   expect(found).toEqual([]);
+});
+
+test('axe finds nothing in the group dialogs, and all fit at 200 % zoom', async () => {
+  const found: string[] = [];
+  const check = async (what: string): Promise<void> => {
+    for (const finding of await axeViolations({ page })) found.push(`${what}: ${finding}`);
+    // Reading must not need scrolling in two directions (WCAG 1.4.10).
+    const isTooWide = await page.evaluate(
+      () => document.documentElement.scrollWidth > window.innerWidth,
+    );
+    if (isTooWide) found.push(`${what} is wider than the window`);
+  };
+  await showAt('no-quorum', LARGE_TEXT);
+  await check('conversation');
+  for (const item of [t.group.rename, t.group.changeName, t.group.export, t.group.leave]) {
+    await page.getByRole('button', { name: t.common.more, exact: true }).click();
+    await page.getByRole('menuitem', { name: item }).click();
+    await page.getByRole('dialog').waitFor();
+    await check(item.replaceAll(/\W/g, ''));
+    await page.keyboard.press('Escape');
+  }
+  await showAt('groups', SMALLEST);
+  const name = await page.getByRole('heading', { level: 1 }).boundingBox();
+  expect(name?.width).toBeGreaterThan(100);
+  await page.getByRole('button', { name: t.common.more, exact: true }).click();
+  const menu = await page.getByRole('menu').boundingBox();
+  expect((menu?.y ?? 0) + (menu?.height ?? 0)).toBeLessThanOrEqual(SMALLEST.height);
+  await check('menu');
+  await showAt('joining-written', SMALLEST);
+  await check('joining');
+  await showAt('first', LARGE_TEXT);
+  await check('first-card');
+  expect(found).toEqual([]);
+});
+
+test('in a narrow window errors are visible, hints are not clipped, and paired buttons stay together', async () => {
+  const narrow = { width: 480, height: 600 };
+  await showAt('port-in-use', narrow);
+  const way = page.getByRole('button', { name: like(t.start.takePort(ANY_NUMBER)) });
+  const below = () =>
+    way.evaluate((it) => Math.floor(it.getBoundingClientRect().bottom) - innerHeight);
+  await expect.poll(below).toBeLessThanOrEqual(0);
+  await showAt('no-quorum', narrow, 'de');
+  const hint = page.locator('.composer-line').getByText(like(german.health.alone(ANY)));
+  expect(await hint.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+  await showAt('dialog-invite-here', narrow);
+  const yes = page.getByRole('button', { name: t.nearby.letIn });
+  const gap = () =>
+    yes.evaluate(
+      (it) =>
+        (it.nextElementSibling?.getBoundingClientRect().left ?? Infinity) -
+        it.getBoundingClientRect().right,
+    );
+  await expect.poll(gap).toBeLessThan(20);
 });

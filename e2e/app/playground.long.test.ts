@@ -71,6 +71,7 @@ test('from a file: the first step of the tour by keyboard, message by message', 
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
   const story = page.getByRole('region', { name: protocol.story });
+  await page.getByRole('combobox', { name: protocol.speed }).selectOption(protocol.speeds[1] ?? '');
   await page
     .getByRole('button', { name: protocol.crash('Cleo') })
     .last()

@@ -1,9 +1,20 @@
-/** The renderer on a phone: real touch input and the session history. layout.long.test.ts has the size of targets. */
+/** The renderer on a phone: the layout of every scene (layout-faults.ts), real touch input and the session history. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
-import { type Gallery, openGallery } from './gallery.ts';
+import { axeViolations } from './axe.ts';
+import { type Gallery, openGallery, resize } from './gallery.ts';
 import { launcher } from './launcher-per-file.ts';
-import { PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
+import { faultsAt, sizesFor } from './layout-faults.ts';
+import { PHONE_SCENES, PhoneScenes, SMALL_PHONE } from './phone-scenes.ts';
+
+const PHONES = [
+  { name: 'phone-420', width: 420, height: 900 },
+  { name: 'phone-360', ...SMALL_PHONE },
+];
+
+/** One scene of each layout. axe takes too long for all of them. */
+const AUDITED =
+  /^(topics|files|no-quorum|invited|message-menu|touch-(groups|people|attach|search)|dialog-(settings(-general)?|invite|share))$/;
 
 let gallery: Gallery;
 let phone: PhoneScenes;
@@ -176,11 +187,22 @@ test('without `field-sizing` the field has the same heights', async () => {
   for (const step of steps) heights.push(await step().then(height));
   expect(new Set(heights).size).toBe(4);
 
-  await page.addInitScript(() => void (CSS.supports = () => false));
+  const unsupported = await page.addInitScript(() => void (CSS.supports = () => false));
+  onTestFinished(() => unsupported.dispose());
   await phone.show('calm');
   await field.evaluate(({ style }) => style.setProperty('field-sizing', 'fixed'));
   for (const [at, step] of steps.entries()) {
     await step();
     await expect.poll(height).toBe(heights[at]);
   }
+});
+
+// These come last: `resize` overrides the viewport that Playwright sets.
+test.each(PHONE_SCENES)('the scene %s is whole on a phone, with 44 px targets', async (scene) => {
+  await resize(phone.page, SMALL_PHONE);
+  await phone.replace(scene, 'de');
+  const violations = AUDITED.test(scene) ? await axeViolations(phone) : [];
+  const sizes = sizesFor(PHONE_SCENES.indexOf(scene), PHONES);
+  const faults = [...(await phone.poorTargets()), ...(await faultsAt(sizes, phone.page, scene))];
+  expect([...faults, ...violations]).toEqual([]);
 });
