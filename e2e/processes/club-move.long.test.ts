@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { peerIn } from '../../main/groups/direct/testing/chats.ts';
 import { until, valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { CLUB, hasFinal, inviteBy, joinAs, moveClub, newServer } from './fixtures/club-move.ts';
+import { CLUB, hasFinal, inviteBy, joinAs, newServer } from './fixtures/club-move.ts';
 
-test('an interrupted move goes on, and members with less or more history follow', async () => {
+test('an interrupted move goes on; members with less or more history follow, and a further group is offered to', async () => {
   const [old, fresh] = await Promise.all([newServer(), newServer()]);
   const ada = await joinAs('Ada', old.link);
   expect(valueOf(ada.session.startScreen.readInvite(fresh)).newServer).toContain(
@@ -18,6 +18,16 @@ test('an interrupted move goes on, and members with less or more history follow'
   expect(await old.put({ adminLink: old.link, inviteLink: fresh.link })).toBe(409);
   expect(await fresh.put({ adminLink: old.link, inviteLink: oldLink })).toBe(409);
   expect(await fresh.put({ adminLink: fresh.link, inviteLink: 'none' })).toBe(400);
+  const isMoved = async () =>
+    valueOf(ada.session.startScreen.readInvite({ link: await inviteBy(ada) })).isMovedClub;
+  const offered = () =>
+    ada.session.view().groups.flatMap(({ relayToFollow }) => relayToFollow ?? []);
+  const choose = async (customUrls) =>
+    valueOf(await ada.group('Committee').mailboxSetup.chooseRelays({ customUrls }));
+  await ada.startGroup('Committee');
+  await until(() => expect(ada.session.view().clubRelays).toHaveLength(1));
+  await choose(ada.session.view().clubRelays[0]);
+  expect(await isMoved()).toBeUndefined();
   await ben.quit();
   await cleo.say(CLUB, 'Ben lacks this');
   await hasFinal(ada, 'Ben lacks this');
@@ -31,6 +41,7 @@ test('an interrupted move goes on, and members with less or more history follow'
 
   await ada.start();
   await until(() => expect(ada.card(CLUB).clubMove).toBe('possible'));
+  expect(offered()).toEqual([]);
   expect((await move(cleo, fresh.link)).error.message).toBe(t.club.move.notPossible);
   expect((await move(ada, old.link)).error.message).toBe(t.club.move.unreachable);
   valueOf(await move(ada, fresh.link));
@@ -59,26 +70,7 @@ test('an interrupted move goes on, and members with less or more history follow'
   }
   await server.until('the history', () => server.texts().includes('Ada lacks this'));
   expect(await fresh.put({ adminLink: fresh.link })).toBe(409);
-}, 240_000);
 
-test('a further group is offered to follow its club, and only then is a link that of a moved club', async () => {
-  const [old, fresh] = await Promise.all([newServer(), newServer()]);
-  const ada = await joinAs('Ada', old.link);
-  const isMoved = async () =>
-    valueOf(ada.session.startScreen.readInvite({ link: await inviteBy(ada) })).isMovedClub;
-  const offered = () =>
-    ada.session.view().groups.flatMap(({ relayToFollow }) => relayToFollow ?? []);
-  const choose = async (customUrls) =>
-    valueOf(await ada.group('Committee').mailboxSetup.chooseRelays({ customUrls }));
-  await ada.startGroup('Committee');
-  await until(() => expect(ada.session.view().clubRelays).toHaveLength(1));
-  await choose(ada.session.view().clubRelays[0]);
-  expect(await isMoved()).toBeUndefined();
-  await old.peer.kill();
-  await until(() => expect(ada.card(CLUB).clubMove).toBe('possible'));
-  expect(offered()).toEqual([]);
-
-  await moveClub(ada, fresh);
   expect(await isMoved()).toBe(true);
   await until(() => expect(offered()).toEqual([ada.status(CLUB).mailbox.relays[0].url]));
   await choose(offered()[0]);
@@ -89,8 +81,10 @@ test('a further group is offered to follow its club, and only then is a link tha
     }),
   );
   await until(() => expect(offered()).toEqual([]));
-  const { link } = valueOf(
+  const further = valueOf(
     await peerIn(ada, 'Committee').membership.makeInvite({ uses: 1, until: 0 }),
   );
-  expect(valueOf(ada.session.startScreen.readInvite({ link })).isMovedClub).toBeUndefined();
-});
+  expect(
+    valueOf(ada.session.startScreen.readInvite({ link: further.link })).isMovedClub,
+  ).toBeUndefined();
+}, 240_000);

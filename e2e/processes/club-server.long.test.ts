@@ -9,17 +9,18 @@ import { freePort } from '../free-port.ts';
 import { Cluster } from './cluster.ts';
 import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
 import { exchangeKeys, mailboxOf, twoRelays } from './fixtures/mailbox.ts';
+import { shortWait } from './injected-wait.ts';
 import { cliPath, PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
 
-async function setUp() {
+async function setUp(env = {}) {
   const group = new Cluster();
   onTestFinished(() => group.close());
   const data = join(group.home, 'club');
   const port = String(await freePort());
   const origin = `http://127.0.0.1:${port}`;
   const start = (...args: string[]) => {
-    const server = new PeerProcess({ home: group.home, args: ['--data', data, ...args] });
+    const server = new PeerProcess({ home: group.home, args: ['--data', data, ...args], env });
     onTestFinished(async () => void (await server.kill()));
     return server;
   };
@@ -180,10 +181,9 @@ test('a folder of --pages keeps its id, name and history', async () => {
   expect(run('members').text).toBe('5\tadmin\tAttic');
 });
 
-test('peers of 93946768 that are never online together pass a file through it, across its crash', async () => {
+test('peers of 93946768 that are never online together pass a file through it', async () => {
   const { group, serve, serversOf } = await setUp();
-  const server = serve();
-  const args = serversOf((await server.event('admin-invite')).link);
+  const args = serversOf((await serve().event('admin-invite')).link);
   const old = released('93946768');
   for (const id of [2, 1]) await group.startPeer(id, args, old);
   await exchangeKeys(group);
@@ -194,8 +194,6 @@ test('peers of 93946768 that are never online together pass a file through it, a
   await ada.event('file', ({ mail }) => mail?.kind === 'stored');
   await ada.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
   await ada.quit();
-  await server.kill();
-  await serve().event('ready');
 
   const ben = await group.startPeer(2, args, old);
   await ben.event('file', ({ here, size }) => here === size);
@@ -203,7 +201,7 @@ test('peers of 93946768 that are never online together pass a file through it, a
 });
 
 test('a new server with the pass of a lost one joins through its own relay', async () => {
-  const { group, serve, serversOf, stateFile } = await setUp();
+  const { group, serve, serversOf, stateFile } = await setUp(shortWait('MISSING_MS', 100));
   const lost = serve();
   const { link } = await lost.event('admin-invite');
   const ada = await group.startPeer(7, serversOf(link), { joinBy: ['--invite', link] });

@@ -1,67 +1,20 @@
-/** Contract tests of the headless peer on real processes: options, commands, events and exit codes. */
-import { spawn } from 'node:child_process';
+/** The JSON contract on real processes: commands, events, and the end of the program. */
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, openSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { openSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
-import { Cluster } from './cluster.ts';
-import { PeerProcess } from './peer-process.ts';
-import { root, home, started, start, startAlone } from './fixtures/headless-contract.ts';
+import {
+  home,
+  seedOf,
+  startAlone,
+  startCluster,
+  startWithId,
+} from './fixtures/headless-contract.ts';
+import { cliPath } from './peer-process.ts';
 
 const hex32 = /^[0-9a-f]{64}$/;
 const uuidV7 = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
-
-describe('options', () => {
-  test.each([
-    // main/cli/options.test.ts has the others.
-    [[], '--id'],
-    [['--id', '1', '--port', '70000'], '--port'],
-  ])('%j is refused by name', async (args, named) => {
-    const peer = start('--json', ...args);
-    const error = await peer.event('error');
-    expect(error.code).toBe('BAD_OPTION');
-    expect(error.message).toContain(named);
-    expect((await peer.ended()).code).toBe(2);
-    expect(peer.garbage).toEqual([]);
-  });
-
-  test('without --json a wrong option is explained on stderr, and --help explains all', async () => {
-    const wrong = start('--id', 'x');
-    expect((await wrong.ended()).code).toBe(2);
-    expect(wrong.stderr).toMatch(/--id.* \[BAD_OPTION\]/);
-    const help = start('--help');
-    expect((await help.ended()).code).toBe(0);
-    expect(help.garbage.join('\n')).toContain('--evict-after-ms');
-  });
-
-  test('a folder belongs to one id', async () => {
-    const first = startAlone('--data', 'folder');
-    await first.event('ready');
-    await first.quit();
-    const second = start('--json', '--id', '2', '--port', '0', '--data', 'folder');
-    expect((await second.event('error')).code).toBe('ID_MISMATCH');
-    expect((await second.ended()).code).toBe(1);
-  });
-
-  test('an invite is enough on a machine that knows nothing of the group', async () => {
-    const first = startAlone();
-    const { group } = await first.event('ready');
-    const invite = await first.invite();
-    const elsewhere = mkdtempSync(join(tmpdir(), 'lockstep-contract-'));
-    try {
-      const args = ['--json', '--id', '2', '--port', '0', '--invite', invite];
-      const second = new PeerProcess({ home: elsewhere, args });
-      started.push(second);
-      expect((await second.event('ready')).group).toBe(group);
-      await second.statusWhere('both are members', ({ voters }) => voters.length === 2);
-      await second.kill();
-    } finally {
-      rmSync(elsewhere, { recursive: true, force: true });
-    }
-  });
-});
 
 describe('events and commands', () => {
   test('ready, accepted, final, status and history have their fields', async () => {
@@ -157,7 +110,7 @@ describe('events and commands', () => {
     expect(entries.map(({ text }) => text)).toContain('hello');
   });
 
-  test('each bad input gets an error, and the process continues', async () => {
+  test('each bad input gets an error, and affects no other command', async () => {
     const peer = startAlone();
     await peer.event('ready');
     peer.sendRaw('nonsense\n[1]\nnull\n\n');
@@ -181,69 +134,59 @@ describe('events and commands', () => {
       ['TOO_LONG', 5],
     ]);
     peer.sendRaw(`{"cmd":"send","text":"${'x'.repeat(2 ** 20)}"}\n`);
-    peer.send({ cmd: 'send', text: 'after all that', ref: 7 });
-    await peer.until('accepted', () => peer.accepted.has(7));
-    await peer.until('final', () => peer.texts().includes('after all that'));
-    expect(peer.exit).toBeNull();
-  });
-
-  test('a ref that cannot be echoed and an oversized text affect no other command', async () => {
-    const peer = startAlone();
     const depth = 20_000;
-    const deep = `${'['.repeat(depth)}${']'.repeat(depth)}`;
-    peer.sendRaw(`{"cmd":"send","text":"deep","ref":${deep}}\n`);
-    const refused = await peer.event('error', ({ code }) => code === 'BAD_COMMAND');
-    expect(refused.message).toContain('"ref"');
+    peer.sendRaw(`{"cmd":"send","text":"deep","ref":${'['.repeat(depth)}${']'.repeat(depth)}}\n`);
+    await peer.event(
+      'error',
+      ({ code, message }) => code === 'BAD_COMMAND' && message.includes('"ref"'),
+    );
     peer.send({ cmd: 'send', text: 'x'.repeat(1_000_000), ref: [1] });
-    const long = await peer.event('error', ({ code }) => code === 'TOO_LONG');
-    expect(long.ref).toEqual([1]);
-    peer.send({ cmd: 'send', text: 'fine', ref: { a: [2] } });
-    const accepted = await peer.event('accepted');
-    expect(accepted.ref).toEqual({ a: [2] });
-    await peer.until('final', () => peer.texts().length === 1);
-    expect(peer.texts()).toEqual(['fine']);
+    expect(await peer.event('error', ({ ref }) => Array.isArray(ref))).toMatchObject({
+      code: 'TOO_LONG',
+      ref: [1],
+    });
+    peer.send({ cmd: 'send', text: 'after all that', ref: { a: [2] } });
+    await peer.until('final', () => peer.texts().includes('after all that'));
+    expect([...peer.accepted.keys()]).toEqual([6, { a: [2] }]);
+    expect(peer.texts()).toHaveLength(2);
   });
 
-  test('a peer emits each final entry once per process, starting after the commit index in its ready event', async () => {
+  test('a joining peer is ready at 0, reports its progress, and receives the whole history', async () => {
     const first = startAlone();
-    first.send({ cmd: 'send', text: 'one', ref: 1 });
-    await first.until('final', () => first.texts().includes('one'));
-    await first.quit();
-    const second = startAlone();
-    const { commit } = await second.event('ready');
-    expect(commit).toBe(first.final.length);
-    second.send({ cmd: 'send', text: 'two', ref: 2 });
-    await second.until('final', () => second.texts().includes('two'));
-    // The peer's automatic records may come before or after.
-    const told = second.final.map(({ seq }) => seq);
-    expect(told).toEqual(told.map((_, i) => commit + 1 + i));
+    first.send(
+      ...Array.from({ length: 2_000 }, (_, i) => ({ cmd: 'send', text: `m${i}`, ref: i })),
+    );
+    await first.until('final', () => first.texts().length === 2_000);
+    const joiner = startWithId(2, ...(await seedOf(first)));
+    expect((await joiner.event('ready')).commit).toBe(0);
+    await joiner.until('all', () => joiner.texts().length === 2_000);
+    expect(joiner.final.slice(0, 2_000)).toEqual(first.final.slice(0, 2_000));
+    const progress = await joiner.event('progress');
+    expect(progress.target).toBeGreaterThanOrEqual(progress.at);
   });
 
   test('without a quorum a message is provisional, and final once there is one', async () => {
-    const cluster = await Cluster.start(3);
-    try {
-      await Promise.all([cluster.peer(2).kill(), cluster.peer(3).kill()]);
-      const alone = cluster.peer(1);
-      await alone.statusWhere('leads without a quorum', (status) => {
-        return status.leader === 1 && !status.established;
-      });
-      alone.send({ cmd: 'send', text: 'alone', ref: 'a' });
-      const provisional = await alone.event('provisional');
-      expect(provisional).toEqual({
-        event: 'provisional',
-        message: alone.accepted.get('a'),
-        author: (await alone.event('ready')).key,
-        person: (await alone.event('ready')).key,
-        text: 'alone',
-        n: 1,
-      });
-      expect((await alone.status()).pending).toBe(1);
-      expect(alone.texts()).toEqual([]);
-      await cluster.startPeer(2);
-      await cluster.allFinal([provisional.message]);
-    } finally {
-      await cluster.close();
-    }
+    const cluster = await startCluster(2);
+    const alone = cluster.peer(1);
+    await cluster.peer(2).kill();
+    await alone.statusWhere(
+      'leads without a quorum',
+      ({ established, leader }) => leader === 1 && !established,
+    );
+    const message = await alone.say({ cmd: 'send', text: 'alone' });
+    const { key } = await alone.event('ready');
+    expect(await alone.event('provisional')).toEqual({
+      event: 'provisional',
+      message,
+      author: key,
+      person: key,
+      text: 'alone',
+      n: 1,
+    });
+    expect((await alone.status()).pending).toBe(1);
+    expect(alone.texts()).toEqual([]);
+    await cluster.startPeer(2);
+    await cluster.allFinal([message]);
   });
 });
 
@@ -256,58 +199,88 @@ describe('shutdown', () => {
     expect(peer.texts()).toEqual(['last words']);
   });
 
-  test.each(['SIGINT', 'SIGTERM'] as const)('%s is a graceful leave', async (signal) => {
+  test('SIGINT is a graceful leave', async () => {
     const peer = startAlone();
     await peer.event('ready');
-    peer.signal(signal);
+    peer.signal('SIGINT');
     expect((await peer.ended()).code).toBe(0);
   });
 
   test.runIf(has('Linux'))('an unwritable stdout is a failure', async () => {
-    const node = `${root}node_modules/.bin/node`;
-    const args = [`${root}dist/main/cli.js`, '--json', '--id', '1', '--port', '0'];
-    const child = spawn(node, args, {
+    const child = spawn(process.execPath, [cliPath, '--json', '--id', '1', '--port', '0'], {
       env: { ...process.env, LOCKSTEP_HOME: home },
       stdio: ['pipe', openSync('/dev/full', 'w'), 'ignore'],
     });
     expect(await once(child, 'exit')).toEqual([1, null]);
   });
-});
 
-describe('the terminal interface', () => {
-  test('prints messages with numbers, answers commands, leaves by /quit', async () => {
-    const peer = start('--id', '1', '--port', '0', '--name', 'Ada');
-    const printed = (): string => peer.garbage.join('\n');
-    await peer.until('ready', () => printed().includes('listens at'));
-    // The peer writes its features record by itself, as soon as it leads.
-    await peer.until('its record', () => printed().includes('#3 Ada told the group'));
-    peer.sendRaw('hello there\n');
-    await peer.until('final', () => printed().includes('#4 Ada: hello there'));
-    peer.sendRaw('/status\n/peers\n/history 2\n/invite\n/help\n/nonsense\n');
-    await peer.until('an answer to each', () => printed().includes('/nonsense'));
-    await peer.until('history', () => printed().match(/#4 Ada: hello there/g)?.length === 2);
-    expect(printed()).toMatch(/peer 1, leader; peer 1 \(Ada\) leads; epoch 1; a quorum is up/);
-    expect(printed()).toContain('no other peer was met yet');
-    await peer.until('a link', () => printed().includes('lockstep://join?'));
-    expect(printed()).toContain('works on this computer only');
-    expect(printed()).toContain('/history [N]');
-    peer.sendRaw('/quit\n');
-    expect((await peer.ended()).code).toBe(0);
+  test('peers see who quits or leaves for good, a quit needs no answer, and a second signal cuts it short', async () => {
+    const cluster = await startCluster(5);
+    const [ada, ben, cleo, dan, eve] = [1, 2, 3, 4, 5].map((id) => cluster.peer(id));
+    expect((await eve.quit()).code).toBe(0);
+    await cluster.settled();
+    expect((await ada.status()).voters).toEqual([1, 2, 3, 4]);
+    dan.send({ cmd: 'leave' });
+    expect((await dan.ended()).code).toBe(0);
+    const { members } = await ada.statusWhere('three voters', ({ voters }) => voters.length === 3);
+    expect(members.filter(({ departed }) => departed).map(({ id }) => id)).toEqual([4]);
+
+    // The peer that has to confirm a leave does not answer.
+    cleo.signal('SIGSTOP');
+    ada.send({ cmd: 'quit' });
+    ben.signal('SIGTERM');
+    await ben.until('a second signal ends it', () => {
+      ben.signal('SIGTERM');
+      return ben.exit;
+    });
+    expect([(await ada.ended()).code, ben.exit?.code]).toEqual([0, 128 + 15]);
   });
 
-  test('control characters of others never reach the terminal', async () => {
-    const peer = start('--id', '1', '--port', '0');
-    const printed = (): string => peer.garbage.join('\n');
-    await peer.until('its record', () => printed().includes('#3 peer_1 told the group'));
-    peer.sendRaw('\u001b[31mred\u0007 \u202egnp\n');
-    await peer.until('final', () => printed().includes('#4 '));
-    expect(printed()).toContain('#4 peer_1: \ufffd[31mred\ufffd \ufffdgnp');
+  test('at end of input a slow reader gets every entry and answer, and no truncated line', async () => {
+    const peer = startAlone();
+    const { stdout, stdin } = peer.child;
+    // 64 KiB at most in 20 ms: the peer has its answers ready long before they are read.
+    stdout?.on('data', () => {
+      stdout.pause();
+      setTimeout(() => stdout.resume(), 20);
+    });
+    const texts = Array.from({ length: 2_000 }, (_, n) => `message ${n}`);
+    peer.send(...texts.map((text, ref) => ({ cmd: 'send', text, ref })));
+    await peer.until('a page is final', () => peer.final.length >= 1_000);
+    const asked = { cmd: 'history', from: 1, limit: 1_000 };
+    peer.send(...Array.from({ length: 10 }, (_, ref) => ({ ...asked, ref })));
+    stdin?.end();
+    expect((await peer.ended(60_000)).code).toBe(0);
+    expect([peer.garbage, peer.texts()]).toEqual([[], texts]);
+    const answers = peer.events.flatMap((event) =>
+      event.event === 'history' ? [event.entries.length] : [],
+    );
+    expect(answers).toEqual(Array<number>(10).fill(1_000));
   });
 
-  test('piped input is sent before the end', async () => {
-    const peer = start('--id', '1', '--port', '0');
-    peer.child.stdin?.end('hi\n');
-    expect((await peer.ended()).code).toBe(0);
-    expect(peer.garbage.join('\n')).toContain('#3 peer_1: hi');
+  test('stdin at /dev/null does not stop a service, and SIGTERM is its graceful leave', async () => {
+    const first = startAlone();
+    const { port } = await first.event('ready');
+    const args = ['--json', '--id', '2', '--port', '0', '--seed', `127.0.0.1:${port}`];
+    const service: ChildProcess = spawn(process.execPath, [cliPath, ...args], {
+      env: { ...process.env, LOCKSTEP_HOME: home },
+      stdio: [openSync('/dev/null', 'r'), 'ignore', 'ignore'],
+    });
+    const ended = once(service, 'exit');
+    try {
+      await first.statusWhere('it is a member', ({ voters }) => voters.includes(2));
+      first.send({ cmd: 'send', text: 'still there?', ref: 1 });
+      await first.statusWhere('it has the message', ({ peers, commit }) =>
+        peers.some((peer) => peer.id === 2 && peer.commit === commit && commit > 3),
+      );
+      expect(service.exitCode).toBeNull();
+      service.kill('SIGTERM');
+      await first.statusWhere('it has left', ({ voters }) => !voters.includes(2));
+      expect(await ended).toEqual([0, null]);
+    } finally {
+      // Stop the process before its folder is removed.
+      service.kill('SIGKILL');
+      await ended;
+    }
   });
 });

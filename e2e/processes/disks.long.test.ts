@@ -1,4 +1,4 @@
-/** Three real processes and a disk that is full, slow, or hangs. */
+/** Real processes and their disks: full, slow or hanging, and files across a crash. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,17 @@ import type { PeerProcess } from './peer-process.ts';
 import { SlowDisk } from './slow-disk.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 import { CleanupStack } from './cleanup-stack.ts';
+import {
+  bytesOnDisk,
+  copyFrom,
+  digestOf,
+  emptied,
+  makeFile,
+  makePhoto,
+  saved,
+  sendFile,
+  waitWhileDownloading,
+} from './fixtures/files.ts';
 import { ids, sendUntilDiskFails, expectDiskRecovery } from './fixtures/disks.ts';
 
 test.runIf(has('root on Linux'))(
@@ -36,6 +47,65 @@ test.runIf(has('root on Linux'))(
     });
   },
 );
+
+test.runIf(has('root on Linux'))('files leave free disk space for the conversation', async () => {
+  const [cluster, undo] = [new Cluster(), new CleanupStack()];
+  let ben: PeerProcess | null = null;
+  try {
+    const ada = await cluster.startPeer(1);
+    const small = cluster.dataOf(2);
+    mkdirSync(small, { recursive: true });
+    undo.add('umount', '-l', small);
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64m', 'lockstep-test', small]);
+    ben = await cluster.startPeer(2);
+    const { final } = ben;
+    await cluster.settled();
+
+    const { path } = makeFile('photo.png', 100_000);
+    const message = await sendFile(ada, path);
+    await ben.until('the message', () => final.some((one) => one.message === message));
+    await ben.event('file', ({ isWanted }) => !isWanted);
+    ben.send({ cmd: 'send', file: path, ref: 'mine' }, { cmd: 'send', text: 'No room here.' });
+    expect((await ben.event('error', ({ ref }) => ref === 'mine')).message).toContain('no room');
+    await ada.until('the text', () => ada.texts().includes('No room here.'));
+    expect(bytesOnDisk(cluster, 2).filter((name) => !name.includes('.'))).toEqual([]);
+  } finally {
+    await ben?.kill();
+    await undo.now();
+    await cluster.close();
+  }
+});
+
+test('a photo arrives unasked, a large file on request and across a crash, and both can be freed or deleted', async () => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async ({ cluster }) => {
+    const [ada, ben] = cluster.running();
+    const [photo, film] = [makePhoto('Hütte', 3_500_000), makeFile('film.mp4', 105_000_000)];
+    const message = await sendFile(ada, film.path);
+    const own = await digestOf(ben, message);
+    const small = await sendFile(ada, photo.path, 'Look!');
+    expect((await saved(ben, small)).equals(photo.bytes)).toBe(true);
+    expect(ben.final.find((entry) => entry.message === small)).toMatchObject({
+      text: 'Look!',
+      file: { name: 'Hütte', size: 3_500_000, media: 'picture' },
+    });
+    ben.send({ cmd: 'free', message: small, evenLast: true });
+    await ben.until('the photo is gone', () =>
+      bytesOnDisk(cluster, 2).every((name) => name.includes('.')),
+    );
+
+    ben.send({ cmd: 'fetch', message });
+    await ben.event('file', ({ digest, here, size }) => digest === own && here > 0 && here < size);
+    await ben.kill();
+    const again = await cluster.startPeer(2);
+    await waitWhileDownloading(again, 'all of it', () =>
+      again.events.some(({ digest, here, size }) => digest === own && here === size),
+    );
+    expect((await copyFrom(again, message)).equals(film.bytes)).toBe(true);
+    expect(await ada.ask({ cmd: 'free', message: small })).toMatchObject({ reason: 'last-copy' });
+    ada.send({ cmd: 'delete', message }, { cmd: 'delete', message: small });
+    await emptied(cluster, [1, 2]);
+  });
+});
 
 describe('with a slow disk', () => {
   let slow: SlowDisk;

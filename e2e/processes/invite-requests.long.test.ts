@@ -1,12 +1,15 @@
-/** Headless peers that know nothing but an address, each with a home of its own. */
+/** Joining with nothing but an address, each peer with a home of its own; and joining beside wrong clocks. */
 import { expect, onTestFinished, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import { clockAhead } from './clock-skew.ts';
+import { seedOf } from './fixtures/headless-contract.ts';
 import { NamespaceNetwork } from './network.ts';
 import { PeerProcess } from './peer-process.ts';
 import { released, RELEASES, releasesSince } from './releases.ts';
 import { TerminalPeer } from './terminal-peer.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 
 function start(id: number, args: readonly string[] = [], program = {}): PeerProcess {
   const peer = new PeerProcess({
@@ -16,10 +19,6 @@ function start(id: number, args: readonly string[] = [], program = {}): PeerProc
   });
   onTestFinished(async () => void (await peer.kill()));
   return peer;
-}
-
-async function seedOf(peer: PeerProcess): Promise<string[]> {
-  return ['--seed', `127.0.0.1:${(await peer.event('ready')).port}`];
 }
 
 async function expectRefused(guest: PeerProcess, outcome?: string): Promise<void> {
@@ -120,6 +119,29 @@ test('a member whose clock is an hour behind the leader’s lets a guest in', as
         ({ leader, voters }) => leader === 3 && voters.includes(id),
       );
   }
+});
+
+test('a member whose clock is ten days ahead is warned, and blocks no joining peer', async () => {
+  await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
+    // The peer trusts the time of two members, who must already be members when it connects to them.
+    const odd = await group.start(3, { env: clockAhead(10 * DAY_MS) });
+    await group.cluster.settled();
+    expect((await odd.event('error')).code).toBe('CLOCK');
+    const link = await group.peer(1).invite({ hours: 24 });
+    const [before, ...seeds] = link.split('&seed=');
+    // The joining peer dials the member with the skewed clock first.
+    const port = group.cluster.portOf(3);
+    const first = [before, `127.0.0.1:${port}`, ...seeds].join('&seed=');
+    await group.start(8, { joinBy: ['--invite', first] });
+    await group.final([1, 2, 3, 8], group.send(8, 1));
+    for (const id of [1, 2]) {
+      const errors = group.peer(id).events.filter((event) => event.event === 'error');
+      // Clocks are compared every few seconds. From then on an inviter is rightly warned of peer 3.
+      expect(errors.filter(({ message }) => !message.includes('behind that of peer_3'))).toEqual(
+        [],
+      );
+    }
+  });
 });
 
 test.each(['--quiet', '--refuse-requests'])('a peer with %s refuses at once', async (option) => {

@@ -1,20 +1,15 @@
-/** The mailbox on real processes: joining, faulty relays, lost mail, older apps, and staying out. */
+/** Relays and file servers beside real processes: their options, `check`, and older apps. headless/mailbox.story.test.ts has the stories. */
 import { execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
+import Database from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
-import { independentRelay } from '../../main/server/testing/independent-relay.mjs';
-import { clockAhead } from './clock-skew.ts';
+import { startTestFileServer } from '../../main/server/testing/test-file-server.ts';
+import { decodeRecord } from '../../shared/record/record.ts';
 import { Cluster } from './cluster.ts';
-import {
-  converseApart,
-  exchangeKeys,
-  groupOf,
-  leaves,
-  mailboxOf,
-  part,
-  reads,
-  twoRelays,
-} from './fixtures/mailbox.ts';
+import { copyFrom, makeFile, sendFile } from './fixtures/files.ts';
+import { mailboxOf, part, reads, leaves, twoRelays } from './fixtures/mailbox.ts';
 import { cliPath } from './peer-process.ts';
 import { released } from './releases.ts';
 
@@ -22,33 +17,33 @@ const urlsOf = (relays) => relays.map(({ url }) => url);
 const lockstep = (...args) =>
   promisify(execFile)(process.execPath, [cliPath, ...args]).catch((failure) => failure);
 
-test('three members talk through an independent relay program', async () => {
-  await converseApart([await independentRelay(), await independentRelay()]);
-});
+async function setUp() {
+  const [relays, servers] = [
+    await twoRelays(),
+    [await startTestFileServer(), await startTestFileServer()],
+  ];
+  for (const server of servers) onTestFinished(server.close);
+  const group = new Cluster();
+  onTestFinished(() => group.close());
+  const relayArgs = urlsOf(relays).flatMap((url) => ['--mailbox', url]);
+  const args = [...relayArgs, ...urlsOf(servers).flatMap((url) => ['--file-server', url])];
+  return { args, group, relayArgs, relays, servers };
+}
 
-test('a peer joins without meeting a member, while the relays forge and replay', async () => {
-  const relays = await twoRelays();
-  for (const { faults } of relays) Object.assign(faults, { forge: true, replay: true });
-  const group = await groupOf(1, urlsOf(relays));
-  await exchangeKeys(group);
-  await group.peer(1).say({ cmd: 'send', text: 'before' });
-  const joinBy = ['--invite', await group.peer(1).invite({ uses: 1 })];
-  await group.peer(1).quit();
-  const asking = group.spawnPeer(2, [], { joinBy });
-  onTestFinished(async () => void (await asking.kill()));
-  await asking.statusWhere(
-    'the request waits',
-    (status) => mailboxOf(status)?.isRequestPosted === true,
-  );
-  await asking.quit();
-  const ada = await group.startPeer(1);
-  await ada.statusWhere('admitted', ({ members }) => members.length === 2);
-  await leaves(ada, 'welcome');
-  const ben = await group.startPeer(2, [], { joinBy });
-  await reads(ben, 'before', 'welcome');
-  await leaves(ben, 'thanks');
-  await reads(await group.startPeer(1), 'thanks');
-});
+function saltOf(folder: string, message: string): Buffer {
+  const database = new Database(join(folder, 'lockstep.db'));
+  const { body } = database.prepare("SELECT body FROM log WHERE id = unhex(?, '-')").get(message);
+  database.close();
+  return Buffer.from(decodeRecord(body).salt);
+}
+
+function filesWith(folder: string, bytes: Buffer): string[] {
+  const forms = [bytes, bytes.toString('hex'), bytes.toString('base64').replaceAll('=', '')];
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ name, parentPath }) => join(parentPath, name))
+    .filter((path) => forms.some((form) => readFileSync(path).includes(form)));
+}
 
 test('a relay that the own options do not name is never contacted, nor any while the mailbox is off', async () => {
   const relays = await twoRelays();
@@ -69,11 +64,8 @@ test('a relay that the own options do not name is never contacted, nor any while
   expect(relays.map(({ counters }) => counters.connections)).toEqual([0, 0]);
 });
 
-test('members who are all online post nothing, a released peer is named, and check finds a relay that drops', async () => {
-  const relays = await twoRelays();
-  const args = urlsOf(relays).flatMap((url) => ['--mailbox', url]);
-  const group = new Cluster();
-  onTestFinished(() => group.close());
+test('members who are all online post nothing, a released peer is named, and check finds the servers that drop', async () => {
+  const { args, group, relays, servers } = await setUp();
   const ada = await group.startPeer(3, args);
   const older = await group.startPeer(2, [], released('5cbec3fa'));
   await group.settled();
@@ -83,47 +75,60 @@ test('members who are all online post nothing, a released peer is named, and che
     'mail does not reach peer_2',
   );
   expect(relays.map(({ counters }) => counters.received)).toEqual([0, 0]);
+  await ada.statusWhere(
+    'the servers are in use',
+    (status) => mailboxOf(status)?.fileServers?.length === 2,
+  );
+  const [good, bad] = urlsOf(servers);
+  expect(await lockstep('check', `${good}/`)).toEqual({
+    stdout: `${good}: keeps what it is given\n`,
+    stderr: '',
+  });
   relays[1].faults.drop = true;
-  for (const what of [['--data', group.dataOf(3)], urlsOf(relays)]) {
+  servers[1].faults.drops = true;
+  for (const what of [['--data', group.dataOf(3)], urlsOf([...relays, ...servers])]) {
     const { code, stdout } = await lockstep('check', ...what);
-    expect(code).toBe(1);
-    expect(stdout).toContain(`${relays[0].url}: keeps what it is given`);
-    expect(stdout).toContain(`${relays[1].url}: accepts mail, but does not keep it`);
+    expect([code, stdout.trim().split('\n')]).toEqual([
+      1,
+      [
+        `${relays[0].url}: keeps what it is given`,
+        expect.stringContaining(`${relays[1].url}: accepts mail, but does not keep it`),
+        `${good}: keeps what it is given`,
+        expect.stringContaining(`${bad}: accepts files, but does not keep them`),
+      ],
+    ]);
   }
 });
 
-test('lost mail is posted again at the next start, also after weeks', async () => {
-  const relays = await twoRelays();
-  const group = await groupOf(3, urlsOf(relays));
+test('a peer of 74bf3fa6 goes on by mail beside a file on the servers, gets it over a connection, and erases its key', async () => {
+  const { args, group, relayArgs, servers } = await setUp();
+  const startOlder = () => group.startPeer(1, relayArgs, released('74bf3fa6'));
+  await group.startPeer(2, args);
+  await startOlder();
   await part(group);
-  const startAfter = (days, id) => {
-    for (const { faults } of relays) faults.clockOffsetMs = days * 86_400_000;
-    return group.startPeer(id, [], { env: clockAhead(days * 86_400_000) });
-  };
-  await leaves(await startAfter(0, 1), 'first');
-  for (const relay of relays) relay.lose();
-  const ada = await startAfter(3, 1);
-  await ada.until('the repost', () => relays.every(({ events }) => events.length > 0));
+  const { bytes, path } = makeFile('form.pdf', 90_000);
+  for (const { faults } of servers) faults.stalls = true;
+  let ada = await group.startPeer(2, args);
+  const message = await sendFile(ada, path, 'the form');
+  await ada.event('file', ({ mail }) => mail?.kind === 'uploading');
+  // An open upload does not hold up the exit.
+  expect(await ada.quit()).toMatchObject({ code: 0 });
+  for (const { faults } of servers) faults.stalls = false;
+  ada = await group.startPeer(2, args);
+  await ada.event('file', ({ mail }) => mail?.kind === 'stored' && mail.copies === 2);
+  await ada.statusWhere('all is posted', (status) => mailboxOf(status)?.unposted === 0);
   await ada.quit();
-  const ben = await startAfter(3, 2);
-  await reads(ben, 'first');
-  await ben.quit();
-  // Too long to share a letter with the later text, so only a repair can bring it.
-  const long = 'x'.repeat(20_000);
-  const message = await leaves(await startAfter(3, 1), long);
-  for (const relay of relays) relay.lose();
-  await leaves(await startAfter(21, 1), 'weeks later');
-  let cleo = await startAfter(21, 3);
-  await reads(cleo, 'weeks later');
-  const { key } = await cleo.status();
-  await cleo.quit();
-  const author = await startAfter(21, 1);
-  await author.until('the repair', () =>
-    author.events
-      .flatMap(({ deliveries = [] }) => deliveries)
-      .some((one) => one.message === message && [...one.leftFor, ...one.deliveredTo].includes(key)),
-  );
-  await group.peer(1).quit();
-  cleo = await startAfter(21, 3);
-  await reads(cleo, long);
+  const salt = saltOf(group.dataOf(2), message);
+  await reads(await startOlder(), 'the form');
+  await leaves(group.peer(1), 'thanks');
+  await reads(await group.startPeer(2, args), 'thanks');
+
+  const older = await startOlder();
+  await older.event('file', ({ here }) => here === bytes.length);
+  expect((await copyFrom(older, message)).equals(bytes)).toBe(true);
+  const holders = () => [1, 2].filter((id) => filesWith(group.dataOf(id), salt).length > 0);
+  await expect.poll(holders).toEqual([1, 2]);
+  await group.allFinal([await group.peer(2).say({ cmd: 'delete', message })]);
+  await expect.poll(holders).toEqual([]);
+  await expect.poll(() => servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]);
 });

@@ -1,16 +1,55 @@
-/** Five real processes behind one-way cuts, and with a paused leader. */
+/** Real peers behind one-way cuts, with a paused leader, on connections that break, and through the DHT. */
 import { expect, test } from 'vitest';
-import { oneWay } from './test-network.ts';
-import {
-  ids,
-  onFive,
-  converse,
-  waitForSameLeader,
-  partitionAndHeal,
-} from './fixtures/partitions.ts';
+import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
+import { ProxyNetwork } from './chaos-proxy.ts';
+import { converse, ids, onFive, waitForSameLeader } from './fixtures/partitions.ts';
+import { bothWays, oneWay } from './test-network.ts';
+import { plainNetwork, withTrial } from './trial.ts';
 
-test('a minority of followers sends provisional messages, which are committed later', async () => {
-  await onFive((group) => partitionAndHeal(group, [1, 2]));
+test('slow connections that break repeatedly under load lose and duplicate nothing', async () => {
+  const wiring = (all: readonly number[]) => ProxyNetwork.open(all);
+  await withTrial({ ids: [1, 2, 3], wiring }, async (group) => {
+    const { network } = group;
+    network.delay(bothWays([1], [2, 3]), 30);
+    network.delay(oneWay([3], [2]), 5);
+    const all: string[] = [];
+    for (let round = 0; round < 12; round++) {
+      const texts = group.ids.flatMap((id) => group.send(id, 20));
+      all.push(...texts);
+      // Break mid-round, as soon as any peer has received some of its messages.
+      const mark = group.peer(2).final.length;
+      await group.peer(2).until('something arrives', () => group.peer(2).final.length > mark);
+      network.reset(1 + (round % 2), 3);
+      if (round % 3 === 0) network.reset(1, 2);
+    }
+    await group.final(group.ids, all);
+    expect(await group.atRest()).toEqual([]);
+  });
+});
+
+test('a leader reachable only through the DHT orders messages, and fails over to the next peer', async () => {
+  const network = await openLocalDht();
+  const bootstrap = network.bootstrap.flatMap((node) => ['--bootstrap', node]);
+  // The leader cannot dial the others' TCP ports, and they do not dial its port.
+  const alone = ['--anywhere', '--dial', '1=127.0.0.1:1', '--dial', '2=127.0.0.1:1'];
+  const start = () => ({ joinBy: [...bootstrap, ...alone] });
+  try {
+    await withTrial({ ids: [3], wiring: plainNetwork, start }, async (group) => {
+      const invite = await group.peer(3).invite();
+      const seed = /seed=(3:[0-9a-f]{64}\.dht\.alt:1)/.exec(invite)?.[1] ?? '';
+      const joinBy = [...bootstrap, '--seed', seed, '--dial', seed.replace(':', '=')];
+      for (const id of [1, 2]) await group.start(id, { joinBy });
+      await group.cluster.settled();
+      const texts = [1, 2, 3].flatMap((id) => group.send(id, 50));
+      await group.final([1, 2, 3], texts);
+      await group.peer(3).kill();
+      await group.cluster.settled();
+      await group.final([1, 2], group.send(1, 5));
+      expect(await group.atRest()).toEqual([]);
+    });
+  } finally {
+    await network.close();
+  }
 });
 
 test('a peer that cannot hear the leader, but is heard, misses nothing', async () => {

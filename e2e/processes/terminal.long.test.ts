@@ -1,12 +1,16 @@
 /** The terminal interface of real peers: in a pseudo-terminal, and fed by a pipe. */
+import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
-import { needs } from '../../main/platform/testing/needs.ts';
+import { has, needs } from '../../main/platform/testing/needs.ts';
 import { findInPath } from '../../scripts/lib/paths.mjs';
-import { home, start, startAlone } from './fixtures/headless-contract.ts';
+import { home, start, startAlone, startCluster, startOn } from './fixtures/headless-contract.ts';
 import { freePort } from '../free-port.ts';
+import { sampleOf } from '../setup/sample.ts';
+import { cliPath } from './peer-process.ts';
 import { TerminalPeer } from './terminal-peer.ts';
 
 const hasTmux = needs('tmux', findInPath('tmux') !== null);
@@ -22,7 +26,7 @@ test.runIf(hasTmux).each(['127.0.0.1', 'localhost', '0x7f000001', hostname()])(
   },
 );
 
-describe.runIf(hasTmux).each([40, 120])('at %i columns', (columns) => {
+describe.runIf(hasTmux).each(sampleOf([40, 120], 1))('at %i columns', (columns) => {
   const PROMPT = 'Ada (follower)> ';
 
   /** Ada at a terminal is the admin, and Ben leads. */
@@ -118,4 +122,73 @@ test('piped commands finish before the peer ends, and a failed transfer sets the
   });
   await founder.kill();
   expect((await pipe('/go-on anyway\n')).output.match(/listens at/g)).toHaveLength(2);
+});
+
+test('from a pipe it prints messages with numbers, answers commands, leaves by /quit', async () => {
+  const peer = start('--id', '1', '--port', '0', '--name', 'Ada');
+  const printed = (): string => peer.garbage.join('\n');
+  await peer.until('ready', () => printed().includes('listens at'));
+  // The peer writes its features record by itself, as soon as it leads.
+  await peer.until('its record', () => printed().includes('#3 Ada told the group'));
+  peer.sendRaw('hello there\n');
+  await peer.until('final', () => printed().includes('#4 Ada: hello there'));
+  peer.sendRaw('/status\n/peers\n/history 2\n/invite\n/help\n/nonsense\n');
+  await peer.until('an answer to each', () => printed().includes('/nonsense'));
+  await peer.until('history', () => printed().match(/#4 Ada: hello there/g)?.length === 2);
+  expect(printed()).toMatch(/peer 1, leader; peer 1 \(Ada\) leads; epoch 1; a quorum is up/);
+  expect(printed()).toContain('no other peer was met yet');
+  await peer.until('a link', () => printed().includes('lockstep://join?'));
+  expect(printed()).toContain('works on this computer only');
+  expect(printed()).toContain('/history [N]');
+  peer.sendRaw('\u001b[31mred\u0007 \u202egnp\n');
+  await peer.until('no control characters', () =>
+    printed().includes('Ada: \ufffd[31mred\ufffd \ufffdgnp'),
+  );
+  peer.sendRaw('/quit\n');
+  expect((await peer.ended()).code).toBe(0);
+});
+
+test('piped input is sent before the end', async () => {
+  const peer = start('--id', '1', '--port', '0');
+  peer.child.stdin?.end('hi\n');
+  expect((await peer.ended()).code).toBe(0);
+  expect(peer.garbage.join('\n')).toContain('#3 peer_1: hi');
+});
+
+test.runIf(has('Linux'))('in a terminal an error is printed once, as plain text', async () => {
+  const invite = await startAlone().invite();
+  const command = `"${process.execPath}" "${cliPath}" --id 1 --port 0 --data "${home}/same-id"`;
+  const terminal = spawn('script', ['--quiet', '--command', command, '/dev/null'], {
+    env: { ...process.env, LOCKSTEP_HOME: home, LOCKSTEP_INVITE: invite },
+  });
+  const printed = await text(terminal.stdout);
+  expect(printed.match(/belongs to someone else/g)).toHaveLength(1);
+  expect(printed).not.toContain('{');
+});
+
+test('a message that is not final is marked, and printed again when it is', async () => {
+  const cluster = await startCluster(3);
+  // Persisting the second message also persists that the first one, and the voter set of all three, are final.
+  for (const text of ['one', 'two']) {
+    cluster.peer(1).send({ cmd: 'send', text });
+    await cluster.peer(1).until('final', () => cluster.peer(1).texts().includes(text));
+  }
+  await Promise.all([1, 2, 3].map((id) => cluster.peer(id).kill()));
+  const port = String(cluster.portOf(1));
+  const args = ['--id', '1', '--data', cluster.dataOf(1), '--port', port];
+  const peer = startOn(cluster.home, ...args);
+  const printed = (): string => peer.garbage.join('\n');
+  await peer.until('ready', () => printed().includes('listens at'));
+  peer.sendRaw('is anybody there?\n');
+  await peer.until('shown', () => printed().includes('peer_1: is anybody there? (not final'));
+  expect(printed()).toContain('peer_1 leads without a quorum');
+  peer.sendRaw('/status\n');
+  await peer.until('who is needed', () =>
+    printed().includes(
+      'no quorum: by the voters known here, messages become final when peer 2 or 3 is back',
+    ),
+  );
+  cluster.peers.delete(1);
+  await cluster.startPeer(2);
+  await peer.until('final', () => /^#\d+ peer_1: is anybody there\?$/m.test(printed()));
 });
