@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, test } from 'vitest';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
 import { copyOfFolder } from '../../main/peer/testing/peers.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
@@ -11,10 +11,19 @@ import { releasesSince } from '../processes/releases.ts';
 import { finalTexts, groupAtPageServer, shownTexts } from './browser-peer.ts';
 import { restoreStorage, STORAGE_KINDS } from './browser-storage.ts';
 import { pictureSizes } from './file-steps.ts';
-import { launcher } from './launcher-per-test.ts';
+import { launcher } from './launcher-per-file.ts';
 import { Phone } from './phone.ts';
 
 const HISTORY = ['Who brings bread?', 'I do.'];
+
+/** Each test has an origin of its own, and so an empty storage. */
+let phone: Phone;
+
+beforeAll(async () => {
+  phone = await Phone.open(launcher, 'about:blank');
+});
+
+afterEach(() => phone.app.page.goto('about:blank'));
 
 test.each(
   releasesSince('74bf3fa6').flatMap((release) => STORAGE_KINDS.map((one) => ({ release, ...one }))),
@@ -26,7 +35,6 @@ test.each(
   });
   const ben = ada.status().members.find(({ name }) => name === 'Ben');
   await ada.close();
-  const phone = await Phone.open(launcher, 'about:blank');
   const { app } = phone;
   await restoreStorage(app.page, origin, readFileSync(join(frozen, 'storage.json'), 'utf8'));
 
@@ -84,8 +92,9 @@ test('an iPhone’s icon of 74bf3fa6 opens, and the tab that has retired can be 
     data: copyOfFolder(join(frozen, 'ada')),
     createTransport: atStoredPorts(),
   });
-  const tab = await Phone.openIphone(launcher, 'about:blank', 'tab');
+  const tab = phone;
   const { page } = tab.app;
+  await page.addInitScript(() => Object.assign(navigator, { standalone: false }));
   await restoreStorage(page, origin, readFileSync(join(frozen, 'storage.json'), 'utf8'));
   const parcel = await handOver(page, origin);
   await page.goto(origin);

@@ -1,10 +1,14 @@
 /** A large group (T4, T5), half of it on a released version, keeps one order while leaders of both versions hang and return. */
 import { expect, test } from 'vitest';
+import { injectWait } from './injected-wait.ts';
 import { released } from './releases.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 
 /** Beside older apps only the timeout finds a hung leader, which after a burst can take a minute (docs/limits.md). */
 const FAILOVER_MS = 75_000;
+
+// On a busy machine the patience with a hung leader grows to eight times this. The release declares it in the same words.
+injectWait('DELAY_MS_MAX', 500);
 
 const ids = [1, 2, 3, 4, 5, 6, 7, 8];
 const upTo = (last: number): readonly number[] => ids.slice(0, last);

@@ -1,22 +1,124 @@
-/** Forward compatibility: how the first release handles previews, topics, lists and unknown features. */
+/** Released peers stay in a group with current ones, and pass over what they don't know. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sendPhoto } from '../../main/peer/mailbox/scenarios/testing/photos.ts';
 import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
-import { openPeer, type Peer } from '../../main/peer/assembly/peer.ts';
-import { finalAt, linkOf, until, temporaryFolder } from '../../main/peer/testing/peers.ts';
-import { createLogger } from '../../main/platform/logger.ts';
+import {
+  finalAt,
+  linkOf,
+  startPeer,
+  startVoter,
+  until,
+  valueOf,
+} from '../../main/peer/testing/peers.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { REDUCED_PICTURE } from '../../shared/record/record-types.ts';
-import { ok } from '../../shared/util/result.ts';
+import { historyViolations } from './cluster.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { cliPath } from './peer-process.ts';
-import { released, RELEASES } from './releases.ts';
+import { type Release, released, RELEASES } from './releases.ts';
 
 const firstRelease = released('e07d30d');
+
+/** Every running peer sends a text, and all of them become final everywhere. */
+async function allTalk(topic: string): Promise<void> {
+  await Promise.all(group.running().map((peer, at) => sendAndCommitOnAll(peer, `${topic} ${at}`)));
+}
+
+test('all releases join one group, admit newer peers, lead in turn, come back, and are upgraded', async () => {
+  const founder = 100;
+  /** 5cbec3fa does not take over in its first hour, so it gets the lowest id, and leads in a test of its own. */
+  const idOf = (release: Release): number =>
+    release === '5cbec3fa' ? 1 : 50 + RELEASES.indexOf(release);
+  const startAll = (asReleased: boolean) =>
+    Promise.all(
+      RELEASES.map((release) =>
+        group.startPeer(idOf(release), [], asReleased ? released(release) : {}),
+      ),
+    );
+  const first = await group.startPeer(founder);
+  const older = await startAll(true);
+  // They keep the quorum while the leaders are killed.
+  const newer = await Promise.all(
+    older.map(
+      async (admitter, at) =>
+        (await startVoter(2 + at, { inviteLink: await admitter.invite() })).peer,
+    ),
+  );
+  await group.allStatus(
+    'all have a vote',
+    ({ lists }) => lists.length === 1 && lists[0].length === 1 + 2 * older.length,
+  );
+
+  const leaders = [
+    founder,
+    ...RELEASES.map(idOf)
+      .filter((id) => id > 1)
+      .toReversed(),
+  ];
+  for (const id of leaders) {
+    await group.allStatus(`${id} leads`, ({ established, leader }) => established && leader === id);
+    const sent = newer.map(async (peer) =>
+      finalAt(peer, peer.messages.sendText({ text: `to ${id}` })),
+    );
+    await group.allFinal(await Promise.all(sent));
+    await allTalk(`under ${id}`);
+    await group.peer(id).kill();
+  }
+  await allTalk('under a newer peer');
+  await group.peer(1).kill();
+
+  const back = await startAll(true);
+  await allTalk('back');
+  const question = await back[0].say({ cmd: 'send', text: 'who comes along?' });
+  await group.allFinal([question]);
+  const react = { cmd: 'react', message: question, emoji: '👍', on: true };
+  await group.allFinal(await Promise.all(back.map((peer) => peer.say(react))));
+  await Promise.all(back.map((peer) => peer.quit()));
+
+  const upgraded = await startAll(false);
+  for (const [at, peer] of upgraded.entries()) {
+    const { hash, seq } = back[at].final.at(-1);
+    expect((await peer.event('ready')).commit, RELEASES[at]).toBeGreaterThanOrEqual(seq);
+    const { entries } = await peer.ask({ cmd: 'history', from: 1, limit: 500 });
+    expect(entries[seq - 1], RELEASES[at]).toMatchObject({ hash });
+    expect(entries.flatMap(({ text }) => text ?? [])).toEqual(
+      expect.arrayContaining([...first.texts(), ...back[at].texts()]),
+    );
+  }
+  await allTalk('upgraded');
+  expect(
+    historyViolations([first, ...older, ...back, ...upgraded].map(({ final }) => final)),
+  ).toEqual([]);
+});
+
+test('all releases join with a link that says who is in the group, and pass over a reduced picture and its deletion', async () => {
+  const world = await World.create();
+  const ada = await world.person(100, 'Ada Lovelace').startAndRead();
+  await until(() => expect(ada.status().mailbox?.state).toBe('on'));
+  const message = await sendPhoto(ada, 'the hut');
+  await finalAt(ada, ada.messages.sendText({ text: 'look' }));
+  const entries = await ada.history.entries(1, 100);
+  const reduced = entries.find(({ body }) => body[0] === REDUCED_PICTURE);
+  await startVoter(99, { inviteLink: await linkOf(ada), name: 'Zoë' });
+  const { link } = valueOf(await ada.membership.makeInvite({ until: 0, uses: RELEASES.length }));
+  expect(link).toContain('&people=2,Ada,Zo%C3%AB&');
+  const older = await Promise.all(
+    RELEASES.map((release, at) =>
+      group.startPeer(1 + at, [], { ...released(release), joinBy: ['--invite', link] }),
+    ),
+  );
+  for (const peer of older) {
+    await peer.until('the text', () => peer.texts().includes('look'));
+    expect(peer.final.find(({ seq }) => seq === reduced?.seq)).toMatchObject({ text: null });
+  }
+  await finalAt(ada, ada.messages.deleteMessage({ message }));
+  await until(async () => expect(await ada.history.isErased(reduced?.id ?? '')).toBe(true));
+  await allTalk('gone');
+});
 
 test('the older version shows a text without its preview, and no row when the preview is hidden', async () => {
   const newer = await group.startPeer(1);
@@ -78,79 +180,66 @@ test('the older version shows a topic’s messages, and its export of a list ver
   expect(run('verify', file)).toMatchObject({ status: 0 });
 });
 
-/** An in-process peer of a future version, with a feature that no current app supports. */
-async function openLaterPeer(id: number, inviteLink: string): Promise<Peer> {
-  const opened = await openPeer(
-    {
-      data: temporaryFolder(),
-      id,
-      host: '127.0.0.1',
-      port: 0,
-      seeds: [],
-      inviteLink,
-      code: null,
-      name: null,
-      features: OWN_FEATURES | (1 << 20),
-      inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      logger: createLogger({ level: 'error', write: () => {} }),
-    },
-    () => {},
-  );
-  if (!opened.ok) throw new Error(opened.error.message);
-  return opened.value;
-}
-
 test('the features record of a later version is invisible to users of an older app', async () => {
   const older = await group.startPeer(1, [], firstRelease);
-  const later = await openLaterPeer(2, await older.invite());
-  try {
-    const { key } = later.status();
-    const isRecord = (event: object): boolean =>
-      'author' in event && event.author === key && !('belonging' in event || 'memberName' in event);
-    const record = await older.until('the record', () => older.final.find(isRecord));
-    expect(record).toMatchObject({ kind: 'message', text: null });
-    await sendAndCommitOnAll(older, 'hello');
-    await later.messages.sendText({ text: 'good morning' });
-    await older.until('the answer', () => older.texts().includes('good morning'));
-    expect(older.texts()).toEqual(['hello', 'good morning']);
-    // Without a quorum the older app would show a row for it.
-    expect(older.events.filter(({ event }) => event === 'provisional')).toEqual([]);
-  } finally {
-    await later.stop();
-  }
+  const features = OWN_FEATURES | (1 << 20);
+  const { peer: later } = await startPeer(2, { inviteLink: await older.invite(), features });
+  const { key } = later.status();
+  const isRecord = (event: object): boolean =>
+    'author' in event && event.author === key && !('belonging' in event || 'memberName' in event);
+  const record = await older.until('the record', () => older.final.find(isRecord));
+  expect(record).toMatchObject({ kind: 'message', text: null });
+  await sendAndCommitOnAll(older, 'hello');
+  await later.messages.sendText({ text: 'good morning' });
+  await older.until('the answer', () => older.texts().includes('good morning'));
+  expect(older.texts()).toEqual(['hello', 'good morning']);
+  // Without a quorum the older app would show a row for it.
+  expect(older.events.filter(({ event }) => event === 'provisional')).toEqual([]);
+  await later.stop();
   await older.quit();
   const again = await group.startPeer(1, [], firstRelease);
   await sendAndCommitOnAll(again, 'all is here');
 });
 
-test.each(RELEASES)(
-  'a peer of %s joins with a link that says who is in the group',
-  async (release) => {
-    const ada = await group.startPeer(1, ['--name', 'Ada Lovelace']);
-    await group.startPeer(2, ['--name', 'Zoë']);
-    await sendAndCommitOnAll(ada, 'who else?');
-    const link = await ada.invite();
-    expect(link).toContain('&people=2,Ada,Zo%C3%AB&');
-    await sendAndCommitOnAll(await group.startPeer(3, ['--invite', link], released(release)), 'me');
+test('a released app stores and forwards a note between two who are not online together', async () => {
+  const older = await group.startPeer(3, [], released('5cbec3fa'));
+  const ada = await startVoter(1, { inviteLink: await older.invite() });
+  const ben = await startVoter(2, { inviteLink: await older.invite() });
+  const to = [ben.peer.status().key];
+  await ben.peer.stop();
+  const id = valueOf(await ada.peer.notes.write('direct', Uint8Array.of(7), { to }));
+  await until(() => expect(older.final.map(({ message }) => message)).toContain(id));
+  await ada.peer.stop();
+
+  const { peer } = await startPeer(2, { data: ben.data });
+  await until(async () => expect(await peer.notes.read('direct')).toMatchObject([{ id }]));
+  expect(older.texts()).toEqual([]);
+});
+
+// Peers of 5cbec3fa refuse a new higher-id candidate for an hour in every group; current peers do not.
+test.each([
+  { older: [1], leader: 1 },
+  { older: [3], leader: 2 },
+])(
+  'where peer $older is of 5cbec3fa, peer $leader leads in one epoch, until it is killed',
+  async ({ leader, older }) => {
+    for (const id of [1, 2, 3]) {
+      await group.startPeer(id, [], older.includes(id) ? released('5cbec3fa') : {});
+      await group.allStatus(
+        `${id} voters`,
+        ({ established, voters }) => established && voters.length === id,
+      );
+    }
+    await group.allStatus(
+      `all follow ${leader}`,
+      (status) => status.established && status.leader === leader,
+    );
+    const { epoch } = await group.peer(leader).status();
+    for (let round = 0; round < 30; round++)
+      await sendAndCommitOnAll(group.peer(1 + (round % 3)), `round ${round}`);
+    for (const peer of group.running())
+      expect(await peer.status()).toMatchObject({ epoch, leader });
+    await group.peer(leader).kill();
+    await allTalk('who leads now?');
   },
 );
-
-test.each(RELEASES)('%s passes over a reduced picture, and over its deletion', async (release) => {
-  const world = await World.create();
-  const ada = await world.person(2, 'Ada').startAndRead();
-  await until(() => expect(ada.status().mailbox?.state).toBe('on'));
-  const message = await sendPhoto(ada, 'the hut');
-  await finalAt(ada, ada.messages.sendText({ text: 'look' }));
-  const entries = await ada.history.entries(1, 100);
-  const reduced = entries.find(({ body }) => body[0] === REDUCED_PICTURE);
-  const older = await group.startPeer(1, ['--invite', await linkOf(ada)], {
-    ...released(release),
-    joinBy: [],
-  });
-  await older.until('the text', () => older.texts().includes('look'));
-  expect(older.final.find(({ seq }) => seq === reduced?.seq)).toMatchObject({ text: null });
-  await finalAt(ada, ada.messages.deleteMessage({ message }));
-  await until(async () => expect(await ada.history.isErased(reduced?.id ?? '')).toBe(true));
-  await ada.messages.sendText({ text: 'gone' });
-  await older.until('the later text', () => older.texts().includes('gone'));
-});
