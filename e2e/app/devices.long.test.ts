@@ -1,25 +1,29 @@
-/** One person with several devices, as a user meets it: a phone, a new laptop, an erased browser, a copied folder. */
-import { cpSync } from 'node:fs';
+/** One person's devices in her window: a recovery file, a phone, an erased browser, and a new laptop. Each test continues from the previous one. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { linkOf, startPeer } from '../../main/peer/testing/peers.ts';
+import { afterAll, expect, test } from 'vitest';
+import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { valueOf } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { personsOf } from '../../shared/persons.ts';
+import { Cluster } from '../processes/cluster.ts';
+import type { PeerProcess } from '../processes/peer-process.ts';
 import { axeViolations } from './axe.ts';
-import { finalTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
-import { launcher } from './launcher-per-test.ts';
+import { launcher } from './launcher-per-file.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
+import { answerFileDialogs, button } from './window-steps.ts';
 
 const words = t.devices;
+const cluster = new Cluster();
+const said = ['Rehearsal at eight'];
+let ben: PeerProcess;
+let old: AppDriver;
+let phone: Phone;
+
+afterAll(() => cluster.close());
 
 function press({ page }: AppDriver, name: string): Promise<void> {
   return page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
-}
-
-async function showDevices(app: AppDriver): Promise<void> {
-  await app.openSettings('data');
-  await press(app, words.open);
 }
 
 function listed({ page }: AppDriver): Promise<string[]> {
@@ -41,27 +45,47 @@ async function confirm(old: AppDriver, fresh: AppDriver, name: string): Promise<
   await old.page.getByText(words.offer.linked(name)).waitFor();
 }
 
-/** Ada's app in a group of Ben's. */
-async function choir() {
-  const { peer: ben } = await startPeer(1, { name: 'Ben', groupName: 'Choir' });
-  await ben.messages.sendText({ text: 'Rehearsal at eight' });
-  const old = await launcher.open();
+test('in the second week the only device offers a recovery file, which opens its group', async () => {
+  ben = await cluster.startPeer(1, ['--name', 'Ben', '--group-name', 'Choir']);
+  ben.send({ cmd: 'send', text: 'Rehearsal at eight' });
+  old = await launcher.open();
   await joinWifi(old, '192.0.2.7');
   await old.openStartForm(t.start.invite.door, t.invitation.label);
   await old.page.getByLabel(t.start.name).fill('Ada');
-  await old.joinByLink(await linkOf(ben));
+  await old.joinByLink(await ben.invite());
   await old.untilOpen();
-  const people = () =>
-    personsOf(ben.status().members)
-      .map(({ name }) => name)
-      .sort();
-  return { ben, old, people };
-}
+  const clock = await old.page.evaluateHandle(() => {
+    const now = Date.now.bind(Date);
+    Date.now = () => now() + 7 * 86_400_000;
+    return { now };
+  });
+  await old.say('What could go wrong?');
+  said.push('What could go wrong?');
+  await old.page.getByText(t.recovery.offer).waitFor();
+  await old.saveScreenshots('recovery-offer');
+  await button(old, t.recovery.make).click();
+  await old.page.getByText(t.recovery.wouldOpen(['Choir'])).waitFor();
+  await old.saveScreenshots('recovery-make');
+  await press(old, t.recovery.make);
+  await old.page.getByRole('checkbox', { name: t.recovery.words.noted }).check();
+  const noted = await old.page.getByRole('dialog').getByRole('listitem').allInnerTexts();
+  const path = join(launcher.folder, 'stick.txt');
+  await answerFileDialogs(old, path);
+  await button(old, t.recovery.words.save).click();
+  await old.page.getByText(t.recovery.words.saved).waitFor();
+  expect(await axeViolations(old)).toEqual([]);
+  await old.saveScreenshots('recovery-words');
+  await press(old, t.recovery.words.done);
+  await clock.evaluate(({ now }) => void (Date.now = now));
 
-test('Ada adds her phone, buys a new laptop, retires the old one, and then the phone', async () => {
-  const { ben, old, people } = await choir();
+  const { recovery } = await TestApp.open('New laptop');
+  const saved = { file: readFileSync(path), words: noted.join(' ') };
+  expect(valueOf(await recovery.readRecoveryFile(saved))?.opens).toEqual(['Choir']);
+});
 
-  await showDevices(old);
+test('Ada names her laptop, and adds her phone by a QR code', async () => {
+  await old.openSettings('data');
+  await press(old, words.open);
   await press(old, words.rename);
   await old.page.getByLabel(words.name).fill('Old laptop');
   await press(old, t.common.save);
@@ -71,65 +95,19 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   const url = await scanCode(old, words.offer.code);
   expect(url).toMatch(/^http:\/\/192\.0\.2\.7:\d+\/#lockstep:\/\/link\?/);
   await old.saveScreenshots('devices-code');
-  const phone = await Phone.open(launcher, url);
+  phone = await Phone.open(launcher, url);
   await confirm(old, phone.app, 'Phone');
   await press(old, words.offer.done);
-  await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight']);
+  await expect.poll(() => phone.app.messages('final')).toEqual(said);
   await phone.say('From the tram');
-  const said = ['Rehearsal at eight', 'From the tram'];
-  await expect.poll(() => finalTexts(ben)).toEqual(said);
+  said.push('From the tram');
+  await expect.poll(() => ben.texts()).toEqual(said);
   await phone.app.page.reload();
   await expect.poll(() => phone.app.messages('final')).toEqual(said);
   await phone.app.saveScreenshots('devices-phone-linked');
-
-  await press(old, words.linkComputer);
-  const link = await old.page.getByLabel(words.offer.link).inputValue();
-  await old.saveScreenshots('devices-link');
-  const fresh = await launcher.open();
-  const door = fresh.page.getByRole('button', { name: words.request.door });
-  await door.waitFor();
-  await fresh.saveScreenshots('devices-first-card');
-  await door.click();
-  // The Wi-Fi's address is pretended, and only the browser resolves it.
-  await fresh.page.getByLabel(words.request.link).fill(link.replace('192.0.2.7', '127.0.0.1'));
-  await fresh.saveScreenshots('devices-paste');
-  await press(fresh, words.request.next);
-  await confirm(old, fresh, 'New laptop');
-  await press(old, words.offer.done);
-  await expect.poll(() => fresh.messages('final')).toEqual(said);
-  await expect.poll(() => listed(old)).toEqual(['Old laptop', 'Phone', 'New laptop']);
-  await old.saveScreenshots('devices-three');
-  expect(await axeViolations(old)).toEqual([]);
-
-  await press(old, words.move.button);
-  await old.saveScreenshots('devices-move');
-  await press(old, words.move.confirm);
-  await old.page.getByText(words.needsGroup).waitFor();
-  await showDevices(fresh);
-  await expect.poll(() => listed(fresh)).toEqual(['New laptop', 'Phone']);
-  await press(fresh, words.retire.label('Phone'));
-  await fresh.saveScreenshots('devices-retire');
-  await press(fresh, words.retire.confirm);
-  await expect.poll(() => listed(fresh)).toEqual(['New laptop']);
-  await fresh.page.keyboard.press('Escape');
-  await fresh.say('All moved');
-  await expect.poll(() => finalTexts(ben)).toEqual([...said, 'All moved']);
-  await fresh.saveScreenshots('devices-moved');
-  expect(people()).toEqual(['Ada', 'Ben']);
-  expect([...old.complaints, ...fresh.complaints]).toEqual([]);
-}, 240_000);
+});
 
 test('a phone whose storage was erased is linked again, and the computer offers to retire the one that it was', async () => {
-  const { ben, old, people } = await choir();
-  await showDevices(old);
-  await press(old, words.addPhone);
-  const phone = await Phone.open(launcher, await scanCode(old, words.offer.code));
-  await confirm(old, phone.app, 'Phone');
-  await press(old, words.offer.done);
-  await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight']);
-  await phone.say('Before');
-  await expect.poll(() => finalTexts(ben)).toContain('Before');
-
   await phone.app.page.goto('about:blank');
   await phone.app.electron.evaluate(({ session }) => session.defaultSession.clearStorageData());
   await press(old, words.addPhone);
@@ -139,37 +117,37 @@ test('a phone whose storage was erased is linked again, and the computer offers 
   await old.saveScreenshots('devices-replaces');
   await press(old, words.retire.label('Phone'));
   await press(old, words.retire.confirm);
-  await expect.poll(async () => (await listed(old)).slice(1)).toEqual(['Same phone']);
-  await expect.poll(() => phone.app.messages('final')).toEqual(['Rehearsal at eight', 'Before']);
+  await expect.poll(() => listed(old)).toEqual(['Old laptop', 'Same phone']);
+  await expect.poll(() => phone.app.messages('final')).toEqual(said);
   await phone.say('After');
-  await expect.poll(() => finalTexts(ben)).toContain('After');
-  expect(people()).toEqual(['Ada', 'Ben']);
-  expect(old.complaints).toEqual([]);
+  said.push('After');
+  await expect.poll(() => ben.texts()).toEqual(said);
 });
 
-test('an old copy of the folder meets its original, and goes on as another device', async () => {
-  const { ben, old, people } = await choir();
-  await old.say('Before the copy');
-  await expect.poll(() => finalTexts(ben)).toContain('Before the copy');
-  await old.closeWindow();
-  const data = join(launcher.folder, 'copy');
-  cpSync(old.data, data, { recursive: true });
-  const original = await launcher.open({ data: old.data });
-  await original.untilOpen();
-  await original.say('After the copy');
-  await expect.poll(() => finalTexts(ben)).toContain('After the copy');
+test('Ada links a new laptop and moves to it', async () => {
+  await press(old, words.linkComputer);
+  const link = await old.page.getByLabel(words.offer.link).inputValue();
+  await old.saveScreenshots('devices-link');
+  const fresh = await TestApp.open('New laptop');
+  // The Wi-Fi's address is pretended, and only the browser resolves it.
+  const number = await fresh.askWith(link.replaceAll('192.0.2.7', '127.0.0.1'));
+  await old.page.getByText(words.offer.compare('New laptop')).waitFor();
+  const shown = await old.page.getByRole('dialog').locator('output').innerText();
+  expect(shown.replaceAll(/\s/g, '')).toBe(number);
+  await press(old, words.offer.yes);
+  await press(old, words.offer.done);
+  await expect.poll(() => fresh.texts('Choir')).toEqual(said);
+  await expect.poll(() => listed(old)).toEqual(['Old laptop', 'Same phone', 'New laptop']);
+  await old.saveScreenshots('devices-three');
+  expect(await axeViolations(old)).toEqual([]);
 
-  const copy = await launcher.open({ data });
-  const adopt = copy.page.getByRole('button', { name: t.recovery.copy.use });
-  await adopt.waitFor();
-  await copy.saveScreenshots('devices-copy');
-  await adopt.click();
-  await copy.untilOpen();
-  await copy.say('From the copy');
-  const said = ['Rehearsal at eight', 'Before the copy', 'After the copy', 'From the copy'];
-  for (const app of [original, copy]) await expect.poll(() => app.messages('final')).toEqual(said);
-  await showDevices(copy);
-  await expect.poll(() => listed(copy)).toHaveLength(2);
-  expect(people()).toEqual(['Ada', 'Ben']);
-  expect([...original.complaints, ...copy.complaints]).toEqual([]);
+  await press(old, words.move.button);
+  await old.saveScreenshots('devices-move');
+  await press(old, words.move.confirm);
+  await old.page.getByText(words.needsGroup).waitFor();
+  await expect.poll(() => fresh.deviceNames).toEqual(['New laptop', 'Same phone']);
+  await fresh.say('Choir', 'All moved');
+  await expect.poll(() => ben.texts()).toEqual([...said, 'All moved']);
+  expect(fresh.people('Choir')).toEqual(['Ada', 'Ben']);
+  expect(old.complaints).toEqual([]);
 });

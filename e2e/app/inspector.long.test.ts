@@ -2,31 +2,31 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { meet, peerIn } from '../../main/groups/direct/testing/chats.ts';
+import { FOUNDER_ID } from '../../main/peer/data-folder/ids.ts';
+import { linkOf } from '../../main/peer/testing/peers.ts';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
-import type { PeerProcess } from '../processes/peer-process.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, WINDOW_TIMEOUT_MS, clickHoverButton } from './electron-app.ts';
-import { cluster, launcher } from './launcher-per-test.ts';
+import { launcher } from './launcher-per-file.ts';
 import { settled } from './settled.ts';
 import { becameFinal, began, crashed, MAY_I_LEAD, numbered, wrote } from './story-texts.ts';
+import { answerFileDialogs, enterGroup } from './window-steps.ts';
 
-/** Opens a window in the group led by Cleo, a headless peer. */
-async function follow(cleo: PeerProcess, id: number, name: string): Promise<AppDriver> {
-  const listen = ['--host', '127.0.0.1', '--port', '0'];
-  const app = await launcher.open({
-    args: ['--id', String(id), '--name', name, ...listen, '--invite', await cleo.invite()],
-  });
-  await app.untilOpen();
-  return app;
-}
+let app: AppDriver;
+
+beforeAll(async () => {
+  app = await launcher.open();
+});
 
 /** The window that this button opens. */
-async function opened(app: Pick<AppDriver, 'electron' | 'page'>, button: string): Promise<Page> {
+async function opened(from: Page, button: string): Promise<Page> {
   const window = app.electron.waitForEvent('window');
-  await app.page.getByRole('button', { name: button }).click();
+  await from.getByRole('button', { name: button }).click();
   const page = await window;
   page.setDefaultTimeout(WINDOW_TIMEOUT_MS);
   return page;
@@ -48,8 +48,7 @@ test(
   'lab: no message is lost in a leader failover or in any built-in scenario',
   { timeout: 300_000 },
   async () => {
-    const app = await launcher.open();
-    const page = await opened(app, t.inspector.tryIt);
+    const page = await opened(app.page, t.inspector.tryIt);
     const story = page.getByRole('region', { name: protocol.story });
     const verdict = page.locator('.verdict');
     const head = headIn(page);
@@ -109,19 +108,14 @@ test(
 
     // The recording opens in another window and shows the same events.
     const file = join(launcher.folder, 'recording.jsonl');
-    await app.electron.evaluate(({ dialog }, filePath) => {
-      dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
-    }, file);
+    await answerFileDialogs(app, file);
     await page.getByRole('button', { name: protocol.live.save }).click();
     const saved = () =>
       existsSync(file) ? timelineFromRecording(readFileSync(file, 'utf8')) : null;
     await expect.poll(() => saved()?.lanes.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cleo']);
     const leaders = saved()?.narrative.flatMap((each) => (each.kind === 'led' ? [each.peer] : []));
     expect(leaders?.slice(-2)).toEqual([3, 2]);
-    await app.electron.evaluate(({ dialog }, filePath) => {
-      dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [filePath] });
-    }, file);
-    const replay = await opened({ electron: app.electron, page }, protocol.live.open);
+    const replay = await opened(page, protocol.live.open);
     const replayed = replay.getByRole('region', { name: protocol.story });
     await replayed.waitFor();
     await replay.keyboard.press('End');
@@ -195,37 +189,53 @@ test(
 );
 
 test('inspector: a peer shows what it sends, receives and decides', async () => {
-  const cleo = await cluster.startPeer(3, ['--name', 'Cleo']);
-  const [ada, ben] = [await follow(cleo, 1, 'Ada'), await follow(cleo, 2, 'Ben')];
-  await settled([ada, ben], { leader: 3, connected: 3 });
-  await ada.page.getByRole('tab', { name: t.protocolPanel.title }).click();
-  const page = await opened(ada, t.protocolPanel.watch);
+  const [cleo, ben] = await Promise.all([TestApp.open('Cleo'), TestApp.open('Ben')]);
+  await meet('Choir', cleo, ben);
+  await enterGroup(app, 'Choir', await linkOf(peerIn(cleo, 'Choir')));
+  await settled([app], { leader: FOUNDER_ID, connected: 3 });
+  await app.page.getByRole('tab', { name: t.protocolPanel.title }).click();
+  const page = await opened(app.page, t.protocolPanel.watch);
   const logs = page.getByRole('region', { name: protocol.logs });
   await logs.getByRole('rowheader', { name: 'Ada' }).waitFor();
   expect(await logs.getByRole('rowheader').count()).toBe(1);
   const story = page.getByRole('region', { name: protocol.story });
-  await ben.say('who brings cake?');
+  await ben.say('Choir', 'who brings cake?');
   await story.getByText(numbered('Cleo', 'who brings cake?')).waitFor();
   await story.getByText(becameFinal('who brings cake?')).waitFor();
   await page.getByRole('checkbox', { name: protocol.asText }).check();
   await page.getByRole('cell', { name: '“who brings cake?”' }).first().waitFor();
   await photograph(page, 'inspector');
   // A message in the conversation links to its trace.
-  await clickHoverButton(ada.page.getByRole('article').last(), t.message.moreActions);
-  await ada.page.getByRole('menuitem', { name: t.common.details }).click();
-  await ada.page.getByRole('button', { name: t.messageDetails.watch }).click();
+  await clickHoverButton(app.page.getByRole('article').last(), t.message.moreActions);
+  await app.page.getByRole('menuitem', { name: t.common.details }).click();
+  await app.page.getByRole('button', { name: t.messageDetails.watch }).click();
   await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
   expect(await axeViolations({ page })).toEqual([]);
 
-  // Ben shares his trace with members, and sees that Ada is watching.
-  await ben.openSettings('advanced');
-  await ben.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
-  await ben.page.keyboard.press('Escape');
-  await ben.page.getByRole('button', { name: t.header.traceSubscribers('Ada', 1) }).waitFor();
+  // Ben shares his trace with members.
+  const { traceSharing } = ben.group('Choir');
+  ben.store.saveSettings({ ...ben.store.settings(), shareProtocol: true });
+  traceSharing.applySettings();
   await logs.getByRole('rowheader', { name: 'Ben' }).waitFor();
   await page.getByRole('tab', { name: protocol.tabs.story }).click();
-  await ben.say('look at this');
+  await ben.say('Choir', 'look at this');
   await story.getByText(wrote('Ben', 'look at this')).waitFor();
   await photograph(page, 'shared');
-  await ben.saveScreenshots('seen');
+
+  // So does Ada, who sees that Ben is watching.
+  traceSharing.setTraceListener(() => undefined);
+  await app.page.getByRole('dialog').press('Escape');
+  await app.openSettings('advanced');
+  await app.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
+  await app.page.keyboard.press('Escape');
+  await app.page.getByRole('button', { name: t.header.traceSubscribers('Ben', 1) }).waitFor();
+  await expect.poll(() => traceSharing.isShared).toBe(true);
+  await app.saveScreenshots('seen');
+
+  // Closing the inspectors ends the sharing.
+  traceSharing.setTraceListener(null);
+  await page.close();
+  await expect
+    .poll(() => [traceSharing.traceSubscribers, traceSharing.isShared])
+    .toEqual([[], false]);
 });

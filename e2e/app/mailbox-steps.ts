@@ -14,18 +14,26 @@ export interface MailWorld {
   readonly relays: readonly TestRelay[];
   /** Starts a person's app. Each has a home of their own, and the same data at every start. */
   readonly open: (name: string, args?: readonly string[]) => Promise<AppDriver>;
+  readonly close: () => Promise<void>;
 }
 
-export async function openMailWorld(
+/** It ends with the test. */
+export async function openMailWorld(...args: Parameters<typeof startMailWorld>) {
+  const world = await startMailWorld(...args);
+  onTestFinished(world.close);
+  return world;
+}
+
+export async function startMailWorld(
   launcher: AppLauncher,
   relayCount = 2,
   env: Readonly<Record<string, string>> = {},
 ): Promise<MailWorld> {
   const relays = await Promise.all(Array.from({ length: relayCount }, () => startTestRelay()));
   const dht = await openLocalDht();
-  onTestFinished(async () => {
+  const close = async (): Promise<void> => {
     await Promise.all([dht.close(), ...relays.map((relay) => relay.close())]);
-  });
+  };
   const common = [
     ...relays.flatMap(({ url }) => ['--mailbox', url]),
     ...dht.bootstrap.flatMap((node) => ['--bootstrap', node]),
@@ -36,7 +44,7 @@ export async function openMailWorld(
       env: { ...env, LOCKSTEP_HOME: `${launcher.folder}/${name}-home` },
       args: ['--name', name, '--host', '127.0.0.1', '--port', '0', ...common, ...args],
     });
-  return { relays, open };
+  return { relays, open, close };
 }
 
 /** Ada starts the group “Lake weekend” and invites people somewhere else. The dialog stays open. */
@@ -50,13 +58,4 @@ export async function foundWithMailbox(world: MailWorld) {
   await ada.saveScreenshots('mailbox-invite');
   const link = await ada.page.getByLabel(t.invite.link, { exact: true }).inputValue();
   return { ada, link };
-}
-
-/** Leaves a join request in the mailbox, and closes the app. */
-export async function requestByMail(world: MailWorld, name: string, link: string): Promise<void> {
-  const app = await world.open(name);
-  await app.joinByLink(link);
-  await app.page.locator(REQUEST_POSTED).waitFor();
-  await app.saveScreenshots('mailbox-joining');
-  await app.closeUnasked();
 }
