@@ -60,15 +60,13 @@ describe('on plain http', () => {
 
   test('a hidden page sends what it has, disconnects, and catches up when it is shown', async () => {
     const ada = await group.restart();
+    const connected = () => ada.status().peers.filter((peer) => peer.connected);
+    await expect.poll(connected).toHaveLength(1);
     const endGrace = await worker().evaluateHandle(watchTimers, GRACE_MS);
     await sayAndSee('Back soon');
     await phone.hide(true);
     await expect.poll(() => finalTexts(ada)).toEqual(said);
-    const connectedAfterGrace = async () => {
-      await endGrace.evaluate((fire) => fire());
-      return ada.status().peers.filter(({ connected }) => connected);
-    };
-    await expect.poll(connectedAfterGrace).toEqual([]);
+    await expect.poll(() => endGrace.evaluate((fire) => fire()).then(connected)).toEqual([]);
     await ada.messages.sendText({ text: 'Take your time' });
     said.push('Take your time');
     await phone.hide(false);
